@@ -45,6 +45,14 @@ it('binds routes when they come, and rests afterwards', async () => {
   expect(routesOfGateway()).toEqual([]);
 });
 
+it('answers a change after a rest at once', async () => {
+  duty.begin();
+  await world.settle(100);
+  world.apply(GATEWAY);
+  await world.settle(0);
+  expect(routesOfGateway()).toBeNull();
+});
+
 it('deletes what was bound to a gateway that is gone', async () => {
   world.apply(GATEWAY);
   duty.begin();

@@ -1,12 +1,15 @@
 import type * as ConfigEntryModule from '@tribune/config-entry';
-import { eventLoopTurns, SLICE_MS } from '@tribune/platform';
+import { eventLoopTurns, sleep, SLICE_MS } from '@tribune/platform';
 import { frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 
 /** Without any of these there is nothing to do. */
 const KINDS = ['api-gateway', 'bound-api-gateway', 'http-route', 'tcp-route'];
-/** Changes within this time are answered together. */
+/**
+ * Between two rounds. A change after a rest is answered at once: its status is then in the log before the client reads the entry
+ * for a check-and-set.
+ */
 const GATHER_MS = 20;
 
 /** Keeps the status of API gateways and their routes, and what is bound to what, as the other entries demand. */
@@ -37,8 +40,8 @@ export class BindApiGateways extends RetriedDuty {
       const change = this.nextChange(rules?.API_GATEWAY_KINDS ?? KINDS);
       const reason = rules && (await this.bind(rules, tables, isOver));
       if (reason !== undefined) return reason;
+      await sleep(this.duty.clock, GATHER_MS);
       await change;
-      await new Promise<void>((resolve) => void this.duty.clock.setTimer(GATHER_MS, resolve));
     }
     return undefined;
   }
