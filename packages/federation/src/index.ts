@@ -34,7 +34,7 @@ export { namedExports } from './peering/stream/own-exports';
 export { PeerStreams } from './peering/stream/peer-streams';
 export { PeeringRows } from './peering/stream/peering-rows';
 export { serverAddresses } from './peering/stream/server-addresses';
-export { checkIsNewDomain, trustDomainIn } from './peering/stream/trust-domain';
+export { trustDomainIn } from './peering/stream/trust-domain';
 export { grantForPeer, peeringWithSecret } from './peering/peer-access';
 export { PEER_SECRET } from './peering/peer-secret';
 export {

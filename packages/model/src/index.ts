@@ -101,6 +101,7 @@ export {
   type PeerServers,
   type PeerService,
 } from './peering';
+export { ownTrust, recognizedPeers, type Trust } from './trust';
 export { CHANGE_TIMES, COPIED_KEYS, REPLICATION_STATUS, SYNCED_KEYS } from './replication';
 export { PREPARED_QUERY } from './prepared-query';
 export {

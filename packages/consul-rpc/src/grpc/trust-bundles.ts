@@ -1,6 +1,6 @@
 import type { UntypedServiceImplementation } from '@grpc/grpc-js';
 import { entryOf, exportedServices, isSameName, type ExportedServices } from '@tribune/config-entry';
-import { PEER_MESH, type PeerMesh } from '@tribune/model';
+import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, recognizedPeers, type PeerMesh } from '@tribune/model';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { LocalState } from '../methods/local-state';
 import { answeredCall } from './answered-call';
@@ -10,7 +10,7 @@ interface BundlesRequest {
   readonly Kind: string;
 }
 
-const KINDS = [PEER_MESH, exportedServices.kind];
+const KINDS = [PEER_MESH, CERTIFICATE_ROOT, exportedServices.kind];
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 
 /** The authorities of peered clusters to which a service is exported. */
@@ -22,7 +22,8 @@ function peersOf({ entries }: ReadTables, { ServiceName: service, Kind: kind }: 
       ({ Name, Consumers }) =>
         (Name === '*' || isSameName(Name, service)) && Consumers?.some(({ Peer }) => Peer === peer),
     );
-  return entries.ofKind(PEER_MESH).filter(({ name }) => kind === 'mesh-gateway' || isExportedTo(name));
+  const peers = recognizedPeers(ownTrust(entries.ofKind(CERTIFICATE_ROOT)), entries.ofKind(PEER_MESH));
+  return peers.filter(({ name }) => kind === 'mesh-gateway' || isExportedTo(name));
 }
 
 function bundleOf({ name, value, createIndex, modifyIndex }: EntryRow): object {

@@ -3,7 +3,7 @@ import { splitHostPort } from '@tribune/platform';
 import type { Endpoint } from '../endpoint/endpoint';
 import { isInMesh } from '../endpoint/gateways';
 import { isExportedTo } from '../peering/calling-peers';
-import { peeredServerName, peersIn, type Peer } from '../peering/peers';
+import { peeredServerName, peersIn, recognizedPeersIn, type Peer } from '../peering/peers';
 import { connectsToPeers } from './own-servers';
 import { upstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
@@ -53,7 +53,7 @@ function exportedNames({ configuration: { entries }, catalog }: Surroundings): r
 
 function peersOf(service: string, { configuration }: Surroundings): readonly Peer[] {
   const entry = configuration.entries.get(exportedServices, 'default')!;
-  return peersIn(configuration).filter((peer) => isExportedTo(peer.name, service, entry));
+  return recognizedPeersIn(configuration).filter((peer) => isExportedTo(peer.name, service, entry));
 }
 
 export const importedServices = ({ configuration }: Surroundings): readonly ImportedService[] =>

@@ -9,7 +9,7 @@ import {
 } from '@tribune/config-entry';
 import { namedPort } from '@tribune/model';
 import type { Surroundings } from '../surroundings';
-import { peersIn, type Peer } from './peers';
+import { recognizedPeersIn, type Peer } from './peers';
 
 const ENTRY = 'default';
 const NONE: readonly never[] = [];
@@ -24,7 +24,7 @@ export function callingPeers(service: string, { configuration, sources }: Surrou
       (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
     );
     const ports = (exported.Services ?? []).map(({ Name }) => Name).filter((name) => isPortOf(name, names));
-    return peersIn(configuration).filter((peer) =>
+    return recognizedPeersIn(configuration).filter((peer) =>
       [...names, ...ports].some((name) => isExportedTo(peer.name, name, exported)),
     );
   });

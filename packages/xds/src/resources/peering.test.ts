@@ -84,6 +84,33 @@ test('a peer with the trust domain of this cluster is trusted for its own servic
   expect([...valuesOf('inlineString', secrets.get('callers~api'))]).toEqual(['<roots>\n']);
 });
 
+test.each([
+  ['this cluster', TestMesh.trustDomain],
+  ['an earlier peer', 'west.domain'],
+])('a peer with the trust domain of %s and another authority cannot call, and allows nobody', (_, trustDomain) => {
+  const Consumers = [{ Peer: PEER }, { Peer: 'a-twin' }];
+  const east = clusters('tcp')
+    .east.peer('a-twin', { trustDomain })
+    .entry({ Kind: 'exported-services', Name: 'default', Services: [{ Name: 'api', Consumers }] })
+    .entry({ Kind: 'service-intentions', Name: 'api', Sources: [{ Name: 'web', Peer: 'a-twin', Action: 'allow' }] });
+  const { listeners, secrets } = testResources(east, 'api-sidecar-proxy');
+  const call = { identity: `spiffe://${trustDomain}/ns/default/dc/dc1/svc/web` };
+  expect(letsPass(only(listeners, 'public_listener'), call)).toBe(false);
+  expect([...valuesOf('inlineString', secrets.get('callers~api'))]).toEqual(['<roots>\n', '<roots of west>\n']);
+  expect([...valuesOf('serverNames', only(testResources(east, 'gateway').listeners, 'default'))]).not.toContainEqual(
+    expect.arrayContaining([expect.stringContaining('a-twin')]),
+  );
+});
+
+test('a cluster that is peered twice calls under both names', () => {
+  const east = clusters('tcp')
+    .east.peer('again', { trustDomain: 'west.domain', roots: ['<roots of west>\n'] })
+    .entry({ Kind: 'exported-services', Name: 'default', Services: [{ Name: 'api', Consumers: [{ Peer: 'again' }] }] })
+    .entry({ Kind: 'service-intentions', Name: 'api', Sources: [{ Name: 'web', Peer: 'again', Action: 'allow' }] });
+  const { listeners } = testResources(east, 'api-sidecar-proxy');
+  expect(letsPass(only(listeners, 'public_listener'), { identity: CALLER })).toBe(true);
+});
+
 test('a transparent proxy takes over connections to the virtual address of a service of a peer', () => {
   const { west } = clusters('tcp');
   west.sidecar('app', { Mode: 'transparent' });

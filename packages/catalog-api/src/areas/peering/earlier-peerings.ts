@@ -2,12 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { serverSecret } from '@tribune/acl';
 import {
-  checkIsNewDomain,
   peeringNamed,
   PeeringRows,
   peeringWithSecret,
   Peers,
-  trustDomainIn,
   usesStreams,
   type Exports,
   type PeerContact,
@@ -58,8 +56,6 @@ export class EarlierPeerings {
     const { Name: name } = check(peering);
     const plan = (tables: ReadTables) => {
       const before = check(peeringNamed(tables, name));
-      const domain = trustDomainIn(Contact.serverName);
-      if (domain !== undefined) checkIsNewDomain(tables, domain, name);
       const Remote = { Partition: '', Datacenter };
       const next: Peering = { ...before, State: 'ACTIVE', Remote, contact: Contact, secret: Secret };
       return { name, value: JSON.stringify(next) };

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  checkIsNewDomain,
   contactOf,
   decodePeeringToken,
   encodePeeringToken,
@@ -207,13 +206,6 @@ function checkPeer(tables: ReadTables, name: string, token: PeeringToken): void 
     throw serverError(
       `cannot create peering with name: "${name}"; there is an existing peering expecting to be dialed`,
     );
-  const domain = trustDomainIn(token.ServerName);
-  if (domain === undefined) return;
-  try {
-    checkIsNewDomain(tables, domain, name);
-  } catch (error) {
-    throw serverError(`failed to establish peering: ${messageOf(error)}`);
-  }
 }
 
 const clusterName = ({ ServerName, Remote, PeerID }: PeeringToken): string =>

@@ -1,16 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import { sleep, type Clock } from '@tribune/platform';
-import { PEER_MESH, type PeerMesh } from '@tribune/model';
+import { sleep, type Clock, type Logger } from '@tribune/platform';
+import { PEER_MESH, type PeerMesh, type Trust } from '@tribune/model';
 import { peeringWithId, type Peering } from '../peering';
 import type { ImportChange } from './imports';
 import { importedMesh, importedNames, instanceEntries, serviceEntries } from './imported-rows';
 import type { PeeringRows } from './peering-rows';
-import { checkIsNewDomain } from './trust-domain';
+import { checkKeepsDomain, otherWithDomain } from './trust-domain';
 
 /** What proxies need is one entry for all services, and a stream begins with many of them. Milliseconds. */
 const MESH_PAUSE_MS = 100;
 
-type Trust = Pick<PeerMesh, 'trustDomain' | 'roots'>;
+const SHARED_DOMAIN =
+  'the peer shares its trust domain: the mesh accepts callers only from the certificate authority that had it first';
 
 /** Stores what one stream brings. */
 export class ImportWriter {
@@ -21,6 +22,7 @@ export class ImportWriter {
     private readonly peering: Peering,
     private readonly rows: PeeringRows,
     private readonly clock: Clock,
+    private readonly logger: Logger,
     private readonly failed: (error: Error) => void,
   ) {}
 
@@ -35,13 +37,20 @@ export class ImportWriter {
         await rows.write(serviceEntries(tables, peering.Name, change.names));
         return this.renewMeshSoon();
       case 'trust':
-        // With earlier versions, a cluster could be peered twice, and goes on working.
-        if (!tables.entries.get(PEER_MESH, peering.Name)) checkIsNewDomain(tables, change.trustDomain, peering.Name);
-        this.trust = { trustDomain: change.trustDomain, roots: change.roots };
-        return this.renewMesh();
+        return this.renewTrust({ trustDomain: change.trustDomain, roots: change.roots });
       case 'servers':
         return this.renewServers(change.addresses);
     }
+  }
+
+  private renewTrust(trust: Trust): Promise<void> {
+    const { tables } = this.rows.view;
+    const { trustDomain } = trust;
+    checkKeepsDomain(tables, trustDomain, this.peering.Name);
+    const other = otherWithDomain(tables, trustDomain, this.peering.Name);
+    if (other !== undefined) this.logger.warn(SHARED_DOMAIN, { trust_domain: trustDomain, shared_with: other });
+    this.trust = trust;
+    return this.renewMesh();
   }
 
   private renewMeshSoon(): void {

@@ -58,7 +58,7 @@ export class PeerStreams {
     const exporter = new Exporter(Name, this.options.datacenter, clock, (service, bytes) =>
       logger.error('a service has too many instances for the peer', { service, bytes }),
     );
-    const writer = new ImportWriter(peering, this.rows, clock, (error) => stream.fail(error));
+    const writer = new ImportWriter(peering, this.rows, clock, logger, (error) => stream.fail(error));
     const stream = new PeerStream(call, messages, role, {
       ...{ view, clock },
       exports: () => exporter.in(view.tables),

@@ -1,38 +1,24 @@
-import {
-  CERTIFICATE_ROOT,
-  PEER_MESH,
-  PEERING,
-  trustDomainOf,
-  type CertificateRoot,
-  type PeerMesh,
-} from '@tribune/model';
+import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
-import { peeringOf, type Peering } from '../peering';
 
 /** The trust domain in the name of a server, as peered clusters know it; undefined for other names. */
 export const trustDomainIn = (serverName: string): string | undefined => /\.peering\.(.+)$/.exec(serverName)?.[1];
 
-/** Throws if a cluster with this trust domain is known already: this one, or a peer with another name. */
-export function checkIsNewDomain(tables: ReadTables, domain: string, peer: string): void {
-  const owner = ownerOf(tables, domain, peer);
-  if (owner !== undefined)
+/** Who else has the trust domain of a peer: this cluster, or another peer. */
+export function otherWithDomain({ entries }: ReadTables, domain: string, peer: string): string | undefined {
+  if (ownTrust(entries.ofKind(CERTIFICATE_ROOT)).trustDomain === domain) return 'this cluster';
+  const other = entries.ofKind(PEER_MESH).find(({ name, value }) => name !== peer && domainOf(value) === domain);
+  return other && `the peer ${JSON.stringify(other.name)}`;
+}
+
+/** Throws if a peer changes to a trust domain that is in use: it would take it from a peer that came later. */
+export function checkKeepsDomain(tables: ReadTables, domain: string, peer: string): void {
+  const row = tables.entries.get(PEER_MESH, peer);
+  const other = row && domainOf(row.value) !== domain ? otherWithDomain(tables, domain, peer) : undefined;
+  if (other !== undefined)
     throw new Error(
-      `the trust domain ${domain} is that of ${owner}: certificates of the two clusters could not be told apart. Each cluster needs a certificate authority of its own`,
+      `the peer has changed to the trust domain ${domain}, which is that of ${other}: delete the peering, and use a new token`,
     );
 }
 
-function ownerOf({ entries }: ReadTables, domain: string, peer: string): string | undefined {
-  const isOwn = ({ value }: { readonly value: string }): boolean =>
-    trustDomainOf(JSON.parse(value) as CertificateRoot) === domain;
-  if (entries.ofKind(CERTIFICATE_ROOT).some(isOwn)) return 'this cluster';
-  const isOfPeering = ({ Name, State, contact }: Peering): boolean => {
-    const mesh = entries.get(PEER_MESH, Name);
-    const domains = [
-      trustDomainIn(contact?.serverName ?? ''),
-      mesh && (JSON.parse(mesh.value) as PeerMesh).trustDomain,
-    ];
-    return Name !== peer && State !== 'TERMINATED' && domains.includes(domain);
-  };
-  const other = entries.ofKind(PEERING).map(peeringOf).find(isOfPeering);
-  return other && `the peer ${JSON.stringify(other.Name)}`;
-}
+const domainOf = (mesh: string): string => (JSON.parse(mesh) as Trust).trustDomain;
