@@ -512,9 +512,6 @@ importers:
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@tribune/replica':
-        specifier: workspace:*
-        version: link:../replica
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store

@@ -43,10 +43,10 @@ const withoutImportOf = (name, message) => ({
 
 /** Packages and folders that are built on consensus, or that its server needs. */
 const ABOVE_CONSENSUS =
-  /^@tribune\/(?!platform(\/|$)|protocol$|testkit$)|\/(leader-duties|process|server)\/|^\.\.(\/(index|main)?)?$/;
+  /^@tribune\/(?!platform(\/|$)|protocol$|testkit$)|\/(leader-duties|server)\/|^\.\.(\/(index|main)?)?$/;
 
 /** What puts the parts of `catalog-api` together. */
-const WIRING = ['standalone/', '(app.module|core.module|catalog-api|collaborators|index|main)$'];
+const WIRING = ['(app.module|core.module|catalog-api|collaborators|index|main)$'];
 
 /** Files and folders of `catalog-api` on a higher floor. */
 const above = (...paths) => new RegExp(`^(\\.\\./)+(${[...paths, ...WIRING].join('|')})`);

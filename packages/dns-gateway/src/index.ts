@@ -3,4 +3,4 @@
  * @packageDocumentation
  */
 export { createDnsGateway, type DnsGateway } from './gateway';
-export { dnsBoundsDefaults, type DnsGatewayOptions, type DnsSettings } from './options';
+export { dnsBoundsDefaults, dnsGatewayDefaults, type DnsGatewayOptions, type DnsSettings } from './options';

@@ -94,4 +94,4 @@ export { Telemetry, TELEMETRY_DEFAULTS, type TelemetryOptions } from './telemetr
 export { eventLoopLag } from './metrics/event-loop-lag';
 export { AdminServer } from './admin/admin-server';
 export { optionsJsonSpec, withOptionsJson } from './environment/options-json';
-export { readOptions, type OptionSpec } from './environment/options';
+export { OptionsError, readOptions, type OptionSpec } from './environment/options';

@@ -3,7 +3,9 @@
  * @packageDocumentation
  */
 export { createRaftServer, type RaftServer } from './server/raft-server';
-export type { RaftServerOptions } from './server/options';
+export { validateServerOptions, type RaftServerOptions } from './server/options';
+export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
+export { serverId } from './storage/server-id';
 export { RaftNode } from './node/raft-node';
 export type { StateMachine } from './node/state-machine';
 export type { Entry, Message } from './core/message';

@@ -96,8 +96,8 @@ export interface ClientPlane extends DataPlane {
   readonly remote?: RemoteCatalogs;
   /** The way to the servers of other datacenters. @default their addresses */
   readonly gateways?: GatewayRoutes | undefined;
-  /** What configures Envoy proxies. */
-  readonly discovery: RelayOptions;
+  /** What configures Envoy proxies. Undefined: nothing does. */
+  readonly discovery: RelayOptions | undefined;
 }
 
 /** The bound ports of the first address each; 0 if switched off. */
@@ -107,6 +107,10 @@ export interface Listening {
   readonly grpc: number;
   readonly dns: number;
   readonly serfLan: number;
+  readonly serfWan: number | undefined;
+  readonly serverRpc: number;
+  /** Where the first piece of this process serves the others. */
+  readonly pieces: number;
 }
 
 /** Connects the pieces of the agent: those of this process, those in processes that it starts, and those elsewhere. */

@@ -1,5 +1,7 @@
 import type { CatalogApiSettings, IntroTokenSettings } from '@tribune/catalog-api';
-import type { ProfileName } from '@tribune/gossip';
+import type { DnsGatewayOptions } from '@tribune/dns-gateway';
+import type { GossipOptions, ProfileName } from '@tribune/gossip';
+import type { HealthRunnerOptions } from '@tribune/health-runner';
 import type { RaftServerOptions } from '@tribune/raft-core';
 import type { CheckDefinition, GateChoices, ServiceDefinition } from '@tribune/model';
 import type { AgentTokenSecrets } from '@tribune/protocol';
@@ -32,6 +34,30 @@ export interface PiecesConfig {
   readonly processes: Partial<Readonly<Record<PieceName, number>>>;
   /** Processes that share the ports of `here`, and which of them this is. */
   readonly copy: { readonly count: number; readonly index: number };
+  /** Undefined: this process is configured by the agent's files and flags. */
+  readonly program?: ProgramConfig;
+}
+
+/** What the flags of `gossip.js`, `raft-core.js`, … can say, and files cannot (decision 0015). */
+export interface ProgramConfig {
+  /** In the place of those that follow from the other settings. */
+  readonly options: {
+    readonly gossip?: GossipOptions;
+    readonly 'raft-core'?: RaftServerOptions;
+    readonly 'health-runner'?: HealthRunnerOptions;
+    readonly 'catalog-api'?: CatalogApiSettings;
+    readonly 'dns-gateway'?: DnsGatewayOptions;
+  };
+  /** Where the piece serves the others; '' for nowhere. */
+  readonly listensAt: string;
+  /** Who configures Envoy proxies; '' for nobody. */
+  readonly proxiesAt: string;
+  /** The agent that reloads and leaves; '' for none. */
+  readonly controlAt: string;
+  /** Pieces and clients of the public gRPC API use `tls.internal_rpc`, wherever they are. Servers always do. */
+  readonly hasLocalTls: boolean;
+  /** `catalog-api` copies only what is read, and asks servers for other datacenters. @default false */
+  readonly readsOnDemand?: boolean;
 }
 
 /** How servers reach those of other datacenters through mesh gateways. */
@@ -183,7 +209,7 @@ export interface AgentConfig {
   readonly enableDebug: boolean;
   readonly isPeeringEnabled: boolean;
   /** Of the public gRPC API. */
-  readonly grpcKeepalive: { readonly timeMs: number; readonly timeoutMs: number };
+  readonly grpcKeepalive: CatalogApiSettings['grpcKeepalive'];
   /** `telemetry`: the names of metrics, and which there are. */
   readonly telemetry: TelemetrySettings;
   /** Where they are sent to. */

@@ -39,7 +39,9 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   const { config, ports } = input;
   const { state, membership } = needs;
   const { data, clients } = state;
-  const datacenters = config.mode === 'server' ? datacentersOf(input, membership, clients.gateways) : undefined;
+  const datacenters = config.pieces.all.includes('raft-core')
+    ? datacentersOf(input, membership, clients.gateways)
+    : undefined;
   const remote = clients.remote ?? datacenters;
   const peers = once(() => new Peers(data.view, ports));
   // From the start: a server that comes back replays its log, and clients resume from the changes in it.
@@ -51,6 +53,12 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   ports.metrics.computed('tribune_launcher_proxies', 'Connected Envoy proxies', () => streams.count);
   let listeners: PublicGrpc | undefined;
   const accept = (connection: Duplex): void => http.running.accept(connection);
+  const serveAgents = (grpc: GrpcServer): void => {
+    // The program `raft-core` passes proxies on, too.
+    const discovery = config.pieces.program && clients.discovery;
+    grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept));
+    servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', discovery });
+  };
   const grpc = new InlineComponent(
     'public-grpc',
     () =>
@@ -70,13 +78,8 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
       ...(config.grpc.length + config.grpcTls.length > 0 ? [grpc] : []),
     ],
     api,
-    serveAgents(grpc: GrpcServer) {
-      grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept));
-      servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents' });
-    },
-    serve(grpc) {
-      this.serveAgents(grpc);
-    },
+    serveAgents,
+    serve: serveAgents,
     accept,
     findToken: (secret) => http.server?.findToken(secret),
     reload: (next) => http.reload(next),
@@ -133,7 +136,7 @@ class HttpPart {
       dnsRules: () => this.dnsRules && { ...this.dnsRules, token: dnsTokenOf(tokens) },
     };
     const https = security.https === 'plain' ? undefined : { addresses: config.https, security: security.https };
-    const options = httpOptionsOf(this.current, identity);
+    const options = config.pieces.program?.options['catalog-api'] ?? httpOptionsOf(this.current, identity);
     const peering = {
       ...options.peering,
       identity: peeringIdentity(config, security.peering ?? security.grpc, ports.clock),

@@ -32,7 +32,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     : elsewhere().gossipElsewhere(input);
   const { membership } = gossip;
   const state: StatePiece =
-    config.mode === 'client'
+    config.mode === 'client' && !config.pieces.program
       ? (require('./server-link') as typeof LinkModule).serverLink(input, membership)
       : isHere('raft-core')
         ? (require('./raft-core') as typeof RaftModule).raftCorePiece(input, {
@@ -61,12 +61,13 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
   ];
   /** Who has started this process tells those that belong to it. */
   const others = config.pieces.all.filter((name) => !input.owner && !isHere(name) && !config.pieces.processes[name]);
+  const listeners = new Map(pieces.map(([name, piece]) => [name, listenerOf(input, name, piece)]));
   return {
     components: [
       ...(others.length > 0 ? [elsewhere().neighbours(input, others)] : []),
       ...pieces.flatMap(([name, piece]): readonly Step[] => [
         ...piece.components,
-        ...listenerOf(input, name, piece),
+        listeners.get(name)?.component ?? [],
         processesOf(name),
       ]),
     ],
@@ -86,7 +87,11 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
           .controlElsewhere(input, others)
           .setToken(...token);
     },
-    listening: () => ({ ...catalog.listening(), dns: dns.port(), serfLan: gossip.port() }),
+    listening: () => ({
+      ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
+      ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },
+      pieces: listeners.get(config.pieces.here[0]!)?.port() ?? 0,
+    }),
     close() {
       for (const [, piece] of pieces.toReversed()) piece.close?.();
     },
@@ -94,9 +99,9 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
 }
 
 /** For the pieces that run in other processes, if there are any. */
-function listenerOf(input: CompositionInput, name: PieceName, piece: Piece): readonly Step[] {
-  const { here, all } = input.config.pieces;
-  if (here.length === all.length || !here.includes(name)) return [];
-  const { pieceListener } = require('./piece-listener') as typeof ListenerModule;
-  return [pieceListener(input, name, piece, input.ownControl)];
+function listenerOf(input: CompositionInput, name: PieceName, piece: Piece): ListenerModule.PieceListener | undefined {
+  const { here, all, program } = input.config.pieces;
+  const isAsked = program ? program.listensAt !== '' : here.length < all.length;
+  if (!isAsked || !here.includes(name)) return undefined;
+  return (require('./piece-listener') as typeof ListenerModule).pieceListener(input, name, piece);
 }

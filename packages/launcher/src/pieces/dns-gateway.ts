@@ -22,7 +22,7 @@ export function dnsGatewayPiece(
   const component = new InlineComponent(
     'dns-gateway',
     () =>
-      (gateway = createDnsGateway(dnsOptionsOf(current), {
+      (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
         catalog: catalogForDns((token) => api().catalogFor(token), tokens, followAnswers),
         catalogFor: (token) => api().catalogFor(() => token),
@@ -36,7 +36,8 @@ export function dnsGatewayPiece(
     },
   };
   // Queries also come by gRPC.
-  const isUsed = config.dns.length + config.grpc.length + config.grpcTls.length > 0;
+  const isUsed =
+    config.pieces.program !== undefined || config.dns.length + config.grpc.length + config.grpcTls.length > 0;
   return {
     components: isUsed ? [component] : [],
     dns,

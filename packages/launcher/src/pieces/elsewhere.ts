@@ -1,8 +1,10 @@
 import { pipeline } from 'node:stream';
 import { NO_ACCESS_CONTROL, TokenResolver, withRecoveryToken } from '@tribune/acl';
+import type * as FederationModule from '@tribune/federation';
 import {
   addRelay,
   connectAgent,
+  connectAnsweringServers,
   connectAuthority,
   connectCatalog,
   connectControl,
@@ -13,40 +15,29 @@ import {
   connectMembership,
   connectState,
   connectTunnel,
-  DISCOVERY_SERVICE,
   DNS_SERVICE,
   openClient,
   RequiredServices,
   type ControlApi,
   type PublicClient,
 } from '@tribune/protocol';
-import { messageOf, type Security } from '@tribune/platform';
+import { messageOf, Metrics } from '@tribune/platform';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import type { CompositionInput } from '../agent/composition';
 import { InlineComponent, type Component } from '../components/component';
-import { isLocal } from '../config/build/pieces';
 import type { PieceName } from '../config/schema/pieces';
 import { trustIssued } from '../enrolment/trust-issued';
+import { channelsTo, channelTo } from './piece-channel';
+import { xdsElsewhere } from './xds-elsewhere';
 import { withRecentStatus } from './recent-status';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, StatePiece } from './piece';
-
-export interface PieceChannel {
-  readonly address: string;
-  readonly security: Security;
-}
-
-/** How a piece in another process is reached. Only the machine itself can listen to what stays on it. */
-export function channelTo({ config, security }: CompositionInput, name: PieceName): PieceChannel {
-  const address = config.pieces.addresses[name];
-  return { address, security: isLocal(address) ? 'plain' : security.internalRpc };
-}
 
 export function gossipElsewhere(input: CompositionInput): GossipPiece {
   const membership = connectMembership(channelTo(input, 'gossip'));
   return {
     components: [],
     membership,
-    port: () => input.config.serfLan.port,
+    port: (pool) => (pool === 'lan' ? input.config.serfLan : input.config.serfWan)?.port,
     // Datacenters that only mesh gateways connect need gossip and raft-core in one process.
     accept: (socket) => socket.destroy(),
     close: () => membership.close(),
@@ -56,15 +47,18 @@ export function gossipElsewhere(input: CompositionInput): GossipPiece {
 /** The state of this server: a copy, if a piece of this process reads it. */
 export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
-  const { here, token } = config.pieces;
-  const { address, security } = channelTo(input, 'raft-core');
-  const toServer = { ...ports, servers: () => [address], security, holdMs: config.rpcHoldTimeoutMs };
+  const { here, token, program } = config.pieces;
+  const { addresses, security } = channelsTo(input, 'raft-core');
+  const toServer = { ...ports, servers: () => addresses, security, holdMs: config.rpcHoldTimeoutMs };
   const state = withRecentStatus(connectState(toServer), ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
-  const topics = here.includes('catalog-api') ? 'all' : 'on-demand';
+  const answering = program?.readsOnDemand ? connectAnsweringServers(toServer) : undefined;
+  const topics = here.includes('catalog-api') && !answering ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
-  const view = createReplica({ topics }, { ...ports, state: feed });
+  const isRead = here.includes('catalog-api') || here.includes('health-runner');
+  // The metrics of a copy that nobody starts would say that it has lost its servers.
+  const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
   const { accessControl, datacenter, primaryDatacenter } = config;
   const rules = { ...accessControl, datacenter, serviceSecret: token, isSecondary: primaryDatacenter !== datacenter };
   const access = accessControl.isEnabled
@@ -72,8 +66,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     : NO_ACCESS_CONTROL;
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
-  let proxies: ReturnType<typeof openClient> | undefined;
-  const discovery = { client: () => (proxies ??= openClient(DISCOVERY_SERVICE, { address, security })) };
+  const xds = xdsElsewhere(input, program?.proxiesAt ?? addresses[0]!);
   let untrust = (): void => undefined;
   const component = new InlineComponent(
     'replica',
@@ -91,19 +84,25 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     }),
     () => view.readiness(),
   );
-  const isRead = here.includes('catalog-api') || here.includes('health-runner');
   return {
     components: isRead ? [component] : [],
     data,
     clients: {
-      ...{ ...data, discovery },
+      ...{ ...data, discovery: xds.relay },
+      ...(answering && otherDatacenters(answering, datacenter)),
       access: access.isEnabled ? withRecoveryToken(access, tokens, config.nodeName) : access,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
     close() {
-      for (const client of [state, journal, authority, proxies]) client?.close();
+      for (const client of [state, journal, authority, answering, xds]) client?.close();
     },
   };
+}
+
+/** Servers ask them. Few processes need this module. */
+function otherDatacenters({ agent, publicApi }: ReturnType<typeof connectAnsweringServers>, datacenter: string) {
+  const { throughServers } = require('@tribune/federation') as typeof FederationModule;
+  return { gateway: agent, remote: throughServers(publicApi.catalogFor, datacenter) };
 }
 
 export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
@@ -187,10 +186,7 @@ export function neighbours(input: CompositionInput, elsewhere: readonly PieceNam
   const needed = new Set(config.pieces.here.flatMap((name) => NEEDED[name]));
   const required = elsewhere
     .filter((name) => needed.has(name))
-    .map((name) => {
-      const { address, security } = channelTo(input, name);
-      return { name, addresses: [address], security, service: SERVICES[name] };
-    });
+    .map((name) => ({ name, ...channelsTo(input, name), service: SERVICES[name] }));
   return new InlineComponent(
     'neighbours',
     () => new RequiredServices(required, ports),

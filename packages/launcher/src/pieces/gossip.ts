@@ -15,28 +15,29 @@ const MEMBERSHIP = 'tribune.membership.v1.Membership';
  * Membership of the cluster. Needs nothing, except a way to servers of other datacenters (`far`) if they do not answer at their addresses.
  * Provides `MembershipApi`.
  */
-export function gossipPiece({ config, identity, ports }: CompositionInput, far?: FarMembers): GossipPiece {
+export function gossipPiece({ config, identity, ports, onFatal }: CompositionInput, far?: FarMembers): GossipPiece {
+  const { program } = config.pieces;
   let gossip: Gossip | undefined;
   const proxy = new ComponentProxy<MembershipApi>('gossip');
   const component = new InlineComponent('gossip', (failed) =>
     proxy.set(
-      (gossip = createGossip(gossipOptionsOf(config, identity), {
-        ...{ ...ports, logger: ports.logger.child(config.mode) },
+      (gossip = createGossip(program?.options.gossip ?? gossipOptionsOf(config, identity), {
+        ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
         far,
-        nameLost: (pool) =>
-          failed(
-            new NameLostError(
-              { code: 'NODE_NAME_LOST', pool },
-              `another agent of the ${pool} pool has the name ${config.nodeName}`,
-            ),
-          ),
+        nameLost(pool) {
+          const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
+          const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);
+          // A program is restarted by whoever has started it.
+          if (!program) failed(error);
+          else if (pool === 'lan') onFatal(error);
+        },
       })),
     ),
   );
   return {
     components: [component],
     membership: proxy.service,
-    port: () => gossip?.port('lan') ?? 0,
+    port: (pool) => gossip?.port(pool),
     accept: (socket, kind) => (gossip ? gossip.accept(socket, kind) : socket.destroy()),
     serve(grpc) {
       const service = new MembershipService({ api: proxy.service, logger: ports.logger.child('members') });

@@ -14,13 +14,14 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   const { config, identity, ports, security, tokens } = input;
   const { internalRpc } = security;
   const agentTls = config.checksUseTls && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
+  const given = config.pieces.program?.options['health-runner'];
   const proxy = new ComponentProxy<AgentApi>('health-runner');
   /** What is in force; a component that is restarted begins with it. */
   let current = config;
   let runner: HealthRunner | undefined;
   const component = new InlineComponent('health-runner', () => {
-    runner = createHealthRunner(healthOptionsOf(current, identity), {
-      ...{ ...ports, ...data, tokens, agentTls },
+    runner = createHealthRunner(given ?? healthOptionsOf(current, identity), {
+      ...{ ...ports, ...data, agentTls, ...(given ? { logger: ports.logger.child('agent') } : { tokens }) },
       serverToken: () => serverSecret(data.view.tables) ?? config.pieces.token,
     });
     return proxy.set(runner);

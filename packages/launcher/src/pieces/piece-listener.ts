@@ -1,34 +1,42 @@
 import { joinHostPort, splitHostPort } from '@tribune/platform';
-import { controlService, FOR_SERVERS, GrpcServer, refused, type ControlApi } from '@tribune/protocol';
+import { controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
 import type { CompositionInput } from '../agent/composition';
 import { InlineComponent, type Component } from '../components/component';
 import { isLocal } from '../config/build/pieces';
 import type { PieceName } from '../config/schema/pieces';
 import type { Piece } from './piece';
+import { securityAt } from './piece-channel';
 
 const CONTROL = 'tribune.control.v1.Control';
 /** Above that of server RPC, which takes the same commands. */
 const MESSAGE_BYTES_MAX = 8 << 20;
 
+export interface PieceListener {
+  readonly component: Component;
+  /** 0 before the start. */
+  port(): number;
+}
+
 /** Where a piece serves those in other processes: at its address in the configuration, as this machine has it. */
 export function pieceListener(
-  { config, ports, security }: CompositionInput,
+  { config, ports, security, ownControl }: CompositionInput,
   name: PieceName,
   piece: Piece,
-  control: ControlApi,
-): Component {
-  const address = config.pieces.addresses[name];
-  const isOfThisMachine = isLocal(address);
+): PieceListener {
+  const { addresses, program } = config.pieces;
+  const address = addresses[name];
   const options = {
-    address: isOfThisMachine ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port),
-    security: isOfThisMachine ? ('plain' as const) : security.internalRpc,
+    address:
+      program?.listensAt ?? (isLocal(address) ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port)),
+    security: securityAt(config, security, address),
     messageBytesMax: MESSAGE_BYTES_MAX,
-    reflection: false,
+    reflection: program !== undefined,
   };
-  return new InlineComponent(`${name}-listener`, () => {
-    const grpc = new GrpcServer(options, ports.logger.child('pieces'));
+  let running: GrpcServer | undefined;
+  const component = new InlineComponent(`${name}-listener`, () => {
+    const grpc = (running = new GrpcServer(options, ports.logger.child('pieces')));
     const ending = piece.serve?.(grpc);
-    grpc.add(CONTROL, controlService(control), { agents: refused(CONTROL, FOR_SERVERS) });
+    if (!program) grpc.add(CONTROL, controlService(ownControl), { agents: refused(CONTROL, FOR_SERVERS) });
     return {
       start: () => grpc.start(),
       async stop() {
@@ -37,4 +45,5 @@ export function pieceListener(
       },
     };
   });
+  return { component, port: () => running?.port ?? 0 };
 }

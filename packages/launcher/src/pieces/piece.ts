@@ -1,7 +1,15 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FarConnection } from '@tribune/gossip';
-import type { AgentApi, DnsApi, GrpcServer, MembershipApi, OperatorResult, PublicClient } from '@tribune/protocol';
+import type {
+  AgentApi,
+  DnsApi,
+  GrpcServer,
+  MembershipApi,
+  OperatorResult,
+  Pool,
+  PublicClient,
+} from '@tribune/protocol';
 import type { ClientPlane, DataPlane, Listening } from '../agent/composition';
 import type { Component } from '../components/component';
 import type { AgentConfig } from '../config/agent-config';
@@ -20,8 +28,8 @@ export interface Piece {
 
 export interface GossipPiece extends Piece {
   readonly membership: MembershipApi;
-  /** Of the LAN pool. */
-  port(): number;
+  /** Undefined: it is not in that pool. */
+  port(pool: Pool): number | undefined;
   /** Takes a connection of a server of another datacenter. */
   accept(socket: Socket, kind: FarConnection): void;
 }
@@ -37,6 +45,8 @@ export interface StatePiece extends Piece {
   transferLeadership(): Promise<OperatorResult>;
   /** On a server, with access control: a token with all permissions. */
   secret?(): string;
+  /** Of server RPC, where that is in this process. */
+  port?(): number;
 }
 
 export interface HealthPiece extends Piece {

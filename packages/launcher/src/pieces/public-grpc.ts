@@ -30,10 +30,11 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
   const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName } = config;
+  const { all, program } = config.pieces;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const serve = (one: GrpcServer, address: ListenAddress): void => {
-    servePublicGrpc(one, api, { nodeName, callers: 'applications', discovery: { ...discovery, streams } });
+    servePublicGrpc(one, api, { nodeName, callers: 'applications', discovery: discovery && { ...discovery, streams } });
     if (config.mode === 'server') {
       const isForPeers = true;
       const tunnel = tunnelService((connection) => running().acceptPeer(connection));
@@ -44,13 +45,16 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
         { isForPeers },
       );
     }
-    one.add(DNS_SERVICE, dnsService(dns));
+    if (all.includes('dns-gateway')) one.add(DNS_SERVICE, dnsService(dns));
     // This API can change the cluster and read its encryption keys, and knows no tokens.
-    if (isOfThisMachine(address) && !config.accessControl.isEnabled)
+    if (isOfThisMachine(address) && !config.accessControl.isEnabled && !program)
       one.add('tribune.membership.v1.Membership', members.implementation());
   };
   const addresses = [
-    ...config.grpc.map((address) => ({ address, security: 'plain' as const })),
+    ...config.grpc.map((address) => ({
+      address,
+      security: program?.hasLocalTls ? security.internalRpc : ('plain' as const),
+    })),
     ...config.grpcTls.map((address) => ({ address, security: security.grpc })),
   ];
   const interceptors = audit && [auditInterceptor(new AuditLog(audit, ports.clock, ports.random), access)];

@@ -15,6 +15,7 @@ import { serverCertificate } from '../enrolment/server-certificate';
 import { trustIssued } from '../enrolment/trust-issued';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
+import { xdsElsewhere, type Xds } from './xds-elsewhere';
 
 export interface RaftCoreNeeds {
   readonly gossip: GossipPiece;
@@ -35,12 +36,14 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...{ view: server.view, access: server.access, authority: server.authority },
     ...{ state: server.state, membership },
   }));
+  const { all, program } = config.pieces;
   let consul: ConsulAgents | undefined;
-  const server = createRaftServer(raftOptionsOf(config, identity), {
-    ...{ ...ports, logger: ports.logger.child('server') },
+  const server = createRaftServer(program?.options['raft-core'] ?? raftOptionsOf(config, identity), {
+    ...{ ...ports, logger: program ? ports.logger : ports.logger.child('server') },
     membership,
     security: security.internalRpc,
     addServices(grpc) {
+      if (!all.includes('catalog-api')) return;
       relayProxies(grpc);
       catalog().serveAgents(grpc);
       consul = consulAgentsOf(input, { ...clients, membership, catalog: catalog(), enrolment });
@@ -49,16 +52,18 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       federation?.serve(grpc, gossip.accept);
     },
     findToken: (secret) => catalog().findToken(secret),
-    ...(continuesConsul(config) && { predecessor: consulPredecessor(identity.dataPath, config) }),
+    ...(continuesConsul(config) && !program && { predecessor: consulPredecessor(identity.dataPath, config) }),
     onFatal,
   });
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
-  const xds = new OwnXds(input, {
-    state: () => ownRpcAddress(config, server.rpcPort),
-    secret: () => serverSecret(server.view.tables) ?? '',
-    data,
-  });
+  const xds: Xds = program
+    ? xdsElsewhere(input, program.proxiesAt)
+    : new OwnXds(input, {
+        state: () => ownRpcAddress(config, server.rpcPort),
+        secret: () => serverSecret(server.view.tables) ?? '',
+        data,
+      });
   const clients = {
     ...data,
     access: access.isEnabled ? withRecoveryToken(access, tokens, config.nodeName) : access,
@@ -67,6 +72,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   };
   /** Other agents are believed for whom they ask. */
   const relayProxies = (grpc: GrpcServer): void => {
+    if (!xds.relay) return;
     for (const name of PROXY_SERVICES)
       addRelay(grpc, name, { ...xds.relay, sender: (one) => vouchedSender(one, config.nodeName, 'agents') });
   };
@@ -90,13 +96,14 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     clients,
     transferLeadership: () => state.transferLeadership(undefined, serverSecret(view.tables)),
     secret: () => serverSecret(view.tables) ?? '',
+    port: () => server.rpcPort,
     serve(grpc) {
       server.serve(grpc);
       relayProxies(grpc);
     },
     reload(next) {
       server.reload(raftOptionsOf(next, identity));
-      xds.reloadCertificates();
+      xds.reloadCertificates?.();
     },
     close() {
       consul?.close();

@@ -23,6 +23,8 @@ export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
 
 /** What explanations of answers need to know; undefined without a DNS server. */
 export function dnsRulesOf(config: AgentConfig): CatalogApiSettings['dnsRules'] {
+  const { program } = config.pieces;
+  if (program) return program.options['catalog-api']?.dnsRules;
   if (config.dns.length === 0) return undefined;
   const { onlyPassing, aRecordLimit, udpAnswerLimit, locality } = dnsSettingsOf(config);
   return { onlyPassing, aRecordLimit, udpAnswerLimit, locality: locality ?? undefined };

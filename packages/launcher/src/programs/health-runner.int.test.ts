@@ -1,19 +1,20 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readOptions, tlsSpecs, silentLogger, systemClock } from '@tribune/platform';
+import { serviceDefinitionFromJson, type JsonObject } from '@tribune/model';
+import { OptionsError, silentLogger, systemClock } from '@tribune/platform';
 import { connectAgent, GrpcServer, StateService, type AgentClient } from '@tribune/protocol';
-import { LocalState, RecordingLogger } from '@tribune/testkit';
-import { service } from '../testing/runner-fixture';
-import { createAgentProcess, type AgentProcess } from './agent-process';
-import { CommandLineError, type CommandLine } from './command-line';
+import { LocalState } from '@tribune/testkit';
+import { TestPrograms } from '../testing/test-programs';
+import type { ProgramPorts } from './program';
 
+const programs = new TestPrograms();
 let configDir: string;
 let state: LocalState;
 let server: GrpcServer;
-let flags: CommandLine;
+let flags: Readonly<Record<string, string>>;
 
-const withoutTls = readOptions(tlsSpecs, [], {});
+const service = (json: JsonObject) => serviceDefinitionFromJson(json, 'http').definition;
 
 beforeEach(async () => {
   configDir = await mkdtemp(join(tmpdir(), 'definitions-'));
@@ -40,14 +41,6 @@ beforeEach(async () => {
     'enable-script-checks': 'false',
     'check-update-interval-ms': '0',
     'grpc-address': '127.0.0.1:0',
-    'admin-address': '127.0.0.1:0',
-    'log-level': 'error',
-    'log-json': 'false',
-    'service-token': '',
-    'default-token': '',
-    'agent-token': '',
-    'config-file-service-registration-token': '',
-    ...withoutTls,
   };
 });
 afterEach(async () => {
@@ -56,16 +49,14 @@ afterEach(async () => {
   await rm(configDir, { recursive: true });
 });
 
-async function withProcess(use: (agent: AgentProcess, client: AgentClient) => Promise<void>): Promise<void> {
-  const logger = new RecordingLogger();
-  const agent = await createAgentProcess(flags, logger);
-  await agent.start();
-  const client = connectAgent({ security: 'plain', address: `127.0.0.1:${agent.grpcPort}` });
+async function withProcess(use: (ports: ProgramPorts, client: AgentClient) => Promise<void>): Promise<void> {
+  const ports = await programs.start('health-runner', flags);
+  const client = connectAgent({ security: 'plain', address: `127.0.0.1:${ports.pieces}` });
   try {
-    await use(agent, client);
+    await use(ports, client);
   } finally {
     client.close();
-    await agent.stop();
+    await programs.stop();
   }
 }
 
@@ -97,7 +88,7 @@ test('the node is registered with its addresses and metadata', async () => {
 });
 
 test('serves readiness and metrics', async () => {
-  await withProcess(async ({ adminPort }, client) => {
+  await withProcess(async ({ admin: adminPort }, client) => {
     await client.syncNow();
     expect((await fetch(`http://127.0.0.1:${adminPort}/readyz`)).status).toBe(200);
     const metrics = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
@@ -118,7 +109,7 @@ test('rows that a server loses are registered again', async () => {
 
 test('all invalid flags are reported', async () => {
   flags = { ...flags, 'check-update-interval-ms': 'soon', 'enable-script-checks': 'maybe', 'node-meta': 'x' };
-  const failure = await createAgentProcess(flags, silentLogger).catch((error: unknown) => error);
-  expect(failure).toBeInstanceOf(CommandLineError);
-  expect((failure as CommandLineError).detail.problems.length).toBe(3);
+  const failure = await programs.start('health-runner', flags).catch((error: unknown) => error);
+  expect(failure).toBeInstanceOf(OptionsError);
+  expect((failure as OptionsError).detail.problems.length).toBe(3);
 });

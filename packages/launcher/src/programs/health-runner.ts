@@ -1,15 +1,15 @@
 import { isIP } from 'node:net';
+import type { HealthRunnerOptions } from '@tribune/health-runner';
 import {
   accessSpecs,
-  CodedError,
   logJsonSpec,
   optionsJsonSpec,
   tlsSpecs,
   withOptionsJson,
   type OptionSpec,
 } from '@tribune/platform';
-import type { HealthRunnerOptions } from '../options';
-import type { LoadedDefinitions } from './definition-files';
+import { loadDefinitionFiles, type LoadedDefinitions } from './definition-files';
+import { listOf, pairsOf, refuse, splitAddress, type Program } from './program';
 
 /** Flags of the separate process; each can also be set as `TRIBUNE_<NAME>` in the environment. */
 export const commandLineSpecs = {
@@ -46,10 +46,23 @@ export const commandLineSpecs = {
 
 export type CommandLine = Record<keyof typeof commandLineSpecs, string>;
 
-export class CommandLineError extends CodedError<{ code: 'AGENT_OPTIONS_INVALID'; problems: readonly string[] }> {}
+export const program: Program<keyof CommandLine> = {
+  specs: commandLineSpecs,
+  async translate(flags, logger) {
+    const options = runnerOptionsOf(flags, await loadDefinitionFiles(flags['config-dir'], logger));
+    return {
+      admin: splitAddress(flags['admin-address']),
+      neighbours: { 'raft-core': listOf(flags['state-address']).join() },
+      token: flags['service-token'],
+      program: { options: { 'health-runner': options }, listensAt: flags['grpc-address'] },
+      settings: () => ({ nodeName: options.node.node, datacenter: options.node.datacenter }),
+    };
+  },
+  started: ({ pieces, admin }) => ['health runner is ready', { grpcPort: pieces, adminPort: admin }],
+};
 
-/** Throws a CommandLineError with all invalid flags. */
-export function runnerOptionsOf(flags: CommandLine, { services, checks }: LoadedDefinitions): HealthRunnerOptions {
+/** Throws with all invalid flags. */
+function runnerOptionsOf(flags: CommandLine, { services, checks }: LoadedDefinitions): HealthRunnerOptions {
   const problems: string[] = [];
   const updateIntervalMs = Number(flags['check-update-interval-ms']);
   if (!(updateIntervalMs >= 0)) problems.push('--check-update-interval-ms must be a number of milliseconds, 0 or more');
@@ -61,15 +74,15 @@ export function runnerOptionsOf(flags: CommandLine, { services, checks }: Loaded
   }
   if (!['true', 'false'].includes(flags['await-definitions']))
     problems.push('--await-definitions must be true or false');
-  if (problems.length > 0) throw new CommandLineError({ code: 'AGENT_OPTIONS_INVALID', problems }, problems.join('\n'));
+  refuse(problems);
   const flagged: HealthRunnerOptions = {
     node: {
       id: flags['node-id'],
       node: flags.node,
       address: flags.address,
       datacenter: flags.datacenter,
-      taggedAddresses: { ...ownAddresses(flags.address), ...pairsOf(flags['tagged-addresses']) },
-      meta: pairsOf(flags['node-meta']),
+      taggedAddresses: { ...ownAddresses(flags.address), ...pairsOf(listOf(flags['tagged-addresses'])) },
+      meta: pairsOf(listOf(flags['node-meta'])),
     },
     awaitDefinitions: flags['await-definitions'] === 'true',
     ...(flags['data-dir'] === '' ? {} : { dataDir: flags['data-dir'] }),
@@ -91,19 +104,4 @@ export function runnerOptionsOf(flags: CommandLine, { services, checks }: Loaded
 function ownAddresses(address: string): Record<string, string> {
   const family = isIP(address) === 6 ? 'ipv6' : 'ipv4';
   return { lan: address, [`lan_${family}`]: address, wan: address, [`wan_${family}`]: address };
-}
-
-const pairsOf = (list: string): Record<string, string> =>
-  Object.fromEntries(listOf(list).map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
-
-/** The items of a list separated by commas. */
-export const listOf = (list: string): string[] =>
-  list
-    .split(',')
-    .map((item) => item.trim())
-    .filter((item) => item !== '');
-
-export function splitAddress(address: string): { readonly host: string; readonly port: number } {
-  const colon = address.lastIndexOf(':');
-  return { host: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }

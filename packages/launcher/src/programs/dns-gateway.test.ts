@@ -1,7 +1,6 @@
-import { readOptions } from '@tribune/platform';
-import { commandLineSpecs, readCommandLine } from './command-line';
-import { dnsGatewayDefaults, dnsSettingsDefaults } from './options';
-import { OptionsInvalid, validateDnsOptions } from './options-validation';
+import { dnsGatewayDefaults } from '@tribune/dns-gateway';
+import { readOptions, type OptionsError } from '@tribune/platform';
+import { commandLineSpecs, readCommandLine } from './dns-gateway';
 
 const read = (...argv: string[]) => readCommandLine(readOptions(commandLineSpecs, argv, {}));
 
@@ -31,7 +30,7 @@ describe('the command line', () => {
       ...{ nodeTtl: 10, serviceTtl: { web: 60, '*': 5 }, onlyPassing: true, enableTruncate: true, udpAnswerLimit: 5 },
       ...{ aRecordLimit: 7, disableCompression: true, enableAdditionalNodeMetaTxt: false, recursorStrategy: 'random' },
       ...{ recursors: ['10.0.0.9', '[fd00::1]:53'], recursorTimeoutMs: 500, translateWanAddrs: true },
-      soa: { ...dnsSettingsDefaults.soa, minTtl: 30 },
+      soa: { ...dnsGatewayDefaults.settings.soa, minTtl: 30 },
       locality: { region: 'eu', zone: 'a' },
     });
   });
@@ -41,7 +40,7 @@ describe('the command line', () => {
     try {
       read('--dns-address=nowhere', '--node-ttl=soon', '--only-passing=perhaps', '--soa-retry=-1');
     } catch (thrown) {
-      problems = (thrown as OptionsInvalid).detail.problems;
+      problems = (thrown as OptionsError).detail.problems;
     }
     expect(problems).toEqual([
       '--dns-address: "nowhere" is not host:port',
@@ -50,20 +49,4 @@ describe('the command line', () => {
       '--only-passing: "perhaps" is not one of true, false',
     ]);
   });
-});
-
-it('options that cannot be are refused with field, value and rule', () => {
-  const settings = { ...dnsSettingsDefaults, nodeTtl: -1, recursors: ['x'], udpAnswerLimit: 0.5, recursorTimeoutMs: 0 };
-  const bounds = { ...dnsGatewayDefaults.bounds, waitingMax: 0 };
-  const wrong = { ...dnsGatewayDefaults, domain: 'a..b', addresses: ['localhost'], port: 70_000, settings, bounds };
-  expect(validateDnsOptions(wrong)).toEqual([
-    'domain: "a..b" is not a domain name',
-    'addresses: "localhost" is not an IP address',
-    'port: 70000 is not between 0 and 65535',
-    'bounds.waitingMax: 0 is not a positive whole number',
-    'nodeTtl: -1 is not a whole number of seconds',
-    'udpAnswerLimit: 0.5 is not a whole number',
-    'recursorTimeoutMs: 0 is not positive',
-    'recursors: "x" is not an IP address with or without a port',
-  ]);
 });

@@ -1,6 +1,11 @@
+import { spawnSync } from 'node:child_process';
+import { join as joinPath } from 'node:path';
 import type { Member } from '@tribune/model';
 import { connectMembership } from '@tribune/protocol';
 import { GossipProcess, until } from './gossip-process';
+
+const warning = (name: string): string =>
+  `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=FOLDER' instead, which reads the configuration of the agent.\n`;
 
 const isIn = (name: string, status: string) => (members: readonly Member[]) =>
   members.some((member) => member.name === name && member.status === status);
@@ -35,16 +40,27 @@ describe('gossip as a separate process', () => {
     const wrong = new GossipProcess(`--name=${'a'.repeat(256)}`, '--encrypt=c2hvcnQ=', '--wan-port=99999');
     const profile = new GossipProcess('--name=a', '--profile=fast', '--tags=x');
     expect(await unknown.exited).toBe(1);
-    expect(unknown.errors).toBe('unknown argument --colour=red\n');
+    expect(unknown.errors).toBe(`${warning('gossip')}unknown argument --colour=red\n`);
     expect(await wrong.exited).toBe(1);
     expect(wrong.errors.trim().split('\n')).toEqual([
+      warning('gossip').trim(),
       expect.stringMatching(/^name "a+": 1 to 255 bytes/),
       'encryptKey: key size must be 16, 24 or 32 bytes',
       expect.stringMatching(/^wan.port 99999: /),
     ]);
     expect(await profile.exited).toBe(1);
     expect(profile.errors).toBe(
-      '--profile fast: must be one of lan, brisk, wan, local\n--tags x: must be name=value\n',
+      `${warning('gossip')}--profile fast: must be one of lan, brisk, wan, local\n--tags x: must be name=value\n`,
     );
   });
 });
+
+test.each(['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway'])(
+  'dist/main.js of the package %s is its program',
+  (name) => {
+    const main = joinPath(__dirname, '../..', name, 'dist/main.js');
+    const { status, stderr } = spawnSync(process.execPath, [main, '--colour=red'], { encoding: 'utf8', env: {} });
+    expect(status).toBe(1);
+    expect(stderr).toContain(`${warning(name)}unknown argument --colour=red\n`);
+  },
+);

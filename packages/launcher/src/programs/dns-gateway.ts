@@ -1,7 +1,9 @@
 import { LOG_LEVELS, logJsonSpec, parseGoDuration, tlsSpecs, type LogLevel, type OptionSpec } from '@tribune/platform';
 import { parseLocality } from '@tribune/model';
-import { OptionsInvalid } from './options-validation';
-import { dnsGatewayDefaults, dnsSettingsDefaults, type DnsGatewayOptions, type SoaSettings } from './options';
+import { dnsGatewayDefaults, type DnsGatewayOptions } from '@tribune/dns-gateway';
+import { listOf, refuse, type Program } from './program';
+
+const dnsSettingsDefaults = dnsGatewayDefaults.settings;
 
 /** Flags of the gateway alone; each also `TRIBUNE_…` in the environment. The names are those of Consul's `dns_config`. */
 export const commandLineSpecs = {
@@ -44,6 +46,25 @@ export const commandLineSpecs = {
 
 export type Flags = Record<keyof typeof commandLineSpecs, string>;
 
+export const program: Program<keyof Flags> = {
+  specs: commandLineSpecs,
+  translate(flags) {
+    const { gateway, admin, catalogAddress } = readCommandLine(flags);
+    return {
+      admin,
+      neighbours: { 'catalog-api': catalogAddress },
+      program: { options: { 'dns-gateway': gateway }, listensAt: flags['grpc-address'] },
+      settings: ({ accessControl }) => ({
+        accessControl: { ...accessControl, tokens: { ...accessControl.tokens, dns: flags['dns-token'] } },
+      }),
+    };
+  },
+  started: ({ dns, admin }, { pieces }) => [
+    'dns-gateway is up',
+    { dnsPort: dns, adminPort: admin, catalog: pieces.addresses['catalog-api'] },
+  ],
+};
+
 export interface CommandLine {
   readonly gateway: DnsGatewayOptions;
   readonly admin: { readonly host: string; readonly port: number };
@@ -51,11 +72,11 @@ export interface CommandLine {
   readonly logLevel: LogLevel;
 }
 
-/** All problems at once, as {@link OptionsInvalid}. The gateway checks the ranges itself. */
+/** All problems at once. The gateway checks the ranges itself. */
 export function readCommandLine(flags: Flags): CommandLine {
   const read = new FlagReader(flags);
   const dns = flags['dns-address'] === '' ? { host: '', port: 0 } : read.address('dns-address');
-  const soa: SoaSettings = {
+  const soa = {
     refresh: read.number('soa-refresh'),
     retry: read.number('soa-retry'),
     expire: read.number('soa-expire'),
@@ -88,15 +109,9 @@ export function readCommandLine(flags: Flags): CommandLine {
   };
   const admin = read.address('admin-address');
   const logLevel = read.oneOf('log-level', LOG_LEVELS);
-  if (read.problems.length > 0) throw new OptionsInvalid(read.problems);
+  refuse(read.problems);
   return { gateway, admin, catalogAddress: flags['catalog-address'], logLevel };
 }
-
-const listOf = (text: string): string[] =>
-  text
-    .split(',')
-    .map((part) => part.trim())
-    .filter((part) => part !== '');
 
 /** Reads values and collects the problems. */
 class FlagReader {

@@ -1,7 +1,6 @@
 import {
   accessOptions,
   accessSpecs,
-  CodedError,
   LOG_LEVELS,
   logJsonSpec,
   optionsJsonSpec,
@@ -12,9 +11,11 @@ import {
   type LogLevel,
   type OptionSpec,
 } from '@tribune/platform';
-import { catalogApiDefaults, type CatalogApiOptions, type HttpAddress, type SecureListener } from '../http/options';
+import { catalogApiDefaults, type CatalogApiOptions } from '@tribune/catalog-api';
+import type { AgentConfig, ListenAddress } from '../config/agent-config';
+import { refuse, splitAddress, type Program } from './program';
 
-/** Flags of the standalone front end; also as `TRIBUNE_<NAME>` in the environment. */
+/** Flags of the front end; also as `TRIBUNE_<NAME>` in the environment. */
 export const commandLineSpecs = {
   node: { help: 'name of the node that sessions belong to by default' },
   'node-id': { help: 'UUID of the node', default: '' },
@@ -55,7 +56,59 @@ export const commandLineSpecs = {
 
 export type Flags = Record<keyof typeof commandLineSpecs, string>;
 
-export class CommandLineError extends CodedError<{ code: 'COMMAND_LINE_INVALID'; problems: readonly string[] }> {}
+export const program: Program<keyof Flags> = {
+  specs: commandLineSpecs,
+  translate(flags) {
+    const line = readCommandLine(flags);
+    return {
+      admin: line.admin,
+      neighbours: {
+        ...{ gossip: flags['membership-address'], 'raft-core': line.servers.join() },
+        ...{ 'health-runner': flags['agent-address'], 'dns-gateway': flags['dns-gateway-address'] },
+      },
+      token: line.access?.serviceSecret,
+      program: {
+        options: { 'catalog-api': line.api },
+        ...{ listensAt: flags['agents-address'], proxiesAt: flags['xds-address'], controlAt: flags['control-address'] },
+        readsOnDemand: line.topics === 'on-demand',
+      },
+      settings: (defaults) => ({
+        ...nodeOf(line.api),
+        ...listenersOf(flags, line.api, defaults),
+        accessControl: accessControlOf(flags, line, defaults),
+      }),
+    };
+  },
+  started: ({ http, grpc, admin }) => ['front end started', { httpPort: http, grpcPort: grpc, adminPort: admin }],
+};
+
+const nodeOf = (api: CatalogApiOptions): Partial<AgentConfig> => ({
+  mode: api.server ? 'server' : 'client',
+  ...{ nodeName: api.nodeName, segment: api.segment ?? '', rpcHoldTimeoutMs: api.leaderHoldMs },
+  ...{ datacenter: api.datacenter, primaryDatacenter: api.primaryDatacenter ?? api.datacenter },
+  dnsDomain: api.dnsDomains[0] ?? 'consul',
+});
+
+function listenersOf(flags: Flags, api: CatalogApiOptions, defaults: AgentConfig): Partial<AgentConfig> {
+  const { https, grpc } = api.secure ?? {};
+  const own = flags['grpc-address'];
+  return {
+    ...{ http: api.http, https: https?.addresses ?? [], grpcTls: grpc?.addresses ?? [] },
+    grpc: [own.startsWith('unix:') ? { path: own.slice('unix:'.length) } : splitAddress(own)],
+    tls: { ...defaults.tls, ...(https && { https: https.tls }), ...(grpc && { grpc: grpc.tls }) },
+    grpcKeepalive: api.grpcKeepalive,
+    limits: { ...defaults.limits, grpc_max_conns_per_client: api.grpcConnectionsPerClientMax ?? 0 },
+  };
+}
+
+const accessControlOf = (flags: Flags, { access }: CommandLine, { accessControl }: AgentConfig) => ({
+  ...{ ...accessControl, ...access, isEnabled: access !== undefined },
+  tokens: {
+    ...accessControl.tokens,
+    ...{ default: flags['default-token'], agent: flags['agent-token'], dns: flags['dns-token'] },
+    ...{ replication: flags['replication-token'], agent_recovery: flags['recovery-token'] },
+  },
+});
 
 export interface CommandLine {
   readonly api: CatalogApiOptions;
@@ -66,7 +119,7 @@ export interface CommandLine {
   readonly logLevel: LogLevel;
 }
 
-function httpsOf(flags: Flags, addresses: readonly HttpAddress[], isVerified: boolean): SecureListener {
+function httpsOf(flags: Flags, addresses: readonly ListenAddress[], isVerified: boolean) {
   const tls = tlsSettingsOf(flags);
   return { addresses, tls: { ...tls, verifyIncoming: tls.verifyIncoming && isVerified } };
 }
@@ -85,7 +138,7 @@ export function readCommandLine(flags: Flags): CommandLine {
     return { host: match?.[1]?.replace(/^\[|\]$/g, '') ?? '', port: Number(match?.[2] ?? 0) };
   };
   const listed = (name: keyof Flags): string[] => flags[name].split(',').map((part) => part.trim());
-  const listeners = (name: 'http-address' | 'https-address'): readonly HttpAddress[] =>
+  const listeners = (name: 'http-address' | 'https-address'): readonly ListenAddress[] =>
     listed(name).map((text) => (text.startsWith('unix:') ? { path: text.slice('unix:'.length) } : address(name, text)));
   const http = listeners('http-address');
   const verifiesHttps = oneOf('https-verify-incoming', ['true', 'false']) === 'true';
@@ -115,6 +168,6 @@ export function readCommandLine(flags: Flags): CommandLine {
     logLevel: oneOf('log-level', LOG_LEVELS),
   };
   if (line.access && line.topics !== 'all') problems.push('--view must be all with access control');
-  if (problems.length > 0) throw new CommandLineError({ code: 'COMMAND_LINE_INVALID', problems }, problems.join('\n'));
+  refuse(problems);
   return line;
 }

@@ -1,6 +1,6 @@
-import { readOptions } from '@tribune/platform';
-import { autopilotDefaults } from '../leader-duties/autopilot-settings';
-import { CommandLineError, commandLineSpecs, readCommandLine } from './command-line';
+import { OptionsError, readOptions } from '@tribune/platform';
+import { autopilotDefaults } from '@tribune/raft-core';
+import { commandLineSpecs, readCommandLine } from './raft-core';
 
 const read = (...argv: string[]) => readCommandLine(readOptions(commandLineSpecs, argv, {}));
 
@@ -42,7 +42,7 @@ describe('the command line of a server', () => {
     [['--admin-address', '8310'], '--admin-address is "8310"'],
     [['--log-level', 'loud'], '--log-level is "loud"'],
   ])('refuses %j', (argv, problem) => {
-    expect(() => read('--node', 'n1', ...argv)).toThrow(CommandLineError);
+    expect(() => read('--node', 'n1', ...argv)).toThrow(OptionsError);
     expect(() => read('--node', 'n1', ...argv)).toThrow(problem);
   });
 

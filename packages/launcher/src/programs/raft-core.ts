@@ -1,17 +1,23 @@
 import {
   accessOptions,
   accessSpecs,
-  CodedError,
   LOG_LEVELS,
   logJsonSpec,
   optionsJsonSpec,
+  systemRandom,
   tlsSpecs,
   withOptionsJson,
   type LogLevel,
   type OptionSpec,
 } from '@tribune/platform';
-import { autopilotDefaults, autopilotFromJson, type AutopilotSettings } from '../leader-duties/autopilot-settings';
-import { validateServerOptions, type RaftServerOptions } from '../server/options';
+import {
+  autopilotDefaults,
+  autopilotFromJson,
+  serverId,
+  validateServerOptions,
+  type RaftServerOptions,
+} from '@tribune/raft-core';
+import { refuse, type Program } from './program';
 
 /** Flags of the process; each can also be set as `TRIBUNE_…` in the environment. */
 export const commandLineSpecs = {
@@ -49,7 +55,23 @@ export const commandLineSpecs = {
 
 export type Flags = Record<keyof typeof commandLineSpecs, string>;
 
-export class CommandLineError extends CodedError<{ code: 'COMMAND_LINE_INVALID'; problems: readonly string[] }> {}
+export const program: Program<keyof Flags> = {
+  specs: commandLineSpecs,
+  async translate(flags) {
+    const { server, admin, membershipAddress, frontEndAddress, id: given } = readCommandLine(flags);
+    const id = await serverId(given, server.dataDir, systemRandom);
+    return {
+      admin,
+      neighbours: { gossip: membershipAddress, 'catalog-api': frontEndAddress },
+      program: { options: { 'raft-core': { ...server, id } }, proxiesAt: frontEndAddress },
+      settings: () => ({ nodeId: id, nodeName: server.nodeName, datacenter: server.datacenter }),
+    };
+  },
+  started: ({ serverRpc, admin }, { nodeId, nodeName }) => [
+    'raft-core started',
+    { id: nodeId, node: nodeName, rpcPort: serverRpc, adminPort: admin },
+  ],
+};
 
 export interface CommandLine {
   /** Without the id, which may have to be read from the data directory. */
@@ -75,7 +97,7 @@ export function readCommandLine(flags: Flags): CommandLine {
     if (flags[flag] === '' || Number.isNaN(value)) problems.push(`--${flag} is "${flags[flag]}", must be a number`);
     return value;
   };
-  const autopilot = (): AutopilotSettings => {
+  const autopilot = (): RaftServerOptions['autopilot'] => {
     try {
       return autopilotFromJson(flags.autopilot, autopilotDefaults);
     } catch {
@@ -109,7 +131,7 @@ export function readCommandLine(flags: Flags): CommandLine {
   };
   const server = withOptionsJson(flagged, flags.options);
   if (problems.length === 0) problems.push(...validateServerOptions({ ...server, id: flags.id || 'to be made' }));
-  if (problems.length > 0) throw new CommandLineError({ code: 'COMMAND_LINE_INVALID', problems }, problems.join('\n'));
+  refuse(problems);
   return {
     server,
     id: flags.id,

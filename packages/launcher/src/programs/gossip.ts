@@ -1,6 +1,6 @@
+import { PROFILES, type GossipOptions, type ProfileName } from '@tribune/gossip';
 import { logJsonSpec, optionsJsonSpec, tlsSpecs, withOptionsJson, type OptionSpec } from '@tribune/platform';
-import { GossipOptionsError, type GossipOptions } from './gossip-options';
-import { PROFILES, type ProfileName } from './profiles';
+import { pairsOf, refuse, splitAddress, type Program } from './program';
 
 /** Flags of gossip as a separate process; each can also be set as `TRIBUNE_<NAME>` in the environment. */
 export const commandLineSpecs = {
@@ -32,18 +32,32 @@ export const commandLineSpecs = {
 
 export type CommandLine = Record<keyof typeof commandLineSpecs, string>;
 
-/** Throws a GossipOptionsError with all invalid flags. */
+export const program: Program<keyof CommandLine> = {
+  specs: commandLineSpecs,
+  translate(flags) {
+    const options = toGossipOptions(flags);
+    return {
+      admin: splitAddress(flags['admin-address']),
+      program: { options: { gossip: options }, listensAt: flags['grpc-address'] },
+      settings: () => ({ nodeName: options.name, leaveOnTerminate: flags['leave-on-stop'] === 'true' }),
+    };
+  },
+  started: ({ serfLan, serfWan, pieces, admin }) => [
+    'gossip is ready',
+    { lanPort: serfLan, wanPort: serfWan, grpcPort: pieces, adminPort: admin },
+  ],
+};
+
+/** Throws with all invalid flags. */
 export function toGossipOptions(flags: CommandLine): GossipOptions {
-  const problems = [...profileProblems(flags.profile), ...tagProblems(flags.tags), ...leaveProblems(flags)];
-  if (problems.length > 0)
-    throw new GossipOptionsError({ code: 'GOSSIP_OPTIONS_INVALID', problems }, problems.join('; '));
+  refuse([...profileProblems(flags.profile), ...tagProblems(flags.tags), ...leaveProblems(flags)]);
   const retryIntervalMs = Number(flags['retry-interval-ms']);
   const flagged: GossipOptions = {
     name: flags.name,
     datacenter: flags.datacenter,
     bindAddress: flags.bind,
     advertiseAddress: flags.advertise,
-    tags: parseTags(flags.tags),
+    tags: pairsOf(list(flags.tags)),
     lan: {
       port: Number(flags['lan-port']),
       ...(Number(flags['advertise-port']) > 0 && { advertisePort: Number(flags['advertise-port']) }),
@@ -67,15 +81,7 @@ export function toGossipOptions(flags: CommandLine): GossipOptions {
   return withOptionsJson(flagged, flags.options);
 }
 
-export function splitAddress(text: string): { host: string; port: number } {
-  const at = text.lastIndexOf(':');
-  return { host: text.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(text.slice(at + 1)) };
-}
-
 const list = (text: string): string[] => text.split(',').filter((item) => item !== '');
-
-const parseTags = (text: string): Record<string, string> =>
-  Object.fromEntries(list(text).map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
 
 const profileProblems = (profile: string): string[] =>
   profile in PROFILES ? [] : [`--profile ${profile}: must be one of ${Object.keys(PROFILES).join(', ')}`];

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeFolder, type Random } from '@tribune/platform';
-import { replaceFile } from '../storage/durable-file';
+import { replaceFile } from './durable-file';
 
 const FILE = 'node-id';
 

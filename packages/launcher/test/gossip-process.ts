@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Member } from '@tribune/model';
 import type { MembershipClient } from '@tribune/protocol';
 
-/** Gossip as a separate process, known by its addresses only. */
+/** The program `gossip`, known by its addresses only. It needs the build. */
 export class GossipProcess {
   output = '';
   errors = '';
@@ -13,7 +13,6 @@ export class GossipProcess {
   private heard: () => void = () => undefined;
 
   constructor(...args: string[]) {
-    const hook = join(__dirname, 'typescript-hook.cjs');
     const anyPort = [
       '--log-json=true',
       '--grpc-address=127.0.0.1:0',
@@ -21,7 +20,7 @@ export class GossipProcess {
       '--lan-port=0',
       '--bind=127.0.0.1',
     ];
-    this.child = spawn(process.execPath, ['-r', hook, join(__dirname, '../src/main.ts'), ...anyPort, ...args]);
+    this.child = spawn(process.execPath, [join(__dirname, '../../../dist/gossip.js'), ...anyPort, ...args]);
     this.child.stdout?.on('data', (chunk: Buffer) => {
       this.output += chunk.toString();
       this.heard();

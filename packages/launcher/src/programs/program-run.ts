@@ -1,0 +1,130 @@
+import {
+  AdminServer,
+  endProcess,
+  eventLoopLag,
+  inSequence,
+  messageOf,
+  Metrics,
+  systemClock,
+  systemRandom,
+  Telemetry,
+  TELEMETRY_DEFAULTS,
+  type LogSource,
+  type Readiness,
+  type Startable,
+} from '@tribune/platform';
+import { connectControl, type ControlApi } from '@tribune/protocol';
+import { AgentTokenStore } from '../access/agent-token-store';
+import type { Composition } from '../agent/composition';
+import { AgentSecurity } from '../agent/security';
+import type { AgentConfig, HostPort } from '../config/agent-config';
+import { connectPieces } from '../pieces/connect-pieces';
+import { securityAt } from '../pieces/piece-channel';
+import { Supervisor } from '../supervisor/supervisor';
+import type { ProgramPorts } from './program';
+
+/** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
+const ANSWER_GRACE_MS = 50;
+
+/** The piece of a program, without what an agent does besides its pieces. */
+export class ProgramRun implements Startable {
+  private readonly security: AgentSecurity;
+  private readonly tokens: AgentTokenStore;
+  private readonly composition: Composition;
+  private readonly supervisor: Supervisor;
+  private readonly admin: AdminServer;
+  private readonly parts: Startable;
+  private isStopping = false;
+
+  constructor(
+    private readonly config: AgentConfig,
+    admin: HostPort,
+    private readonly logger: LogSource,
+  ) {
+    const { here, program } = config.pieces;
+    const ports = { clock: systemClock, random: systemRandom, logger, metrics: new Metrics() };
+    const api = program!.options['catalog-api'];
+    const telemetry = new Telemetry(ports, api?.telemetry ?? TELEMETRY_DEFAULTS);
+    const control = program!.controlAt === '' ? this.ownControl() : this.controlAt(program!.controlAt);
+    this.security = new AgentSecurity(config, logger);
+    this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
+    this.composition = connectPieces({
+      ...{ config, security: this.security, tokens: this.tokens, control, ownControl: control },
+      identity: { nodeId: config.nodeId, dataPath: config.dataDir },
+      ports: { ...ports, telemetry },
+      onFatal: (error) => this.fail(error),
+    });
+    this.supervisor = new Supervisor(this.composition.components, ports);
+    this.admin = new AdminServer(admin, { metrics: ports.metrics, readiness: () => this.readiness() });
+    this.parts = inSequence([
+      eventLoopLag(ports.metrics, here[0]!),
+      this.admin,
+      ...(api ? [telemetry] : []),
+      this.supervisor,
+    ]);
+  }
+
+  get ports(): ProgramPorts {
+    return { ...this.composition.listening(), admin: this.admin.port };
+  }
+
+  /** Rejects with the error of the piece itself, which can list several problems. */
+  start(): Promise<void> {
+    return this.parts.start().catch((error: Error) => Promise.reject(error.cause ?? error));
+  }
+
+  async stop(): Promise<void> {
+    const leaves = this.config.leaveOnTerminate && this.readiness().ready;
+    this.isStopping = true;
+    if (leaves) await this.composition.membership.leave();
+    await this.parts.stop();
+    this.composition.close();
+  }
+
+  reloadCertificates(): void {
+    try {
+      this.security.reload(this.config);
+      this.logger.info('certificates reloaded');
+    } catch (error) {
+      this.logger.error('certificates not reloaded, keeping the previous ones', { reason: messageOf(error) });
+    }
+  }
+
+  private readiness(): Readiness {
+    return this.isStopping ? { ready: false, reason: 'stopping' } : this.supervisor.readiness();
+  }
+
+  /** At once: acknowledged writes are durable, and nothing may be sent after a failed write. */
+  private fail(error: Error): void {
+    this.logger.error('fatal error', { error });
+    process.exit(1);
+  }
+
+  /** `leave` makes gossip leave, and ends this process. */
+  private ownControl(): ControlApi {
+    return {
+      reload: async () => ['this front end has no configuration files: restart it with other flags'],
+      setToken: () => Promise.reject(new Error('this front end takes its tokens from its environment')),
+      leave: async () => {
+        await this.composition.membership.leave();
+        setTimeout(() => void this.stop().then(() => endProcess(0)), ANSWER_GRACE_MS);
+      },
+    };
+  }
+
+  /** That of the agent at `address`. This process uses new tokens, too. */
+  private controlAt(address: string): ControlApi {
+    const ask = <T>(call: (control: ControlApi) => Promise<T>): Promise<T> => {
+      const control = connectControl({ address, security: securityAt(this.config, this.security, address) });
+      return call(control).finally(() => control.close());
+    };
+    return {
+      reload: () => ask((control) => control.reload()),
+      leave: () => ask((control) => control.leave()),
+      setToken: async (name, secret) => {
+        await ask((control) => control.setToken(name, secret));
+        this.tokens.set(name, secret);
+      },
+    };
+  }
+}

@@ -1,0 +1,35 @@
+import { createLogger, readOptions, runService, type LogLevel } from '@tribune/platform';
+import { keepHeapSmall } from '../agent/heap-size';
+import type { PieceName } from '../config/schema/pieces';
+import { configOf, type Program } from './program';
+import { ProgramRun } from './program-run';
+
+const PROGRAMS: Readonly<Record<PieceName, () => unknown>> = {
+  gossip: () => require('./gossip'),
+  'raft-core': () => require('./raft-core'),
+  'health-runner': () => require('./health-runner'),
+  'catalog-api': () => require('./catalog-api'),
+  'dns-gateway': () => require('./dns-gateway'),
+};
+
+/** Runs a piece with the flags and variables of its program, until a signal ends it. */
+export function runProgram(name: PieceName): void {
+  runService(async (onShutdown) => {
+    process.stderr.write(
+      `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=FOLDER' instead, which reads the configuration of the agent.\n`,
+    );
+    const startedUp = keepHeapSmall();
+    const { program } = PROGRAMS[name]() as { readonly program: Program };
+    const flags = readOptions(program.specs);
+    const format = flags['log-json'] === 'true' ? 'json' : 'text';
+    const logger = createLogger({ level: flags['log-level'] as LogLevel, format });
+    const translation = await program.translate(flags, logger);
+    const config = configOf(name, flags, translation);
+    const run = new ProgramRun(config, translation.admin, logger);
+    onShutdown(() => run.stop());
+    process.on('SIGHUP', () => run.reloadCertificates());
+    await run.start();
+    startedUp();
+    logger.info(...program.started(run.ports, config));
+  });
+}

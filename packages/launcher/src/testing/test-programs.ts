@@ -1,0 +1,31 @@
+import { Writable } from 'node:stream';
+import { createLogger, readOptions } from '@tribune/platform';
+import type { PieceName } from '../config/schema/pieces';
+import { configOf, type Program, type ProgramPorts } from '../programs/program';
+import { ProgramRun } from '../programs/program-run';
+
+const destination = new Writable({ write: (_chunk, _encoding, done) => done() });
+
+/** Programs of single pieces, in this process. */
+export class TestPrograms {
+  private readonly running: ProgramRun[] = [];
+
+  /** @param variables without `TRIBUNE_`, in the spelling of flags; those that the program does not have are left out */
+  async start(name: PieceName, variables: Readonly<Record<string, string>>): Promise<ProgramPorts> {
+    const { program } = require(`../programs/${name}`) as { readonly program: Program };
+    const environment = Object.entries({ 'admin-address': '127.0.0.1:0', ...variables })
+      .filter(([flag]) => flag in program.specs)
+      .map(([flag, value]) => [`TRIBUNE_${flag.toUpperCase().replaceAll('-', '_')}`, value] as const);
+    const flags = readOptions(program.specs, [], Object.fromEntries(environment));
+    const logger = createLogger({ level: 'error', format: 'json', destination });
+    const translation = await program.translate(flags, logger);
+    const run = new ProgramRun(configOf(name, flags, translation), translation.admin, logger);
+    this.running.push(run);
+    await run.start();
+    return run.ports;
+  }
+
+  async stop(): Promise<void> {
+    for (const run of this.running.splice(0).reverse()) await run.stop();
+  }
+}
