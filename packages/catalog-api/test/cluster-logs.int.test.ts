@@ -33,6 +33,10 @@ test('the terms of Raft tell who leads and why', async () => {
   ]);
 });
 
+test('without limits, no request was above one', async () => {
+  expect(jsonOf(await ask('GET /v1/operator/limits?local'))).toEqual({ Limits: [], ServersMissing: 0 });
+});
+
 test('each Raft server tells about its own log and disk; one that does not answer is named', async () => {
   const service = new StateService({
     api: () => harness.state,

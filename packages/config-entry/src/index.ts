@@ -65,7 +65,7 @@ export { locationProblem, namespaceProblem, parseQualifiedName, type QualifiedNa
 export type { Entry, FilterProblem, Kind, Stored } from './kind';
 export { isSameName, nameKey, oneNamed } from './name';
 export { KIND_NAMES, kindNamed, relatedServices } from './kinds';
-export { ClientLimits, type LimitedRequest } from './client-limits/client-limits';
+export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits/client-limits';
 export { LIMIT_KINDS } from './client-limits/limit-rules';
 export type { RequestCategory } from './kinds/control-plane-request-limit';
 export { apiGateway, type ApiGateway } from './kinds/api-gateway';

@@ -204,3 +204,4 @@ export {
   nodeMetadataProblem,
   serviceMetadataProblem,
 } from './definitions/metadata-rules';
+export { AI_ROLE_KEY } from './definitions/service-role';

@@ -24,6 +24,8 @@ export interface ClientLimitsCollaborators {
   readonly accessorOf: (token: string) => string | Promise<string>;
 }
 
+export const LIMITED_METRIC = 'tribune_client_limited_total';
+
 /** After a pause, this many seconds' worth of requests may come at once. */
 const BURST_S = 10;
 /** The budget that was not used for the longest time is forgotten, and begins anew. */
@@ -47,7 +49,7 @@ export class ClientLimits {
   constructor(private readonly collaborators: ClientLimitsCollaborators) {
     const { view, metrics = new Metrics() } = collaborators;
     const labels = ['limit', 'op', 'mode'] as const;
-    this.exceeded = metrics.counter('tribune_client_limited_total', 'Requests above a limit of clients', labels);
+    this.exceeded = metrics.counter(LIMITED_METRIC, 'Requests above a limit of clients', labels);
     this.unfollow = view.follow(
       (_revision, deltas) => {
         if (deltas.some((delta) => delta.table === 'entries' && LIMIT_KINDS.includes(delta.row.kind))) this.read();

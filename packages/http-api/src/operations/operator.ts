@@ -291,6 +291,23 @@ const others = operations(COMMON, {
       ),
     ),
   },
+  'GET /v1/operator/limits': {
+    answeredBy: 'servers',
+    summary: 'How many requests were above each limit of clients, at all servers since their start',
+    query: ['dc', parameter('local', 'Only at the server that answers', flag)],
+    answer: json(
+      object({
+        Limits: list(
+          object({
+            Name: described('Of the configuration entry', string),
+            Refused: integer,
+            Permitted: described('Above the limit in a dry run', integer),
+          }),
+        ),
+        ServersMissing: described('Servers that did not answer: their requests are not counted', integer),
+      }),
+    ),
+  },
   'GET /v1/operator/segment': {
     summary: 'The network segments; the default one has an empty name',
     query: ['dc'],

@@ -66,7 +66,7 @@ export const ui = operations({
       list(
         object(
           { ...summary, ConnectedWithProxy: boolean, ConnectedWithGateway: boolean },
-          { ...KIND, ...instanceHealthMembers },
+          { ...KIND, ...instanceHealthMembers, AIRole: schema.described('What it is for AI assistants', string) },
         ),
       ),
     ),

@@ -3,7 +3,7 @@ import type { JsonObject, JsonValue } from '../catalog';
 import type { DefinitionProblem } from './definition-problem';
 
 /** The metadata that tells it: filters find it, and all versions keep it. */
-const KEY = 'ai-role';
+export const AI_ROLE_KEY = 'ai-role';
 
 /** From `ai { role = "mcp-server" }`, as in Consul 2.1. '' for none. */
 function roleOf(ai: JsonValue): string {
@@ -15,7 +15,7 @@ function roleOf(ai: JsonValue): string {
 
 export function withRole(meta: Readonly<Record<string, string>> | null, ai: JsonValue): typeof meta {
   const role = roleOf(ai);
-  return role === '' ? meta : { ...meta, [KEY]: role };
+  return role === '' ? meta : { ...meta, [AI_ROLE_KEY]: role };
 }
 
 export function roleProblems(ai: JsonValue): readonly DefinitionProblem[] {

@@ -3,6 +3,7 @@ import { FeatureGates } from './feature-gates';
 import { FeaturesController } from './features.controller';
 import { GossipLogController } from './gossip-log.controller';
 import { KeyringController } from './keyring.controller';
+import { LimitsController } from './limits.controller';
 import { OperatorController } from './operator.controller';
 import { OperatorService } from './operator.service';
 import { RpcMethodsController } from './rpc-methods.controller';
@@ -16,6 +17,7 @@ export const operatorArea: ModuleMetadata = {
     FeaturesController,
     KeyringController,
     GossipLogController,
+    LimitsController,
     RpcMethodsController,
     SegmentController,
     UsageController,

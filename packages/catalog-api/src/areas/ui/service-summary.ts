@@ -1,10 +1,11 @@
 import { compareUtf8 } from '@tribune/http-api';
-import type { CheckServiceNode, HealthCheck, JsonObject } from '@tribune/model';
+import { AI_ROLE_KEY, type CheckServiceNode, type HealthCheck, type JsonObject } from '@tribune/model';
 import { InstanceHealth } from './instance-health';
 
 /** All instances of a service as one row of the web UI, with the checks of the proxies in front of them. */
 export class ServiceSummary {
   kind = '';
+  aiRole = '';
   datacenter = '';
   instances = 0;
   isNative = false;
@@ -25,6 +26,7 @@ export class ServiceSummary {
     const { node, service, checks } = row;
     this.health.add(row);
     this.kind = service.kind;
+    this.aiRole ||= service.meta?.[AI_ROLE_KEY] ?? '';
     this.datacenter = node.datacenter;
     this.instances++;
     this.isNative ||= service.connectNative;
@@ -95,5 +97,11 @@ export function summaryJson(summary: ServiceSummary, linkedServices = 0): Record
     ConnectNative: summary.isNative,
   };
 }
+
+/** What Consul's summaries lack. */
+export const additionsJson = ({ health, aiRole }: ServiceSummary): object => ({
+  ...health.json,
+  AIRole: aiRole || undefined,
+});
 
 const orNull = <T>(list: readonly T[]): readonly T[] | null => (list.length === 0 ? null : list);

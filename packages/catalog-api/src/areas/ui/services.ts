@@ -4,7 +4,7 @@ import { RowMemo } from '../../http/answers/row-memo';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
 import { healthJson } from '../health/health.json';
 import { gatewayLinks } from '../config-entry/gateways';
-import { ServiceSummaries, summaryJson, type ServiceSummary } from './service-summary';
+import { additionsJson, ServiceSummaries, summaryJson, type ServiceSummary } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
 
 interface ListedService {
@@ -22,7 +22,7 @@ const listedJson = ({ summary, linkedServices, hasProxy, hasGateway }: ListedSer
 
 const listed = new RowMemo<ListedService>(listedJson, (row) => [row]);
 const listedWithHealth = new RowMemo<ListedService>(
-  (row) => ({ ...listedJson(row), ...row.summary.health.json }),
+  (row) => ({ ...listedJson(row), ...additionsJson(row.summary) }),
   (row) => [row],
 );
 

@@ -1,7 +1,7 @@
 import { encodeJson } from '@tribune/http-api';
 import type { ServiceInstance } from '@tribune/model';
 import { instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
-import { destinationOf, ServiceSummary, summaryJson } from '../../ui/service-summary';
+import { additionsJson, destinationOf, ServiceSummary, summaryJson } from '../../ui/service-summary';
 import type { Summary } from './summary';
 
 /** One row for each service with its health, as in `/v1/internal/ui/services`, without what gateways add. */
@@ -29,7 +29,7 @@ export const serviceSummaries: Summary = {
     return encodeJson({
       ...summaryJson(summary),
       ConnectedWithProxy: summary.proxies > 0,
-      ...summary.health.json,
+      ...additionsJson(summary),
     });
   },
   mayRead: (rules, name) => rules.allows('service', 'read', name),

@@ -1,0 +1,31 @@
+import { Controller, Inject } from '@nestjs/common';
+import { LIMITED_METRIC } from '@tribune/config-entry';
+import { OtherServers } from '@tribune/federation';
+import type { Metrics } from '@tribune/platform';
+import type { Call } from '../../http/call';
+import type { CatalogApiOptions } from '../../http/options';
+import { json, type Reply } from '../../http/reply';
+import { Serves } from '../../http/route';
+import { METRICS, OPTIONS } from '../../http/tokens';
+import { allCounts, countsIn, type LimitCounts } from './limit-counts';
+import { checkDatacenter } from '../../http/answers/reads';
+
+/** How many requests were above the limits of clients. Each server counts for itself, so all are asked. */
+@Controller()
+export class LimitsController {
+  constructor(
+    private readonly others: OtherServers,
+    @Inject(METRICS) private readonly metrics: Metrics,
+    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+  ) {}
+
+  @Serves('GET /v1/operator/limits')
+  async counts({ query, caller }: Call): Promise<Reply> {
+    checkDatacenter(query.get('dc'), this.options.datacenter);
+    await caller.require('operator', 'read');
+    const own = countsIn(await this.metrics.readOne(LIMITED_METRIC));
+    if (query.has('local')) return json(own);
+    const others = await this.others.ask('/v1/operator/limits?local', caller);
+    return json(allCounts([own, ...(others as readonly (LimitCounts | undefined)[])]));
+  }
+}
