@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AxeResults } from 'axe-core';
+import type { AxeResults, RunOptions } from 'axe-core';
 import type { Page } from 'playwright-core';
 import { Shop } from './harness/shop';
 
@@ -15,21 +15,30 @@ let shop: Shop;
 let page: Page;
 beforeAll(async () => {
   shop = await Shop.open();
-  page = await shop.tab('overview', 'on-call', { colorScheme: 'light' });
+  await shop.call('PUT /v1/config', { Kind: 'control-plane-request-limit', Name: 'clients', ReadRate: 500 });
+  await shop.call('PUT /v1/config', { Kind: 'key-rules', Name: 'shop', Keys: 'shop/', Schema: { minLength: 1 } });
+  page = await shop.tab('overview');
 });
 afterAll(() => shop.close());
 
-async function barriers(options: object): Promise<readonly string[]> {
-  const { violations } = await page.evaluate<AxeResults>(`axe.run(${JSON.stringify(options)})`);
+/** All rules are run. Describing each element that passes them, and sending that here, would take longer than the rules. */
+async function barriers(options: RunOptions): Promise<readonly string[]> {
+  const run = `axe.run(${JSON.stringify({ ...options, resultTypes: ['violations'] })})`;
+  const violations = await page.evaluate<AxeResults['violations']>(`${run}.then((all) => all.violations)`);
   return violations.map(({ id, nodes }) => `${id} ${nodes.map(({ html }) => html.slice(0, 120)).join(' ')}`);
 }
 
+/** As the switch of the page does it: Firefox cannot pretend that the system has another theme. */
+const chooseTheme = (theme: 'light' | 'dark'): Promise<string> =>
+  page.evaluate((name) => (document.documentElement.dataset.theme = name), theme);
+
 test.each(PAGES)('%s has no barrier', async (path) => {
   const found: string[] = [];
-  await page.emulateMedia({ colorScheme: 'light' });
   await page.goto(`${shop.url}/ui/eu-central/${path}`);
   await page.locator('main h1').waitFor();
-  await page.evaluate(axe);
+  await page.evaluate(`${axe};0`);
+  await page.waitForFunction(() => !document.querySelector('[role=progressbar][aria-label=Loading]'));
+  await chooseTheme('light');
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 });
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
@@ -37,7 +46,7 @@ test.each(PAGES)('%s has no barrier', async (path) => {
     found.push(...(await barriers({})).map((text) => `${width} px: ${text}`));
   }
   // The themes differ only in their colours.
-  await page.emulateMedia({ colorScheme: 'dark' });
+  await chooseTheme('dark');
   found.push(...(await barriers({ runOnly: ['color-contrast'] })).map((text) => `dark: ${text}`));
   expect(found).toEqual([]);
 });
