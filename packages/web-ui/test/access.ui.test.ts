@@ -123,4 +123,17 @@ test('who may not read tokens sees which permission is missing, and can still as
   await page.getByRole('heading', { name: 'Denied' }).waitFor();
 });
 
+test('tokens tell when and from where they were last used', async () => {
+  await shop.call('GET /v1/catalog/nodes', undefined, 'release-pipeline');
+  const page = await shop.tab('access/tokens', 'management');
+  const row = page.locator('[data-row]', { hasText: 'release-pipeline' });
+  await row.getByText('this hour').waitFor();
+  await row.getByRole('link').click();
+  await page.getByText('this hour from 127.0.0.1').waitFor();
+  await page.goBack();
+  await page.getByRole('button', { name: 'Unused for', exact: true }).click();
+  await page.getByRole('button', { name: 'Unused for 30 days' }).click();
+  await page.getByText('No token has been unused for so long.').waitFor();
+});
+
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

@@ -98,6 +98,17 @@ test('a failure is one event, and a drag over the chart chooses the time for all
   await page.locator('main li li', { hasText: 'passing → critical' }).first().waitFor();
 });
 
+test('a time that is chosen by a word stays on the next page', async () => {
+  const page = await shop.tab('events');
+  await page.getByRole('button', { name: 'Other time' }).click();
+  await page.getByRole('button', { name: 'Yesterday' }).click();
+  const chosen = page.getByRole('button', { name: /00:00 – .*00:00/ });
+  await chosen.waitFor();
+  await page.getByRole('link', { name: 'Overview' }).first().click();
+  await page.getByRole('link', { name: 'What has changed in this time' }).waitFor();
+  await chosen.waitFor();
+});
+
 test('a token that may read one service takes five clicks, and works', async () => {
   const page = await shop.tab('overview', 'management');
   await page.getByRole('link', { name: 'Access' }).first().click();
@@ -118,6 +129,7 @@ test('a token that may read one service takes five clicks, and works', async () 
 test('who may not see services is told so, not that there are none', async () => {
   const page = await shop.tab('overview', 'none');
   await page.getByText('Sign in to see services').waitFor();
+  await page.getByText('None that your token may see').waitFor();
   expect(await page.getByText('Nothing is registered yet').count()).toBe(0);
   const Rules = 'service "orders-web" { policy = "read" }';
   const { ID } = await shop.call<{ ID: string }>('PUT /v1/acl/policy', { Name: 'blind', Rules });

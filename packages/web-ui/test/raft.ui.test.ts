@@ -1,13 +1,16 @@
 import { Shop } from './harness/shop';
 
 let shop: Shop;
-beforeAll(async () => void (shop = await Shop.open()));
+beforeAll(
+  async () => void (shop = await Shop.open('autopilot { redundancy_zone_tag = "zone" } node_meta { zone = "a" }')),
+);
 afterAll(() => shop.close());
 
 test('the servers, how writes go, and a snapshot that can be restored', async () => {
   const page = await shop.tab('raft', 'management');
   await page.getByText('The only server is healthy.').waitFor();
   await page.locator('[data-row]', { hasText: 'leader' }).getByText('up to date').waitFor();
+  await page.locator('[data-row]', { hasText: 'leader' }).getByText('zone a').waitFor();
   await shop.call('PUT /v1/kv/shop/x', 'x');
   for (const title of ['Commit time, 99 %', 'Disk sync, 99 %'])
     await page
@@ -22,6 +25,17 @@ test('the servers, how writes go, and a snapshot that can be restored', async ()
   expect(await download.failure()).toBeNull();
   await page.goto(`${shop.url}/ui/eu-central/overview`);
   await page.getByRole('link', { name: /^Last snapshot.* ago$/ }).waitFor();
+});
+
+test('a snapshot that the schedule has missed is told with the reason', async () => {
+  const page = await shop.tab('raft', 'management');
+  await page.getByText('None. snapshot_agent in the configuration').waitFor();
+  const Check = { Name: 'Consul Snapshot Agent Saving Snapshots', ServiceID: 'consul-snapshot' };
+  await shop.call('PUT /v1/catalog/register', {
+    ...{ Node: 'backup', Address: '10.9.0.3', Service: { Service: 'consul-snapshot' } },
+    Check: { ...Check, Status: 'critical', Output: 'the bucket is full' },
+  });
+  await page.getByText('A snapshot is missing: the bucket is full').waitFor();
 });
 
 test('a token without operator:read sees which rule is missing', async () => {

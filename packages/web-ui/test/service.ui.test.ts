@@ -207,4 +207,40 @@ test('without service:read the page does not tell whether the service exists', a
   }
 });
 
+test('named ports have their own intentions, and instances of the own zone come first', async () => {
+  const Ports = [
+    { Name: 'http', Port: 9_000, Default: true },
+    { Name: 'admin', Port: 9_001 },
+  ];
+  for (const Zone of ['a', 'b'])
+    await shop.call('PUT /v1/catalog/register', {
+      ...{ Node: `in-${Zone}`, Address: '10.9.0.1', Locality: { Region: 'eu', Zone } },
+      Service: { ID: `ledger-${Zone}`, Service: 'ledger', Ports },
+    });
+  await shop.call('PUT /v1/connect/intentions/exact?source=cart&destination=ledger:admin', { Action: 'deny' });
+  const page = await shop.tab('services/ledger/details', 'management');
+  for (const text of ['admin: 9001', 'eu/a']) await page.getByText(text).waitFor();
+  await page.locator('main').getByRole('link', { name: 'Intentions' }).click();
+  await page.getByRole('table', { name: 'Calls to ledger:admin' }).getByText('deny').waitFor();
+  await page.getByRole('link', { name: 'Answers' }).click();
+  await button(page, 'HTTP').click();
+  await button(page, 'Own zone first').click();
+  await button(page, 'Callers in eu/b').click();
+  await page.locator('[data-row]').first().getByText('First for eu/b: the zone eu/b gets 100 %').waitFor();
+  await row(page, 'First for').getByRole('link', { name: 'ledger-b' }).click();
+  for (const text of ['port admin', 'eu/b']) await page.getByText(text, { exact: true }).waitFor();
+});
+
+test('an MCP server is marked, and found by that', async () => {
+  await shop.call('PUT /v1/catalog/register', {
+    ...{ Node: 'tools', Address: '10.9.0.2' },
+    Service: { Service: 'tickets', Meta: { 'ai-role': 'mcp-server' } },
+  });
+  const page = await shop.tab('services');
+  await button(page, 'Kind').click();
+  await button(page, 'MCP server').click();
+  await row(page, 'tickets').getByText('MCP server').waitFor();
+  expect(await page.locator('[data-row]').count()).toBe(1);
+});
+
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

@@ -74,3 +74,14 @@ test('when a token has been deleted, somebody signs in again and goes on with wh
   await page.waitForURL(/kv\/shop\/color\/edit$/);
   await editor.getByText('blueish').waitFor();
 });
+
+test('the value of a key that is not created yet stays while somebody looks elsewhere', async () => {
+  const page = await shop.tab('kv/shop/create');
+  const editor = page.locator('[data-editor] [contenteditable]');
+  await editor.click();
+  await page.keyboard.type('unsaved');
+  await page.getByRole('link', { name: 'Nodes' }).first().click();
+  await page.getByRole('heading', { name: 'Nodes' }).waitFor();
+  await page.goBack();
+  await editor.getByText('unsaved').waitFor();
+});

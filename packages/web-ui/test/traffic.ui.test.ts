@@ -18,7 +18,10 @@ function startMetrics(): Server {
     const isFromCallers = query.includes('consul_destination_service="payments"');
     const ofCallers = [row('source', 'checkout', '212.4'), row('source', 'reviews', '0')];
     const own = [{ metric: {}, value: [0, '250'] }];
-    const result = !isRate ? [] : isFromCallers ? ofCallers : query.includes('public_listener') ? own : [];
+    const limited = query.includes('rate_limited{')
+      ? [{ metric: { consul_source_service: 'tax' }, value: [0, '1204.2'] }]
+      : [];
+    const result = !isRate ? limited : isFromCallers ? ofCallers : query.includes('public_listener') ? own : [];
     answer.setHeader('Content-Type', 'application/json').end(JSON.stringify({ status: 'success', data: { result } }));
   });
 }
@@ -53,4 +56,14 @@ test('the topology tells how many requests there are', async () => {
   await page.getByRole('link', { name: /checkout/ }).click();
   await page.getByText('requests/s').waitFor();
   expect(shop.errors).toEqual([]);
+});
+
+test('the limit of a service tells how many requests its dry run has counted', async () => {
+  const RateLimits = { InstanceLevel: { RequestsPerSecond: 100, DryRun: true } };
+  await shop.call('PUT /v1/config', { Kind: 'service-defaults', Name: 'tax', Protocol: 'http', RateLimits });
+  const page = await shop.tab('limits');
+  const row = page.locator('[data-row]', { hasText: 'tax' });
+  for (const text of ['100 requests', 'dry run', '1,204 in the last hour']) await row.getByText(text).waitFor();
+  await row.getByRole('link').click();
+  await page.getByText('It is a dry run: nothing is refused.').waitFor();
 });

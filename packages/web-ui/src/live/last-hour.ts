@@ -1,7 +1,7 @@
 import type { AnswerTo } from '../api/request';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { minuteOfChange } from '../parts/pulse-bars';
+import { minuteOfChange, UNKNOWN } from '../parts/pulse-bars';
 import { useAnswer } from './answers';
 import { nodeState, serviceState } from './row-state';
 import { nodes, services } from './tables';
@@ -51,8 +51,16 @@ function changesOf(hour: LastHour = {}): ReadonlyMap<string, number> {
 /** When the health of something has changed last, to the minute. */
 export const useChangeTimes = (what: What): ReadonlySignal<ReadonlyMap<string, number>> => useHour(what, changesOf);
 
-/** The runs for {@link Pulse} by name. Services and nodes whose health has not changed are not in it. */
-export const useLastHour = (what: What): ReadonlySignal<ReadonlyMap<string, string>> => useHour(what, pulsesOf);
+export interface Pulses {
+  /** The runs for {@link Pulse}: `UNKNOWN` until the agent has answered, undefined if the health has not changed. */
+  get(name: string): string | undefined;
+  values(): Iterable<string>;
+}
+
+export const NO_ANSWER: Pulses = { get: () => UNKNOWN, values: () => [] };
+
+export const useLastHour = (what: What): ReadonlySignal<Pulses> =>
+  useHour(what, (hour) => (hour ? pulsesOf(hour) : NO_ANSWER));
 
 /** Minutes since the last change, of those that have changed in the last week but not in the last hour. */
 export const useCalm = (what: What): ReadonlySignal<ReadonlyMap<string, number>> => useHour(what, calmOf);

@@ -30,6 +30,7 @@ const SERVICE_ENTRY = /^service-(defaults|router|splitter|resolver|intentions)$/
 
 /** Those that have a page of their own. */
 const MESH_ENTRY = /^(proxy-defaults|mesh|exported-services|jwt-provider)$/;
+const LIMIT_ENTRY = /^(control-plane-request-limit|rate-limit)$/;
 
 /** What an event is about, with the page that shows the difference. */
 export function subjectOf({ Kind, Subject, Name, Revision, Time }: EventRow): Subject {
@@ -60,12 +61,11 @@ export function subjectOf({ Kind, Subject, Name, Revision, Time }: EventRow): Su
     const to = place ? href('access', place, name) : href('access', 'auth-methods');
     return { name: `${kind.slice(4).replace('-', ' ')} ${Name || name}`, icon: 'access', to };
   }
-  if (MESH_ENTRY.test(kind) && settings.connect)
-    return {
-      name: `${kind} ${name}`,
-      icon: 'file',
-      to: `${href('mesh')}?${new URLSearchParams({ entry: kind, name })}&${difference}`,
-    };
+  const entry = `${new URLSearchParams({ entry: kind, name })}&${difference}`;
+  const editedAt = (page: string): Subject => ({ name: `${kind} ${name}`, icon: 'file', to: page + entry });
+  if (MESH_ENTRY.test(kind) && settings.connect) return editedAt(`${href('mesh')}?`);
+  if (LIMIT_ENTRY.test(kind)) return editedAt(`${href('limits')}?`);
+  if (kind === 'key-rules') return editedAt(`${href('kv', '')}?do=rules&`);
   return { name: `${kind} ${Name || name}`, icon: 'file' };
 }
 

@@ -1,6 +1,8 @@
 import type { HealthState } from './health';
 
 export const MINUTES = 60;
+/** The runs of something whose last hour is not known yet. */
+export const UNKNOWN = '';
 
 const STATES: Readonly<Record<string, HealthState>> = {
   '-': 'passing',

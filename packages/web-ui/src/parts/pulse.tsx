@@ -1,4 +1,4 @@
-import { MINUTES, pulseBars } from './pulse-bars';
+import { MINUTES, pulseBars, UNKNOWN } from './pulse-bars';
 
 const STEP = 4;
 const HEIGHTS = { passing: 0, maintenance: 5, warning: 8, critical: 14 } as const;
@@ -15,6 +15,8 @@ export function Pulse({ runs, step = STEP }: PulseProps) {
   const bars = pulseBars(runs);
   const minutes = bars.filter((state) => state === 'warning' || state === 'critical').length * 2;
   const width = (MINUTES / 2) * step;
+  // A flat line would say that all was well.
+  if (runs === UNKNOWN) return <svg class="pulse" width={width} height="16" aria-hidden="true" />;
   return (
     <svg
       class="pulse"

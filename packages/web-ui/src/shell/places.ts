@@ -34,6 +34,7 @@ const ALL: readonly Omit<Place, 'load'>[] = [
   { name: 'gossip', title: 'Gossip', icon: 'gossip', key: 'g', group: 'cluster' },
   { name: 'mesh', title: 'Mesh', icon: 'mesh', key: 'm', group: 'cluster', needs: 'connect' },
   { name: 'peers', title: 'Peers', icon: 'peers', key: 'p', group: 'cluster', needs: 'peering' },
+  { name: 'limits', title: 'Limits', icon: 'limits', key: 'l', group: 'cluster' },
   { name: 'access', title: 'Access', icon: 'access', key: 'a', group: 'cluster', needs: 'acls' },
 ];
 

@@ -40,6 +40,9 @@ const SOURCES: Readonly<Record<Calls, Source>> = {
 
 const SPAN = '[5m]';
 
+/** Requests above the limit of a service, also in a dry run. */
+export const LIMITED_METRIC = 'envoy_inbound_rate_limit_http_local_rate_limit_rate_limited';
+
 interface Question {
   readonly label: string;
   readonly query: string;
@@ -99,6 +102,13 @@ export class PrometheusProvider implements MetricsProvider {
 
   async downstreamRecentSummaryStats(service: string, datacenter: string) {
     return { stats: await this.ask('downstream', service, datacenter) };
+  }
+
+  /** In the last hour, by service. */
+  async limitedRequests(datacenter: string): Promise<Readonly<Record<string, number>>> {
+    const series = `${LIMITED_METRIC}{consul_source_datacenter=${JSON.stringify(datacenter)}}`;
+    const { data } = await this.answer(`sum by (consul_source_service) (increase(${series}[1h]))`);
+    return Object.fromEntries(data.result.map(({ metric, value }) => [groupOf(metric), Math.round(Number(value[1]))]));
   }
 
   private async ask(calls: Calls, service: string, datacenter: string): Promise<Record<string, Stat[]>> {

@@ -37,15 +37,16 @@ const askMetricsServer = (path: string, init: RequestInit = {}): Promise<Respons
     headers: { ...(init.headers as Record<string, string>), 'X-Consul-Token': token.peek()?.secret ?? '' },
   });
 
-/** Nothing where there is no provider, and while it does not answer: traffic is an addition to what the cluster knows. */
-export function useTraffic(service: string, protocol: string): Traffic {
-  const [traffic, setTraffic] = useState(NOTHING);
+/** Undefined where there is no provider, and while it does not answer: traffic is an addition to what the cluster knows. */
+function useProvided<T>(read: (place: string) => Promise<T | undefined>, about: readonly string[]): T | undefined {
+  const [provided, setProvided] = useState<T | undefined>(undefined);
   const place = datacenter.value;
   useEffect(() => {
     let isWanted = true;
     const ask = async (): Promise<void> => {
-      const found = document.hidden ? undefined : await trafficOf(service, place, protocol).catch(() => NOTHING);
-      if (isWanted && found) setTraffic(found);
+      if (document.hidden) return;
+      const found = await read(place).catch(() => undefined);
+      if (isWanted) setProvided(found);
     };
     if (!chosenProvider()) return undefined;
     void ask();
@@ -54,9 +55,19 @@ export function useTraffic(service: string, protocol: string): Traffic {
       isWanted = false;
       clearInterval(timer);
     };
-  }, [service, place, protocol]);
-  return traffic;
+  }, [place, ...about]);
+  return provided;
 }
+
+export const useTraffic = (service: string, protocol: string): Traffic =>
+  useProvided((place) => trafficOf(service, place, protocol), [service, protocol]) ?? NOTHING;
+
+/** Requests above the limits of services in the last hour, by name. Providers of users have no such question. */
+export const useLimitedRequests = (): Readonly<Record<string, number>> | undefined =>
+  useProvided(
+    async (place) => (provider instanceof PrometheusProvider ? provider.limitedRequests(place) : undefined),
+    [],
+  );
 
 async function trafficOf(service: string, place: string, protocol: string): Promise<Traffic> {
   const source = chosenProvider()!;

@@ -21,6 +21,7 @@ export function FolderMenu({ name, isEmpty }: { readonly name: string; readonly 
     <Menu icon="more" look="bare" label="More">
       <a href={withQuery({ do: 'restore' })}>Restore to a moment…</a>
       <a href={withQuery({ do: 'import' })}>Import…</a>
+      <a href={withQuery({ do: 'rules' })}>Rules…</a>
       <button type="button" disabled={isEmpty} onClick={() => void exportFolder(name)}>
         Export
       </button>

@@ -13,12 +13,14 @@ import { createHref } from './kv-place';
 import styles from './kv.module.css';
 import { PendingChanges } from './pending-changes';
 import { RestoreFolder } from './restore-folder';
+import { FolderRules } from './rules/folder-rules';
+import { RulesNote } from './rules/rules-note';
 import { SheetHead } from './sheet-head';
 import { namesIn } from './tree';
 
 const EVENTS = 200;
 
-/** `/ui/<dc>/kv/<folder>/`, with `?do=restore` or `?do=import` */
+/** `/ui/<dc>/kv/<folder>/`, with `?do=restore`, `?do=import` or `?do=rules` */
 export function FolderView({ name }: { readonly name: string }) {
   const keys = useAnswer('GET /v1/kv/{key}', { key: name, keys: true, separator: '/' }).value;
   const events = useAnswer('GET /v1/events', { subject: `key/${name}`, limit: EVENTS }).value;
@@ -47,7 +49,8 @@ export function FolderView({ name }: { readonly name: string }) {
   const changes = events.data?.Events ?? [];
   const task = address.value.query.get('do');
   return (
-    <div class={styles.key}>
+    // An entry has a history of its own beside it.
+    <div class={task === 'rules' ? styles.sheet : styles.key}>
       <section class={styles.sheet}>
         <SheetHead name={name}>
           <ButtonLink to={createHref(name)} icon="plus">
@@ -55,10 +58,12 @@ export function FolderView({ name }: { readonly name: string }) {
           </ButtonLink>
           <FolderMenu name={name} isEmpty={names.length === 0} />
         </SheetHead>
+        {!task && <RulesNote name={name} />}
         {!task && <PendingChanges name={name} />}
         {task === 'restore' && (
           <RestoreFolder key={String(events.data !== undefined)} name={name} latest={changes[0]?.Revision} />
         )}
+        {task === 'rules' && <FolderRules folder={name} />}
         {task === 'import' && <ImportView folder={name} />}
         {!task && (
           <div class={styles.padded}>
@@ -71,7 +76,7 @@ export function FolderView({ name }: { readonly name: string }) {
           </div>
         )}
       </section>
-      <FolderChanges name={name} answer={events} />
+      {task !== 'rules' && <FolderChanges name={name} answer={events} />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { call } from '../../api/request';
 import type { CommandLine } from '../../parts/command-line';
 import { copyText } from '../../parts/copy';
 import { Menu } from '../../parts/menu';
@@ -6,7 +7,7 @@ import { go } from '../../shell/router';
 import { ask } from '../../shell/question';
 import type { Stored } from './draft';
 import { download } from './download';
-import { deleteKey, renameKey, write, type Write } from './entry';
+import { deleteKey, PROPOSED, renameKey, write, type Write } from './entry';
 import { keyHref, lastName } from './kv-place';
 import { ReasonField, TextField } from '../../parts/text-field';
 import { bytesOf, formatOf, shownAs } from './value';
@@ -18,9 +19,10 @@ interface KeyMenuProps {
   readonly watchers: Watchers | undefined;
   /** Why the token may not write. */
   readonly isOff: string | false;
+  readonly needsApproval: boolean;
 }
 
-export function KeyMenu({ name, live, watchers, isOff }: KeyMenuProps) {
+export function KeyMenu({ name, live, watchers, isOff, needsApproval }: KeyMenuProps) {
   const bytes = bytesOf(live.value);
   const off = { disabled: isOff !== false, title: isOff || undefined };
   return (
@@ -40,7 +42,11 @@ export function KeyMenu({ name, live, watchers, isOff }: KeyMenuProps) {
       <button type="button" {...off} onClick={() => askFlags(name, live)}>
         Change flags…
       </button>
-      <button type="button" {...off} onClick={() => askDelete(name, live, watchers)}>
+      <button
+        type="button"
+        {...off}
+        onClick={() => (needsApproval ? askProposeDeletion(name, live) : askDelete(name, live, watchers))}
+      >
         Delete…
       </button>
     </Menu>
@@ -143,6 +149,23 @@ function askDelete(name: string, live: Stored, watchers: Watchers | undefined): 
     async act() {
       await deleteKey(name, live.index, message.value.trim());
       return `Deleted ${name}`;
+    },
+  });
+}
+
+function askProposeDeletion(name: string, live: Stored): void {
+  const message = signal('');
+  ask({
+    title: `Propose to delete ${lastName(name)}?`,
+    text: 'It stays until a second person approves.',
+    facts: [['Key', name]],
+    children: <ReasonField text={message} />,
+    commands: () => [{ name: 'kv propose', flags: { delete: true, message: message.value.trim() }, args: [name] }],
+    verb: 'Propose',
+    async act() {
+      const query = { key: name, delete: true, cas: live.index, message: message.value.trim() } as const;
+      await call('PUT /v1/key-change/propose/{key}', query, new Uint8Array());
+      return PROPOSED;
     },
   });
 }

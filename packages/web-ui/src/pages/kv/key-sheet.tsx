@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { problemOf } from '../../api/problem';
-import { refresh, useAnswer, type Answer } from '../../live/answers';
+import { refresh, type Answer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button } from '../../parts/button';
 import { Choices } from '../../parts/choices';
@@ -13,7 +13,7 @@ import { useShortcuts } from '../../shell/use-shortcuts';
 import { Comparison, verdictOf, type Shown } from './comparison';
 import { ConflictBar } from './conflict-bar';
 import { draftOf, type Stored } from './draft';
-import { propose, readEntry, storedOf, tryWrite, type Entry, type KeyHistory } from './entry';
+import { propose, PROPOSED, readEntry, storedOf, tryWrite, type Entry, type KeyHistory } from './entry';
 import { askFirst } from './first-clients';
 import { GoneKey } from './gone-key';
 import { KeyHint } from './key-hint';
@@ -21,6 +21,8 @@ import { KeyMenu } from './key-menu';
 import { PendingChanges } from './pending-changes';
 import { askRestore, askUndo, type Versioned } from '../../parts/history/restore';
 import { versioned } from './restore-key';
+import { RulesNote } from './rules/rules-note';
+import { useKeyRules } from './rules/use-rules';
 import { SheetHead } from './sheet-head';
 import { useDraft, type Editing } from './use-draft';
 import { bytesOf, problemIn } from './value';
@@ -43,7 +45,7 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
   const { revision } = shown;
   const editing = useDraft(name, live);
   const reason = useSignal('');
-  const { NeedsApproval: needsApproval = false } = useAnswer('GET /v1/key-rules/{key}', { key: name }).value.data ?? {};
+  const { NeedsApproval: needsApproval } = useKeyRules(name);
   const { save, isSaving } = useSaving(name, editing, reason, needsApproval);
   const watchers = useWatchers(name);
   const view = address.value.query.get('view') === 'compare' ? 'compare' : 'edit';
@@ -84,11 +86,12 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
             </Button>
           )
         )}
-        <KeyMenu name={name} live={live} watchers={watchers} isOff={isOff} />
+        <KeyMenu name={name} live={live} watchers={watchers} isOff={isOff} needsApproval={needsApproval} />
       </SheetHead>
       {editing.isInConflict && (
         <ConflictBar editing={editing} live={live} latest={latest} onCompare={() => show('compare')} />
       )}
+      <RulesNote name={name} />
       <PendingChanges name={name} />
       {editing.isChanged && (
         <div class={styles.save}>
@@ -157,7 +160,7 @@ function useSaving(name: string, editing: Editing, reason: { value: string }, ne
         await propose(name, { value: bytesOf(value), flags: base.flags, index: base.index, message });
         editing.restart(draftOf(base));
         reason.value = '';
-        say('A second person has to approve the change');
+        say(PROPOSED);
       } else if (await tryWrite(name, { value: bytesOf(value), flags: base.flags, index: base.index, message })) {
         const stored = storedOf(await readEntry(name));
         // Somebody may have written right after: then this is an old base, and the next answer tells.

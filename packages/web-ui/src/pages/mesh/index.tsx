@@ -1,4 +1,3 @@
-import { signal } from '@preact/signals';
 import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button } from '../../parts/button';
@@ -6,11 +5,9 @@ import { Icon } from '../../parts/icon';
 import { Cell, List } from '../../parts/list';
 import { PageHead } from '../../parts/page-head';
 import { Answered } from '../../parts/state-view';
-import { TextField } from '../../parts/text-field';
-import { ask } from '../../shell/question';
-import { address, go, href, withQuery } from '../../shell/router';
+import { address, href, withQuery } from '../../shell/router';
 import { kindNamed, MESH_KINDS, type ConfigEntry } from '../service/routing/entry';
-import { EntryView } from '../service/routing/entry-view';
+import { askForEntry, EntryPage } from '../service/routing/named-entry';
 import styles from './mesh.module.css';
 
 /** `/ui/<dc>/mesh`: the entries that belong to no service. `?entry=<kind>&name=<name>` edits one. */
@@ -18,27 +15,7 @@ export function Page() {
   const { query } = address.value;
   const kind = MESH_KINDS.find((one) => one.kind === query.get('entry'));
   const name = kind?.only ?? query.get('name');
-  return kind && name ? <OneEntry key={`${kind.kind} ${name}`} kind={kind.kind} name={name} /> : <Entries />;
-}
-
-function OneEntry({ kind, name }: { readonly kind: string; readonly name: string }) {
-  const answer = useAnswer('GET /v1/config/{kind}/{name}', { kind, name }).value;
-  // There is none yet: the editor begins with a template.
-  const isNew = answer.problem?.kind === 'missing';
-  return (
-    <>
-      <PageHead
-        title={kindNamed(kind)?.only ? kind : name}
-        trail={[['Mesh', href('mesh')]]}
-        note={kindNamed(kind)?.title}
-      />
-      {isNew ? (
-        <EntryView kind={kind} name={name} entry={undefined} />
-      ) : (
-        <Answered answer={answer}>{(entry) => <EntryView kind={kind} name={name} entry={entry} />}</Answered>
-      )}
-    </>
-  );
+  return kind && name ? <EntryPage kind={kind.kind} name={name} above={['Mesh', href('mesh')]} /> : <Entries />;
 }
 
 interface Row {
@@ -111,16 +88,9 @@ const Cells = ({ row: { kind, name, entry } }: { readonly row: Row }) => (
   </>
 );
 
-function askForProvider(): void {
-  const name = signal('');
-  ask({
+const askForProvider = (): void =>
+  askForEntry('jwt-provider', {
     title: 'New JWT provider',
     text: 'Intentions name it. You can write its settings next.',
-    children: <TextField label="Name" text={name} placeholder="okta" autofocus />,
-    verb: 'Next',
-    act: async () => {
-      if (name.value.trim() === '') throw new Error('It needs a name.');
-      go(withQuery({ entry: 'jwt-provider', name: name.value.trim() }));
-    },
+    example: 'okta',
   });
-}

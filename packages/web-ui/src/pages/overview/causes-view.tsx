@@ -1,4 +1,4 @@
-import { useChangeTimes } from '../../live/last-hour';
+import { useChangeTimes, type Pulses } from '../../live/last-hour';
 import { shortNode } from '../../live/node-names';
 import { isOut, nodeState, reasonOf, serviceState } from '../../live/row-state';
 import type { NodeRow, ServiceRow } from '../../live/rows';
@@ -21,7 +21,7 @@ const NAMES_SHOWN = 20;
 interface CausesProps {
   readonly services: readonly ServiceRow[];
   readonly nodes: readonly NodeRow[];
-  readonly pulses: ReadonlyMap<string, string>;
+  readonly pulses: Pulses;
 }
 
 /** What is wrong, grouped by what probably explains it. Equal failures are one. */

@@ -1,3 +1,4 @@
+import type { Pulses } from '../../live/last-hour';
 import { serviceState, WORST_FIRST } from '../../live/row-state';
 import type { NodeRow, ServiceRow } from '../../live/rows';
 import type { HealthState } from '../../parts/health';
@@ -21,7 +22,7 @@ export interface Situation {
   readonly services: readonly ServiceRow[];
   readonly failedNodes: readonly NodeRow[];
   /** The last hour of each service whose health has changed. */
-  readonly pulses: ReadonlyMap<string, string>;
+  readonly pulses: Pulses;
   /** What a service calls, as far as that is known. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
 }

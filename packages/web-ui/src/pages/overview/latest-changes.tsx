@@ -1,4 +1,5 @@
 import { useAnswer } from '../../live/answers';
+import { seesAll } from '../../live/permissions';
 import { groupedEvents, type EventGroup } from '../../parts/event-groups';
 import { eventKey, EventGroupLine, nodeAddress } from '../../parts/event-group-line';
 import type { EventRow } from '../../parts/event-line';
@@ -31,7 +32,7 @@ export function LatestChanges() {
       <Answered answer={answer.value}>
         {({ Events, Next }) =>
           Events.length === 0 ? (
-            <p class="quiet">{answer.value.isFiltered ? 'None that your token may see' : 'None yet'}</p>
+            <p class="quiet">{answer.value.isFiltered || !seesAll() ? 'None that your token may see' : 'None yet'}</p>
           ) : (
             <Changes newest={Events} hasMore={Next !== undefined} />
           )

@@ -1,3 +1,4 @@
+import { NO_ANSWER, type Pulses } from '../../live/last-hour';
 import type { NodeRow, ServiceRow } from '../../live/rows';
 import { count, counted } from '../../parts/number';
 import { minutesOfCalm } from '../../parts/pulse-bars';
@@ -18,7 +19,7 @@ interface OpeningProps {
   readonly services: readonly ServiceRow[];
   readonly nodes: readonly NodeRow[];
   /** Of the services whose health has changed in the last hour. */
-  readonly pulses: ReadonlyMap<string, string>;
+  readonly pulses: Pulses;
 }
 
 /** The situation in a sentence, and the numbers behind it. */
@@ -63,7 +64,7 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
         )}
         {hasLeader === false && 'Writes wait until a server leads.'}
         {hasLeader && data && `Writes work, ${quorum(data.FailureTolerance)}.`}
-        {isCalm && <Calm minutes={minutesOfCalm(pulses.values())} />}
+        {isCalm && pulses !== NO_ANSWER && <Calm minutes={minutesOfCalm(pulses.values())} />}
       </p>
     </header>
   );

@@ -26,6 +26,6 @@ test.each<[Partial<Situation>, string]>([
   [{ out: many(2), reduced: ['a'], warning: ['c'] }, 'Two services are out, and one is reduced.'],
   [{ warning: ['a', 'b'] }, 'Two services need a look.'],
   [{ services: 0 }, 'Nothing is registered yet.'],
-  [{ services: 0, seesAll: false }, 'No services that you may see.'],
+  [{ services: 0, seesAll: false }, 'Your token cannot see any services.'],
   [{ services: 1, seesAll: false }, 'All that you may see is well.'],
 ])('%j', (own, expected) => expect(sentence({ ...calm, ...own })).toBe(expected));

@@ -34,7 +34,7 @@ export function sentence(now: Situation): string {
     return warning.length === 1
       ? `${warning[0]} needs a look.`
       : `${capital(inWords(warning.length, 'service'))} need a look.`;
-  if (!now.seesAll) return now.services === 0 ? 'No services that you may see.' : 'All that you may see is well.';
+  if (!now.seesAll) return now.services === 0 ? 'Your token cannot see any services.' : 'All that you may see is well.';
   return now.services === 0 ? 'Nothing is registered yet.' : 'All is well.';
 }
 

@@ -1,31 +1,16 @@
 import type { ComponentChildren } from 'preact';
 import { useAnswer } from '../../live/answers';
-import { missing } from '../../live/permissions';
 import type { NodeRow } from '../../live/rows';
-import { SAVED_SNAPSHOT } from '../../parts/event-line';
 import { count } from '../../parts/number';
 import { NumberList } from '../../parts/number-list';
 import { Section } from '../../parts/section';
-import { Since, spanText } from '../../parts/time';
+import { spanText } from '../../parts/time';
 import { settings } from '../../settings';
 import { href } from '../../shell/router';
+import { useLastSnapshot } from '../raft/last-snapshot';
 import { olderAgents } from './versions';
 
 const EVERY_MS = 300_000;
-
-/** Undefined for a token that may not know it. */
-function useLastSnapshot(): ComponentChildren {
-  const { data, isFiltered } = useAnswer('GET /v1/events', { subject: SAVED_SNAPSHOT, limit: 1 }).value;
-  if (!data || isFiltered || missing('operator', 'read')) return undefined;
-  const [last] = data.Events;
-  return last ? (
-    <>
-      <Since at={last.Time} /> ago
-    </>
-  ) : (
-    'none known'
-  );
-}
 
 /** What somebody has to do one day. Nothing, if there is nothing. */
 export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {

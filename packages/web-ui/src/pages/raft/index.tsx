@@ -9,6 +9,7 @@ import styles from './raft.module.css';
 import { saveSnapshot } from './save-snapshot';
 import { ServerList } from './server-list';
 import { upgradeText } from './server-role';
+import { Snapshots } from './snapshots';
 import { TermList } from './term-list';
 
 /** `/ui/<dc>/raft`: the servers and how writes go. */
@@ -28,6 +29,7 @@ export function Page() {
             <Section title="Servers">
               <ServerList state={state} />
             </Section>
+            <Snapshots />
             <TermList />
           </div>
         )}

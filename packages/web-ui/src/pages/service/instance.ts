@@ -65,8 +65,8 @@ const firstLine = (text: string): string => text.trim().split('\n')[0]!;
 /** What servers write for an order without a reason. */
 const NO_REASON = /This is a default message\.$|it gets no new requests\.$/;
 
-/** The agent's own name for a check says nothing that the page does not say. */
-const NO_NAME = /^Service '.*' check$/;
+/** The agent's own names for checks say nothing that the page does not say. */
+const NO_NAME = /^(Service '.*' check|Serf Health Status)$/;
 const nameOf = ({ Name, CheckID }: Check): string => (NO_NAME.test(Name) ? '' : `${Name || CheckID}: `);
 
 /** `all 3 passing`, or what the worst check says. */

@@ -4,12 +4,12 @@ import { Health } from '../../parts/health';
 import { Cell } from '../../parts/list';
 import { Name } from '../../parts/name';
 import { Pulse } from '../../parts/pulse';
-import { minutesSinceChange } from '../../parts/pulse-bars';
+import { minutesSinceChange, UNKNOWN } from '../../parts/pulse-bars';
 import { Tag, Tags } from '../../parts/tag';
 import { minutesText } from '../../parts/time';
 import { href } from '../../shell/router';
 import { InstanceBars } from './instance-bars';
-import { kindTitle } from './kind-title';
+import { kindOf, kindTitle } from './kind-title';
 import { reasonOf, serviceState } from '../../live/row-state';
 import styles from './services.module.css';
 
@@ -31,7 +31,7 @@ export function ServiceCells({ name, runs, calm }: ServiceCellsProps) {
       <Cell at="lead" to={href('services', name)}>
         <Health state={state} />
         <Name text={name} />
-        {row.Kind && <Tag>{kindTitle(row.Kind)}</Tag>}
+        {kindOf(row) !== 'service' && <Tag>{kindTitle(kindOf(row))}</Tag>}
         {row.Protected && <Tag>protected</Tag>}
       </Cell>
       <Cell at="value">
@@ -42,7 +42,7 @@ export function ServiceCells({ name, runs, calm }: ServiceCellsProps) {
         <Pulse runs={runs} />
       </Cell>
       <Cell at="wide" align="end">
-        <span class="faint" title={minutes === undefined ? 'Not in the last week' : undefined}>
+        <span class="faint" title={minutes === undefined && runs !== UNKNOWN ? 'Not in the last week' : undefined}>
           {minutesText(minutes) || '–'}
         </span>
       </Cell>

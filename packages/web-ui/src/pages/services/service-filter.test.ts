@@ -30,6 +30,14 @@ test('those in trouble come first, then all others by name', () => {
   expect(names({})).toEqual(['payments', 'checkout', 'search', 'accounts', 'basket', 'edge']);
 });
 
+test('of critical services, those with the least left come first', () => {
+  const left = (Name: string, Passing: number): ServiceRow =>
+    row(Name, undefined, { Instances: { Passing, Maintenance: 0, Warning: 0, Critical: 3 - Passing } });
+  const all = [left('a', 2), left('b', 0), left('c', 1), left('d', 0)];
+  const filter = { text: '', state: '', kind: '', tag: '', reason: '' } as const;
+  expect(selectServices(all, filter).map(({ Name }) => Name)).toEqual(['b', 'd', 'c', 'a']);
+});
+
 test.each<[Partial<ServiceFilter>, string[]]>([
   [{ text: 'PAY' }, ['payments']],
   [{ text: 'tag:can pay' }, ['payments']],

@@ -1,6 +1,7 @@
 import type { ServiceRow } from '../../live/rows';
 import type { HealthState } from '../../parts/health';
 import { failureOf, serviceState, WORST_FIRST } from '../../live/row-state';
+import { kindOf } from './kind-title';
 
 export interface ServiceFilter {
   /** Words that all must fit: `pay tag:canary node:worker-17 source:kubernetes`. */
@@ -17,16 +18,23 @@ export interface ServiceFilter {
 export const listedServices = (rows: readonly ServiceRow[]): readonly ServiceRow[] =>
   rows.filter(({ Kind }) => Kind !== 'connect-proxy').sort((a, b) => (a.Name < b.Name ? -1 : 1));
 
-/** @param rows sorted by name. The services that fit: those in trouble first, then by name. */
+/** @param rows sorted by name. The services that fit: the worst first, equal ones by name. */
 export function selectServices(rows: readonly ServiceRow[], filter: ServiceFilter): readonly ServiceRow[] {
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const fitting = rows.filter((row) => fits(row, filter) && words.every((word) => matches(row, word)));
-  return WORST_FIRST.flatMap((state) => fitting.filter((row) => serviceState(row) === state));
+  return WORST_FIRST.flatMap((state) => {
+    const own = fitting.filter((row) => serviceState(row) === state);
+    return state === 'critical' ? own.sort((a, b) => usableShare(a) - usableShare(b)) : own;
+  });
 }
+
+/** Services that are out come before those that are only reduced. */
+const usableShare = ({ Instances, InstanceCount }: ServiceRow): number =>
+  Instances ? (Instances.Passing + Instances.Warning) / Math.max(1, InstanceCount) : 1;
 
 function fits(row: ServiceRow, { state, kind, tag, reason }: ServiceFilter): boolean {
   if (state !== '' && serviceState(row) !== state) return false;
-  if (kind !== '' && (row.Kind || 'service') !== kind) return false;
+  if (kind !== '' && kindOf(row) !== kind) return false;
   if (reason !== '' && failureOf(row).kind !== reason) return false;
   return tag === '' || (row.Tags?.includes(tag) ?? false);
 }
@@ -38,6 +46,6 @@ function matches(row: ServiceRow, word: string): boolean {
   if (field === 'tag') return has(row.Tags, value);
   if (field === 'node') return has(row.Nodes, value);
   if (field === 'source') return has(row.ExternalSources, value);
-  if (field === 'kind') return (row.Kind || 'service').includes(value);
+  if (field === 'kind') return kindOf(row).includes(value);
   return row.Name.toLowerCase().includes(word) || has(row.Tags, word);
 }

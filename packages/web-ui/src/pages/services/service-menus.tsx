@@ -1,7 +1,7 @@
 import { failureOf } from '../../live/row-state';
 import type { ServiceRow } from '../../live/rows';
 import { FilterMenu } from '../../parts/filter-menu';
-import { kindTitle } from './kind-title';
+import { kindOf, kindTitle } from './kind-title';
 
 interface MenuProps {
   readonly rows: readonly ServiceRow[];
@@ -9,7 +9,7 @@ interface MenuProps {
 }
 
 export function KindMenu({ rows, kind, onChange }: MenuProps & { readonly kind: string }) {
-  const kinds = [...new Set(rows.map(({ Kind }) => Kind || 'service'))].sort();
+  const kinds = [...new Set(rows.map(kindOf))].sort();
   return <FilterMenu title="Kind" values={kinds} titleOf={kindTitle} value={kind} onChange={onChange} />;
 }
 

@@ -66,7 +66,7 @@ export function NodeCells({ name, runs, distances, leader, newest }: NodeCellsPr
         {nodeState(row) === 'critical' ? <None /> : <RoundTrip name={name} distances={distances} />}
       </Cell>
       <Cell at="trend">
-        <Pulse runs={runs} />
+        <Pulse runs={runs} step={3} />
       </Cell>
     </>
   );

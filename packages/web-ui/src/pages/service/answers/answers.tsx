@@ -6,6 +6,8 @@ import { FilterMenu } from '../../../parts/filter-menu';
 import { Answered } from '../../../parts/state-view';
 import { settings } from '../../../settings';
 import { address, go, withQuery } from '../../../shell/router';
+import { distinct } from '../../nodes/traits';
+import { localityOf } from '../locality';
 import type { SectionProps } from '../service-page';
 import { AnswerList } from './answer-list';
 import styles from './answers.module.css';
@@ -24,9 +26,10 @@ export function Answers({ service, instances }: SectionProps) {
   const { query } = address.value;
   const way = WAYS.find(({ value }) => value === query.get('way'))?.value ?? 'DNS';
   const [tag, near] = [query.get('tag') ?? '', way.startsWith('HTTP') ? askingNode(query.get('near') ?? '') : ''];
+  const locality = (way.startsWith('HTTP') && query.get('locality')) || undefined;
   const answer = useAnswer('GET /v1/health/service/{service}', {
     ...{ service, explain: true },
-    ...{ tag: tag || undefined, near: near || undefined },
+    ...{ tag: tag || undefined, near: near || undefined, locality },
   });
   const origin = { url: location.origin, host: location.hostname, ports: usePorts(), hasAcls: settings.acls };
   const change = (changes: Readonly<Record<string, string>>): void => go(withQuery(changes), 'replace');
@@ -37,7 +40,16 @@ export function Answers({ service, instances }: SectionProps) {
         <Choices label="Way to ask" choices={WAYS} value={way} onChange={(value) => change({ way: value })} />
         <FilterMenu title="Any tag" values={tags} value={tag} onChange={(value) => change({ tag: value })} />
         {way.startsWith('HTTP') && (
-          <NearestMenu value={query.get('near') ?? ''} onChange={(value) => change({ near: value })} />
+          <>
+            <NearestMenu value={query.get('near') ?? ''} onChange={(value) => change({ near: value })} />
+            <FilterMenu
+              title="Own zone first"
+              values={distinct(instances.map(localityOf))}
+              titleOf={(zone) => `Callers in ${zone}`}
+              value={locality ?? ''}
+              onChange={(value) => change({ locality: value })}
+            />
+          </>
         )}
       </div>
       <Answered answer={answer.value}>
@@ -60,7 +72,7 @@ export function Answers({ service, instances }: SectionProps) {
             {(way !== 'DNS' || DNS) && (
               <>
                 <h2 class={styles.try}>Try it</h2>
-                <Command text={commandFor(way, { service, tag, near, dnsName: DNS?.Name }, origin)} />
+                <Command text={commandFor(way, { service, tag, near, locality, dnsName: DNS?.Name }, origin)} />
               </>
             )}
           </>

@@ -8,8 +8,9 @@ export type ExplainedInstance = Explanation['Instances'][number];
 /** The ways to ask for the instances of a service. */
 export type Way = keyof ExplainedInstance['Included'];
 
-/** Remarks on addresses are about DNS; those on protected instances about all answers without unhealthy ones. */
-const isAbout = (kind: string, way: Way): boolean => way === 'DNS' || (way === 'HTTPPassing' && kind === 'protection');
+/** Remarks on addresses are about DNS; those on protected instances about all answers without unhealthy ones. Those on zones say for whom. */
+const isAbout = (kind: string, way: Way): boolean =>
+  way === 'DNS' || kind === 'locality' || (way === 'HTTPPassing' && kind === 'protection');
 
 /** Why an answer lacks an instance; or, of one that is in it, what else is to know. */
 export function reasonFor({ Included, Reasons }: ExplainedInstance, way: Way): string {
@@ -25,6 +26,8 @@ export interface Question {
   readonly tag: string;
   /** A node: the nearest instances come first. Only HTTP has it. */
   readonly near: string;
+  /** The region and zone of who asks: instances there come first. Only HTTP has it. */
+  readonly locality?: string;
   /** Undefined where the agent has no DNS server. */
   readonly dnsName?: string;
 }
@@ -37,7 +40,7 @@ interface Origin {
 }
 
 /** The command that gives the same answer in a terminal. */
-export function commandFor(way: Way, { service, tag, near, dnsName }: Question, origin: Origin): string {
+export function commandFor(way: Way, { service, tag, near, locality, dnsName }: Question, origin: Origin): string {
   if (way === 'DNS') return `dig @${origin.host} -p ${origin.ports.dns} ${quoted(dnsName ?? service)} SRV`;
   if (way === 'GRPC') {
     const token = origin.hasAcls ? ' -H "x-consul-token: $CONSUL_HTTP_TOKEN"' : '';
@@ -48,6 +51,7 @@ export function commandFor(way: Way, { service, tag, near, dnsName }: Question, 
     ...(way === 'HTTPPassing' ? ['passing'] : []),
     ...(tag === '' ? [] : [`tag=${encodeURIComponent(tag)}`]),
     ...(near === '' ? [] : [`near=${encodeURIComponent(near)}`]),
+    ...(locality ? [`locality=${encodeURIComponent(locality)}`] : []),
   ].join('&');
   const token = origin.hasAcls ? ' -H "X-Consul-Token: $CONSUL_HTTP_TOKEN"' : '';
   return `curl${token} ${quoted(`${origin.url}/v1/health/service/${encodeURIComponent(service)}${query && `?${query}`}`)}`;

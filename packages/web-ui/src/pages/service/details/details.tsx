@@ -7,7 +7,8 @@ import { Tag } from '../../../parts/tag';
 import { settings } from '../../../settings';
 import { datacenter } from '../../../shell/router';
 import { kindTitle } from '../../services/kind-title';
-import type { Instance } from '../instance';
+import { localityOf } from '../locality';
+import { portTexts } from '../ports';
 import type { SectionProps } from '../service-page';
 import styles from './details.module.css';
 import { Gateways, LinkedServices } from './gateways';
@@ -25,7 +26,7 @@ export function Details({ service, instances }: SectionProps) {
       <Section title="Names">
         <Copy text={`${service}.service.${settings.domain}`} />
         <Copy text={`${service}.service.${datacenter.value}.${settings.domain}`} />
-        <Facts facts={[['Kind', kind && kindTitle(kind)]]} />
+        <Facts facts={[['Kind', kindTitle(kind || (services.get(service)?.value.AIRole ?? ''))]]} />
       </Section>
       <Section title="Tags">
         <Values values={tags} all={instances.length} none="No instance has tags." />
@@ -36,7 +37,8 @@ export function Details({ service, instances }: SectionProps) {
       </Section>
       {kind.endsWith('gateway') && <LinkedServices gateway={service} />}
       {services.get(service)?.value.ConnectedWithGateway && <Gateways service={service} />}
-      <Ports instances={instances} />
+      <ValuesSection title="Ports" ofEach={instances.map(({ Service }) => portTexts(Service))} />
+      <ValuesSection title="Zones" ofEach={instances.map((one) => [localityOf(one)].filter(Boolean))} />
     </div>
   );
 }
@@ -62,17 +64,12 @@ const Values = ({ values, all, none }: ValuesProps) =>
     </ul>
   );
 
-/** With their names, if they have some. */
-function portTexts({ Port, Ports }: Instance['Service']): readonly string[] {
-  if (Ports?.length) return Ports.map((one) => `${one.Name}: ${one.Port}`);
-  return Port ? [String(Port)] : [];
-}
-
-function Ports({ instances }: { readonly instances: readonly Instance[] }) {
-  const ports = countedValues(instances.map(({ Service }) => portTexts(Service)));
-  return ports.length === 0 ? null : (
-    <Section title="Ports">
-      <Values values={ports} all={instances.length} none="" />
+/** Left out where no instance has a value. */
+function ValuesSection({ title, ofEach }: { readonly title: string; readonly ofEach: readonly (readonly string[])[] }) {
+  const values = countedValues(ofEach);
+  return values.length === 0 ? null : (
+    <Section title={title}>
+      <Values values={values} all={ofEach.length} none="" />
     </Section>
   );
 }

@@ -2,6 +2,7 @@ import { Copy } from '../../../parts/copy';
 import { Facts } from '../../../parts/facts';
 import { Tags } from '../../../parts/tag';
 import { addressOf, hostAndPort, type Instance } from '../instance';
+import { localityOf } from '../locality';
 import styles from './instance-page.module.css';
 import { LeaseFacts } from './lease-facts';
 import { ProxyFacts } from './proxy-facts';
@@ -14,7 +15,13 @@ export function InstanceFacts({ instance }: { readonly instance: Instance }) {
     <aside class={styles.facts}>
       <h2>Address</h2>
       <Copy text={addressOf(instance)} />
-      <Facts facts={tagged.map(([name, { Address, Port }]) => [name, <code>{hostAndPort(Address, Port)}</code>])} />
+      <Facts
+        facts={[
+          ...tagged.map(([name, { Address, Port }]) => [name, <code>{hostAndPort(Address, Port)}</code>] as const),
+          ...(Service.Ports ?? []).map(({ Name, Port }) => [`port ${Name}`, <code>{Port}</code>] as const),
+          ['zone', localityOf(instance)],
+        ]}
+      />
       <LeaseFacts instance={instance} />
       <ProxyFacts instance={instance} />
       {(Service.Tags ?? []).length > 0 && <h2>Tags</h2>}

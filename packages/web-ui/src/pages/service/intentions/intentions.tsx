@@ -1,6 +1,7 @@
 import { missing } from '../../../live/permissions';
 import { Button } from '../../../parts/button';
 import { Section } from '../../../parts/section';
+import { portServices } from '../ports';
 import type { SectionProps } from '../service-page';
 import { askToEdit } from './edit-rule';
 import styles from './intentions.module.css';
@@ -9,26 +10,14 @@ import { RuleList } from './rule-list';
 import { useDefault, useRules } from './use-rules';
 
 /** The rules for calls to a service and from it, in the order in which they decide. */
-export function Intentions({ service }: SectionProps) {
+export function Intentions({ service, instances }: SectionProps) {
   const to = useRules(service, 'destination');
   const from = useRules(service, 'source').filter(({ SourceName }) => SourceName === service);
   const others = useDefault(service).value.data?.Allowed;
   const hasRuleForAny = to.some(({ SourceName, SourcePeer }) => SourceName === ANY && !SourcePeer);
   return (
     <div class={styles.page}>
-      <Section
-        title={`Calls to ${service}`}
-        aside={
-          <Button
-            icon="plus"
-            writes
-            isOff={missing('intention', 'write', service)}
-            onClick={() => askToEdit({ destination: service })}
-          >
-            New rule
-          </Button>
-        }
-      >
+      <Section title={`Calls to ${service}`} aside={<NewRule destination={service} />}>
         {to.length > 0 && <RuleList label={`Calls to ${service}`} rules={to} others="SourceName" />}
         {!hasRuleForAny && others !== undefined && (
           <p class={styles.default}>
@@ -37,6 +26,9 @@ export function Intentions({ service }: SectionProps) {
           </p>
         )}
       </Section>
+      {portServices(instances).map((port) => (
+        <PortRules key={port} service={service} port={port} />
+      ))}
       {from.length > 0 && (
         <Section title={`Calls from ${service}`}>
           <RuleList label={`Calls from ${service}`} rules={from} others="DestinationName" />
@@ -45,3 +37,26 @@ export function Intentions({ service }: SectionProps) {
     </div>
   );
 }
+
+function PortRules({ service, port }: { readonly service: string; readonly port: string }) {
+  const rules = useRules(port, 'destination').filter(({ DestinationName }) => DestinationName === port);
+  return (
+    <Section title={`Calls to ${port}`} aside={<NewRule destination={port} />}>
+      {rules.length > 0 && <RuleList label={`Calls to ${port}`} rules={rules} others="SourceName" />}
+      <p class={styles.default}>
+        {rules.length > 0 ? 'For other callers,' : 'This port has none of its own:'} the rules of {service} decide.
+      </p>
+    </Section>
+  );
+}
+
+const NewRule = ({ destination }: { readonly destination: string }) => (
+  <Button
+    icon="plus"
+    writes
+    isOff={missing('intention', 'write', destination)}
+    onClick={() => askToEdit({ destination })}
+  >
+    New rule
+  </Button>
+);

@@ -11,7 +11,7 @@ import { ask } from '../../../shell/question';
 import { go, withQuery } from '../../../shell/router';
 import { say } from '../../../shell/toast';
 import { useShortcuts } from '../../../shell/use-shortcuts';
-import { entryIn, entryText, entryTitle, kindNamed, type ConfigEntry } from './entry';
+import { entryIn, entryText, entryTitle, isOfService, kindNamed, type ConfigEntry } from './entry';
 import type { EntryProps } from './entry-view';
 import styles from './routing.module.css';
 
@@ -25,13 +25,13 @@ const close = (): void =>
   go(withQuery({ entry: undefined, name: undefined, view: undefined, revision: undefined, change: undefined }));
 
 /** Edits one entry. Somebody else's change is never overwritten unseen. */
-export function EntryEditor({ name, kind, entry, isHidden }: EntryProps & { readonly isHidden: boolean }) {
+export function EntryEditor({ name, kind, entry, given, isHidden }: EntryProps & { readonly isHidden: boolean }) {
   const { template, resource, title } = kindNamed(kind)!;
   const stored = { text: entry ? entryText(entry) : '', index: entry?.ModifyIndex ?? 0 };
   /** Undefined while nothing is typed: then the editor follows what is stored. */
   const [edit, setEdit] = useKeptState<Edit>(`entry ${kind} ${name}`);
   const base = edit?.base ?? stored;
-  const draft = edit?.text ?? (stored.text || entryText({ Kind: kind, Name: name, ...template }));
+  const draft = edit?.text ?? (stored.text || entryText({ Kind: kind, Name: name, ...given, ...template }));
   /** Ctrl S can come before the next drawing. */
   const typed = useRef(draft);
   typed.current = draft;
@@ -39,7 +39,7 @@ export function EntryEditor({ name, kind, entry, isHidden }: EntryProps & { read
   const [problem, setProblem] = useState('');
   const isOld = stored.index !== base.index;
   const off =
-    missing(resource, 'write', resource === 'mesh' ? '' : name) ||
+    missing(resource, 'write', isOfService(kind) ? name : '') ||
     (isOld && 'Somebody else has changed it. Compare first.');
   const save = async (): Promise<void> => {
     try {

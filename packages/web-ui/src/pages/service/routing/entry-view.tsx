@@ -11,6 +11,8 @@ export interface EntryProps {
   readonly name: string;
   /** As it is stored now. */
   readonly entry: ConfigEntry | undefined;
+  /** What a new one has beside the template of its kind. */
+  readonly given?: object;
 }
 
 /** `?entry=<kind>&view=compare&revision=<of an old version>`, or `&change=<revision>`: an entry to edit, and its versions. */

@@ -8,7 +8,7 @@ interface EntryKind {
   /** What a new one begins with. */
   readonly template: object;
   /** What its writer needs. */
-  readonly resource: 'service' | 'intention' | 'mesh';
+  readonly resource: 'service' | 'intention' | 'mesh' | 'operator';
   /** Of an entry for the whole mesh: there is one. */
   readonly only?: string;
 }
@@ -75,14 +75,37 @@ export const MESH_KINDS: readonly EntryKind[] = [
   },
 ];
 
+/** The kinds that limit requests to the servers. */
+export const LIMIT_KINDS: readonly EntryKind[] = [
+  {
+    kind: 'control-plane-request-limit',
+    title: 'Requests a second of each client at each server. 0 is no limit',
+    template: { Mode: 'permissive', Source: 'address', ReadRate: 500, WriteRate: 50, KV: { WriteRate: 10 } },
+    resource: 'operator',
+  },
+  {
+    kind: 'rate-limit',
+    title: 'Requests a second of all clients together at each server',
+    template: { Config: { ReadRate: 5000, WriteRate: 500 } },
+    ...{ resource: 'operator', only: 'global' },
+  },
+];
+
+export const KEY_RULES: EntryKind = {
+  kind: 'key-rules',
+  title: 'A JSON Schema for values, and whether a second person approves changes',
+  template: { Schema: { type: 'object' }, NeedsApproval: false },
+  resource: 'operator',
+};
+
+export const isOfService = (kind: string): boolean => SERVICE_KINDS.some((one) => one.kind === kind);
+
 export const kindNamed = (kind: string): EntryKind | undefined =>
-  [...SERVICE_KINDS, ...MESH_KINDS].find((one) => one.kind === kind);
+  [...SERVICE_KINDS, ...MESH_KINDS, ...LIMIT_KINDS, KEY_RULES].find((one) => one.kind === kind);
 
 /** `service-router of payments`, `proxy-defaults` */
 export const entryTitle = (kind: string, name: string): string =>
-  kindNamed(kind)?.only === name
-    ? kind
-    : `${kind} ${MESH_KINDS.some((one) => one.kind === kind) ? name : `of ${name}`}`;
+  kindNamed(kind)?.only === name ? kind : `${kind} ${isOfService(kind) ? `of ${name}` : name}`;
 
 /** Set by the server. */
 const OF_SERVER = new Set(['CreateIndex', 'ModifyIndex', 'Hash']);

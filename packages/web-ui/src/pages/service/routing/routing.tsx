@@ -1,20 +1,22 @@
 import { useAnswer } from '../../../live/answers';
 import { Answered, Loading } from '../../../parts/state-view';
-import { address } from '../../../shell/router';
+import { address, href } from '../../../shell/router';
+import { serviceLimit } from '../../limits/limit';
+import { portServices } from '../ports';
 import type { SectionProps } from '../service-page';
 import { ChainView } from './chain-view';
-import { SERVICE_KINDS } from './entry';
+import { isOfService, type ConfigEntry } from './entry';
 import { EntryList } from './entry-list';
 import { EntryView } from './entry-view';
 import styles from './routing.module.css';
 import { useEntries } from './use-entries';
 
 /** Where requests go, and the configuration entries that say so. `?entry=<kind>` edits one. */
-export function Routing({ service }: SectionProps) {
+export function Routing({ service, instances }: SectionProps) {
   const answer = useAnswer('GET /v1/discovery-chain/{service}', { service });
   const entries = useEntries(service);
   const kind = address.value.query.get('entry') ?? '';
-  const isEditing = SERVICE_KINDS.some((one) => one.kind === kind);
+  const isEditing = isOfService(kind);
   return (
     <Answered answer={answer.value}>
       {({ Chain }) => (
@@ -23,6 +25,8 @@ export function Routing({ service }: SectionProps) {
             Proxies route requests for {service} over {Chain.Protocol.toUpperCase()}
             {Chain.Protocol === 'tcp' && ': routes and shares need the protocol http in service-defaults'}.
           </p>
+          <RateLimit entry={entries?.get('service-defaults')} />
+          <OtherPorts names={portServices(instances)} />
           <ChainView chain={Chain} />
           {!entries && <Loading />}
           {entries && isEditing && <EntryView key={kind} name={service} kind={kind} entry={entries.get(kind)} />}
@@ -32,3 +36,26 @@ export function Routing({ service }: SectionProps) {
     </Answered>
   );
 }
+
+function RateLimit({ entry }: { readonly entry: ConfigEntry | undefined }) {
+  const limit = entry && serviceLimit(entry);
+  return limit ? (
+    <p class={styles.protocol}>
+      <a href={href('limits')}>Limit</a> of each instance in a second: {limit.rates}.
+      {limit.mode === 'dry run' && ' It is a dry run: nothing is refused.'}
+    </p>
+  ) : null;
+}
+
+const OtherPorts = ({ names }: { readonly names: readonly string[] }) =>
+  names.length === 0 ? null : (
+    <p class={styles.protocol}>
+      Other ports can have a protocol and routes of their own:
+      {names.map((name) => (
+        <span key={name}>
+          {' '}
+          <a href={href('services', name, 'routing')}>{name}</a>
+        </span>
+      ))}
+    </p>
+  );

@@ -1,3 +1,4 @@
+import { Name } from '../../../parts/name';
 import { clockText, exactText } from '../../../parts/time';
 import { restOf } from '../instance';
 import type { Lane } from './lanes';
@@ -51,9 +52,13 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
   return (
     <div class={styles.lane}>
       <span>
-        <b class="cut" title={instance}>
-          {isFirst ? instance : <span class="sr">{instance}</span>}
-        </b>
+        {isFirst ? (
+          <Name text={instance} />
+        ) : (
+          <b>
+            <span class="sr">{instance}</span>
+          </b>
+        )}
         <span class="cut" title={name}>
           {name}
         </span>
