@@ -1,4 +1,4 @@
-import { readKvSet, writeKvSet } from './kv-set-codec';
+import { readKvSet, readKvSets, writeKvSet, writeKvSets } from './kv-set-codec';
 import { ownedValue, sharedFlags } from './owned-value';
 import { EncodingError, packVersioned, unpackVersioned, viewVersioned } from './packer';
 import type { Command, KvOperation } from '../commands/command';
@@ -15,17 +15,23 @@ type KvVerb = KvOperation['verb'];
 const KV_VERBS: readonly KvVerb[] = ['set', 'cas', 'lock', 'unlock', 'delete', 'delete-cas', 'delete-tree'];
 
 export function encodeCommand(command: Command): Uint8Array {
-  if (command.type === 'kv' && command.operation.verb === 'set') {
-    const bytes = writeKvSet(command.operation);
-    if (bytes) return bytes;
-  }
-  return packVersioned(command.type === 'kv' ? [KV, ...kvFields(command.operation)] : [OTHER, command]);
+  return (
+    plainSets(command) ?? packVersioned(command.type === 'kv' ? [KV, ...kvFields(command.operation)] : [OTHER, command])
+  );
+}
+
+function plainSets(command: Command): Uint8Array | undefined {
+  if (command.type === 'kv') return command.operation.verb === 'set' ? writeKvSet(command.operation) : undefined;
+  const hasOnlyOperations = command.type === 'txn' && Object.keys(command).length === 2;
+  return hasOnlyOperations ? writeKvSets(command.operations) : undefined;
 }
 
 /** Decodes without validation; `applyCommand` validates. */
 export function decodeCommand(bytes: Uint8Array): Command {
   const operation = readKvSet(bytes);
   if (operation) return { type: 'kv', operation };
+  const operations = readKvSets(bytes);
+  if (operations) return { type: 'txn', operations };
   const fields = isKv(bytes) ? viewVersioned(bytes) : unpackVersioned(bytes);
   if (!Array.isArray(fields)) throw new EncodingError({ code: 'STATE_ENCODING' }, 'bytes are not a valid encoding');
   return fields[0] === KV ? { type: 'kv', operation: kvFrom(fields) } : (fields[1] as Command);

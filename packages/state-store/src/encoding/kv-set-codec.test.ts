@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { KvOperation } from '../commands/command';
 import { decodeCommand, encodeCommand } from './command-codec';
-import { readKvSet } from './kv-set-codec';
+import { readKvSet, readKvSets } from './kv-set-codec';
 import { packVersioned } from './packer';
 
 const encoded = (operation: KvOperation): Uint8Array => encodeCommand({ type: 'kv', operation });
@@ -76,4 +76,36 @@ test('truncated bytes are refused at every length', () => {
     expect(readKvSet(bytes.subarray(0, length))).toBeUndefined();
     expect(() => decodeCommand(bytes.subarray(0, length))).toThrow('encoding');
   }
+});
+
+describe('a transaction', () => {
+  const txn = (operations: readonly KvOperation[]) =>
+    ({ type: 'txn', operations: operations.map((operation) => ({ kind: 'kv', operation })) }) as const;
+  const sets = fc.array(
+    fc.tuple(fc.oneof(fc.string({ maxLength: 40 }), fc.constant('k'.repeat(255))), fc.constantFrom(0, 1, 255, 256)),
+    { maxLength: 20, size: 'max' },
+  );
+
+  test('of plain sets has the bytes of the general encoder, and no part of them is taken for one', () => {
+    fc.assert(
+      fc.property(sets, fc.nat(), (all, cut) => {
+        const command = txn(all.map(([key, valueBytes]) => set(key, valueBytes)));
+        const bytes = Buffer.from(encodeCommand(command));
+        expect(bytes.equals(packVersioned([1, command]))).toBe(true);
+        expect(readKvSets(bytes)).toEqual(command.operations);
+        expect(readKvSets(bytes.subarray(0, cut % bytes.length))).toBeUndefined();
+        expect(readKvSets(Buffer.concat([bytes, Buffer.of(0)]))).toBeUndefined();
+      }),
+      { seed: 1, numRuns: 30 },
+    );
+  });
+
+  test.each<KvOperation>([set('kä', 1), set('k', 1, 1n), { verb: 'delete', key: 'k' }])(
+    'with another operation is left to the general codec: %#',
+    (other) => {
+      const command = txn([set('first', 1), other]);
+      expect(readKvSets(encodeCommand(command))).toBeUndefined();
+      expect(decodeCommand(encodeCommand(command))).toEqual(command);
+    },
+  );
 });
