@@ -6,6 +6,9 @@ export const goBytes: Type<Uint8Array | null, string | null> = {
     schema: schema.nullable(schema.bytes),
     exact(given) {
       if (typeof given !== 'string') return undefined;
+      const bytes = Buffer.from(given, 'base64');
+      // Node skips what it cannot read. Text that it writes in the same way needs no closer look.
+      if (bytes.toString('base64') === given) return bytes;
       const text = given.replace(/[\r\n]/g, '');
       const broken = brokenBase64(text);
       return broken === undefined

@@ -23,9 +23,23 @@ function writeCompact(value: unknown): string {
   let out = '';
   for (const key in value) {
     const member = value[key];
-    if (member !== undefined) out += `${out === '' ? '' : ','}${encodeString(key)}:${writeCompact(member)}`;
+    if (member !== undefined) out += (out === '' ? '{' : ',') + nameOf(key) + writeCompact(member);
   }
-  return `{${out}}`;
+  return out === '' ? '{}' : `${out}}`;
+}
+
+/** Nearly all names of members are those of the API's records, again and again. */
+const names = new Map<string, string>();
+const NAMES_MAX = 4_096;
+const NAME_LENGTH_MAX = 64;
+
+function nameOf(key: string): string {
+  const known = names.get(key);
+  if (known !== undefined) return known;
+  const name = `${encodeString(key)}:`;
+  if (names.size === NAMES_MAX) names.clear();
+  if (key.length <= NAME_LENGTH_MAX) names.set(key, name);
+  return name;
 }
 
 /** `lineBreak` is a line feed and the indentation of the line it starts: four spaces a level. */

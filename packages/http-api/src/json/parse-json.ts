@@ -50,6 +50,8 @@ function exactNumber(literal: string): number | bigint {
 /** Deeper nesting than this is refused: each level costs stack. */
 const DEPTH_MAX = 1_000;
 const PLAIN_STRING = /[^"\\\u0000-\u001f]*/y;
+/** Up to the end of a string in which nothing has to be replaced. */
+const SIMPLE_STRING = /[^"\\\u0000-\u001f\ud800-\udfff]*"/y;
 const NUMBER = /-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?/y;
 const ESCAPES: Record<string, string> = { '"': '"', '\\': '\\', '/': '/', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' };
 
@@ -128,7 +130,13 @@ class Parser<T> {
   }
 
   private string(): string {
-    this.at++;
+    const from = (SIMPLE_STRING.lastIndex = ++this.at);
+    if (!SIMPLE_STRING.test(this.text)) return this.escapedString();
+    this.at = SIMPLE_STRING.lastIndex;
+    return this.text.slice(from, this.at - 1);
+  }
+
+  private escapedString(): string {
     let out = '';
     for (;;) {
       PLAIN_STRING.lastIndex = this.at;

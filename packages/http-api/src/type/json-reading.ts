@@ -117,13 +117,13 @@ export class JsonReading implements Reading {
     const outer = this.structName;
     if (!this.isCustom) this.structName = name;
     const record: Record<string, unknown> = { ...zero };
-    for (const [key, one] of Object.entries(given)) {
+    for (const key of Object.keys(given)) {
       const member = this.isFile ? members.inWords(key) : members.inJson(key);
       if (member === undefined) {
         if (this.isStrict && (!isLenient || this.isFile)) this.report(`json: unknown field ${quoteGo(key)}`, key);
       } else if (member !== 'ignored') {
         this.fields.push(member.name);
-        const value = this.part(member.name, member.type, one);
+        const value = this.part(member.name, member.type, given[key]);
         if (member.field !== '') record[member.field] = value;
         this.fields.pop();
       }
