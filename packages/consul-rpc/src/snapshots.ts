@@ -1,8 +1,7 @@
-import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { MsgpackWriter, unpackFirst } from '@tribune/consul-data/msgpack';
-import { messageOf } from '@tribune/platform';
+import { firstEvent, messageOf } from '@tribune/platform';
 import type { ConsulAgent } from './consul-agent';
 import type { ServerApi } from './http/server-api';
 import { flag, integer, structure, text, texts } from './structures/form';
@@ -52,7 +51,7 @@ async function requestOn(connection: Duplex) {
     const piece = connection.read() as Buffer | null;
     if (piece === null) {
       if (connection.readableEnded || connection.destroyed) break;
-      await Promise.race([once(connection, 'readable'), once(connection, 'end')]);
+      await firstEvent(connection, ['readable', 'end', 'close']);
       continue;
     }
     const length = end.find(piece);

@@ -6,6 +6,7 @@
 export { sleep, systemClock, type Clock, type Timer } from './clock/clock';
 export { Stopwatch } from './clock/stopwatch';
 export { timeLimit, withTimeLimit } from './clock/time-limit';
+export { firstEvent } from './event-loop/first-event';
 export { EventLoopTurns, eventLoopTurns, SLICE_MS } from './event-loop/turns';
 export { seededRandom, shuffle, systemRandom, type Random } from './random/random';
 export { assert, CodedError, messageOf } from './errors/coded-error';

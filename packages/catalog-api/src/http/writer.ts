@@ -1,6 +1,6 @@
-import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { encodeJson, type JsonLayout } from '@tribune/http-api';
+import { firstEvent } from '@tribune/platform';
 import { cutOffWhenStalled, endBody } from '@tribune/platform/http';
 import type { Reply, SharedBody } from './reply';
 import { compress, GZIP_BYTES_MIN } from './gzip';
@@ -116,13 +116,14 @@ async function writeStream(
 ): Promise<void> {
   response.writeHead(reply.status, [...style.headers, ...reply.headers]);
   response.flushHeaders();
+  let hasWaited = false;
   try {
     for await (const chunk of chunks) {
       if (response.destroyed) break;
-      if (!response.write(chunk)) {
-        cutOffWhenStalled(response, style.stalledMs);
-        await Promise.race([once(response, 'drain'), once(response, 'close')]);
-      }
+      if (response.write(chunk)) continue;
+      if (!hasWaited) cutOffWhenStalled(response, style.stalledMs);
+      hasWaited = true;
+      await firstEvent(response, ['drain', 'close']);
     }
   } catch (error) {
     // The only way to tell the client that the rest is missing.
