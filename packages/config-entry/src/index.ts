@@ -2,7 +2,12 @@ export { API_GATEWAY_KINDS, bindApiGateways } from './api-gateway/controller';
 export { hostChains, type HostChain } from './api-gateway/host-chains';
 export { boundRoutes, type Route as BoundRoute } from './api-gateway/services-of-route';
 export { mutualTlsMode, rateLimitsOf, withCentralConfig, type Proxy } from './central-config';
-export { isUnlimited, type InstanceRateLimits, type RouteRateLimit } from './kinds/service-rate-limits';
+export {
+  isUnlimited,
+  serviceRateLimits,
+  type InstanceRateLimits,
+  type RouteRateLimit,
+} from './kinds/service-rate-limits';
 export { chainJson } from './chain/chain.json';
 export { chainSchema } from './chain/chain.schema';
 export {
@@ -76,19 +81,28 @@ export { tcpRoute } from './kinds/tcp-route';
 export { boundApiGateway, type BoundApiGateway } from './kinds/bound-api-gateway';
 export { exportedServices, type ExportedServices } from './kinds/exported-services';
 export { ingressGateway, type IngressGateway } from './kinds/ingress-gateway';
-export { serviceIntentions, type ServiceIntentions } from './kinds/service-intentions';
+export { serviceIntentions, source as intentionSource, type ServiceIntentions } from './kinds/service-intentions';
 export { terminatingGateway, type TerminatingGateway } from './kinds/terminating-gateway';
 export { readEntry, type ReadEntry } from './read-entry';
 export { decodeEntry } from './schema/decode-entry';
 export { entrySchema } from './schema/entry-schema';
 export { entriesIn, entryOf, textOf } from './stored-rows';
 export { proxyDefaults } from './kinds/proxy-defaults';
-export { serviceDefaults, type ServiceDefaults } from './kinds/service-defaults';
-export { isNearestFirst, serviceResolver, type ServiceResolver } from './kinds/service-resolver';
-export { serviceRouter } from './kinds/service-router';
-export { serviceSplitter } from './kinds/service-splitter';
+export { destination, serviceDefaults, type ServiceDefaults } from './kinds/service-defaults';
+export {
+  failoverPolicy,
+  isNearestFirst,
+  loadBalancer,
+  prioritizeByLocality,
+  serviceResolver,
+  subset,
+  type ServiceResolver,
+} from './kinds/service-resolver';
+export { route, serviceRouter } from './kinds/service-router';
+export { serviceSplitter, split } from './kinds/service-splitter';
 export {
   accessLogs,
+  envoyExtension,
   expose,
   meshGateway,
   passiveHealthCheck,
@@ -102,4 +116,5 @@ export { GLOBAL } from './kinds/proxy-defaults';
 export type { LoadBalancer } from './kinds/service-resolver';
 export type { Route } from './kinds/service-router';
 export type { HeaderModifiers } from './kinds/proxy-settings';
+export { reference } from './settings/resource';
 export type { JwtRequirement, Permission } from './settings/permission';

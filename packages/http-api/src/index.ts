@@ -56,6 +56,7 @@ export { agentServiceRecord, instanceRecord, instanceWithTagsOrNull, serviceNode
 export { keyFields, keyRecord } from './records/key';
 export { memberRecord } from './records/member';
 export { nodeRecord } from './records/node';
+export { locality, weights } from './records/parts';
 export { peeringRecord } from './records/peering';
 export {
   deregisterRequest,

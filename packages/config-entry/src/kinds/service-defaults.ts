@@ -17,6 +17,8 @@ import {
 } from './proxy-settings';
 import { rateLimitProblems, serviceRateLimits } from './service-rate-limits';
 
+export const destination = record('DestinationConfig', { Addresses: omitEmpty(list(text)), Port: omitEmpty(int) });
+
 const type = record('ServiceConfigEntry', {
   ...head,
   Protocol: text,
@@ -32,7 +34,7 @@ const type = record('ServiceConfigEntry', {
       Defaults: optional(upstreamConfig),
     }),
   ),
-  Destination: optional(record('DestinationConfig', { Addresses: omitEmpty(list(text)), Port: omitEmpty(int) })),
+  Destination: optional(destination),
   MaxInboundConnections: omitEmpty(int),
   LocalConnectTimeoutMs: omitEmpty(int),
   LocalRequestTimeoutMs: omitEmpty(int),

@@ -15,7 +15,7 @@ import { quoteGo } from '@tribune/platform';
 import { firstProblem, head, listOf, meta, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Kind } from '../kind';
 import { jwtProblem, permissionProblem } from '../settings/permission';
 
-const source = record('SourceIntention', {
+export const source = record('SourceIntention', {
   Name: text,
   Action: omitEmpty(text),
   Permissions: omitEmpty(list(permission)),

@@ -1,29 +1,7 @@
 import type { Question } from '../http/server-api';
 import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/consul-data/msgpack';
-import {
-  exportedServicesConfigEntry,
-  globalRateLimitConfigEntry,
-  jwtProviderConfigEntry,
-  meshConfigEntry,
-  proxyConfigEntry,
-  samenessGroupConfigEntry,
-  serviceConfigEntry,
-  serviceIntentionsConfigEntry,
-  serviceResolverConfigEntry,
-  serviceRouterConfigEntry,
-  serviceSplitterConfigEntry,
-} from '../structures/entries';
+import { entryForm } from '../structures/entries';
 import { bytes, flag, integer, list, sealed, structure, text, type Form } from '../structures/form';
-import {
-  apiGatewayConfigEntry,
-  boundAPIGatewayConfigEntry,
-  fileSystemCertificateConfigEntry,
-  httpRouteConfigEntry,
-  ingressGatewayConfigEntry,
-  inlineCertificateConfigEntry,
-  tcpRouteConfigEntry,
-  terminatingGatewayConfigEntry,
-} from '../structures/gateway-entries';
 import { configEntryDeleteResponse, configEntryListAllRequest, configEntryQuery } from '../structures/mesh';
 import { META } from '../structures/read-options';
 import { freeEntry } from './free-edition';
@@ -35,45 +13,11 @@ interface Entry {
   readonly ModifyIndex: number;
 }
 
-const proxyDefaults = sealed(proxyConfigEntry);
-
-const FORMS: Readonly<Record<string, Form<unknown>>> = {
-  'api-gateway': apiGatewayConfigEntry,
-  'bound-api-gateway': boundAPIGatewayConfigEntry,
-  'exported-services': exportedServicesConfigEntry,
-  'file-system-certificate': fileSystemCertificateConfigEntry,
-  'http-route': httpRouteConfigEntry,
-  'ingress-gateway': ingressGatewayConfigEntry,
-  'inline-certificate': inlineCertificateConfigEntry,
-  'jwt-provider': jwtProviderConfigEntry,
-  mesh: meshConfigEntry,
-  'proxy-defaults': {
-    read: (value) => proxyDefaults.read(value)[0],
-    write: (value, to) => proxyDefaults.write([value], to),
-  },
-  'rate-limit': globalRateLimitConfigEntry,
-  'sameness-group': samenessGroupConfigEntry,
-  'service-defaults': serviceConfigEntry,
-  'service-intentions': serviceIntentionsConfigEntry,
-  'service-resolver': serviceResolverConfigEntry,
-  'service-router': serviceRouterConfigEntry,
-  'service-splitter': serviceSplitterConfigEntry,
-  'tcp-route': tcpRouteConfigEntry,
-  'terminating-gateway': terminatingGatewayConfigEntry,
-};
-
 /** What servers know that do not name the kinds they ask for. */
 const FIRST_KINDS = [
   ...['service-defaults', 'proxy-defaults', 'service-router', 'service-splitter', 'service-resolver'],
   ...['ingress-gateway', 'terminating-gateway'],
 ];
-
-/** The form of an entry depends on its kind. */
-function formOf(kind: string): Form<unknown> {
-  const form = Object.hasOwn(FORMS, kind) ? FORMS[kind] : undefined;
-  if (!form) throw new Error(`invalid config entry kind: ${kind}`);
-  return form;
-}
 
 const meta = structure(META);
 
@@ -82,7 +26,7 @@ const response: Form<unknown> = {
   read: () => undefined,
   write(value, to) {
     const { Entry: entry, ...rest } = value as { readonly Entry: Entry | null };
-    if (entry) sealed(text, formOf(entry.Kind), meta).write([entry.Kind, entry, rest], to);
+    if (entry) sealed(text, entryForm(entry.Kind), meta).write([entry.Kind, entry, rest], to);
     else sealed(text, meta).write(['', rest], to);
   },
 };
@@ -91,7 +35,7 @@ const entriesOfKind: Form<unknown> = {
   read: () => undefined,
   write(value, to) {
     const { Kind, Entries } = value as { readonly Kind: string; readonly Entries: readonly Entry[] };
-    const body = structure({ Kind: text, Entries: list(Kind === '' ? text : formOf(Kind)), ...META });
+    const body = structure({ Kind: text, Entries: list(Kind === '' ? text : entryForm(Kind)), ...META });
     sealed(integer, text, body).write([Entries.length, Kind, value], to);
   },
 };
@@ -100,7 +44,7 @@ const allEntries: Form<unknown> = {
   read: () => undefined,
   write(value, to) {
     const { Entries: entries, ...rest } = value as { readonly Entries: readonly Entry[] };
-    const parts = entries.flatMap(({ Kind }) => [text, formOf(Kind)]);
+    const parts = entries.flatMap(({ Kind }) => [text, entryForm(Kind)]);
     const values = entries.flatMap((entry) => [entry.Kind, entry]);
     sealed(integer, ...parts, meta).write([entries.length, ...values, rest], to);
   },
@@ -113,7 +57,7 @@ const entryRequest = {
   read(value: PackedValue | undefined) {
     const [kind, request] = unpackFirst(bytes.read(value) ?? Buffer.alloc(0), 2);
     const members = request as PackedMap;
-    const form = structure({ ...writeMembers, Entry: formOf(text.read(kind)) });
+    const form = structure({ ...writeMembers, Entry: entryForm(text.read(kind)) });
     const read = form.read(members) as { Datacenter: string; Op: string; Token: string; Entry: Entry };
     // Those to be deleted have no more than a name.
     return { ...read, Entry: { ...read.Entry, Kind: text.read(kind) } };

@@ -1,76 +1,21 @@
-import { INDEXES, META, READ } from './read-options';
-import {
-  anything,
-  bytes,
-  duration,
-  flag,
-  flags,
-  integers,
-  list,
-  map,
-  optional,
-  structure,
-  text,
-  texts,
-  time,
-} from './form';
+import * as api from '@tribune/http-api';
+import { formOf, membersOf } from './described';
+import { META, READ } from './read-options';
+import { duration, flag, flags, integers, list, optional, structure, text, texts, time } from './form';
 
-/** Consul's structures for access control, member by member. */
+/** Consul's structures for access control. Records have the members that the HTTP API describes. */
+
 export const aclTokenGetRequest = structure({
   ...texts('TokenID', 'TokenIDType', 'Datacenter'),
   Expanded: flag,
   ...READ,
 });
 
-export const aclTokenPolicyLink = structure({ ...texts('ID', 'Name') });
+export const aclToken = structure({ ...membersOf(api.tokenRecord), ExpirationTTL: duration });
 
-export const aclTokenRoleLink = structure({ ...texts('ID', 'Name') });
+export const aclPolicy = formOf(api.policyRecord);
 
-export const aclServiceIdentity = structure({ ServiceName: text, Datacenters: list(text) });
-
-export const aclNodeIdentity = structure({ ...texts('NodeName', 'Datacenter') });
-
-export const aclTemplatedPolicyVariables = structure({ Name: text });
-
-export const aclTemplatedPolicy = structure({
-  ...texts('TemplateID', 'TemplateName'),
-  TemplateVariables: optional(aclTemplatedPolicyVariables),
-  Datacenters: list(text),
-});
-
-export const aclToken = structure({
-  ...texts('Name', 'AccessorID', 'SecretID', 'Description', 'AuthMethod'),
-  ExpirationTTL: duration,
-  Local: flag,
-  Policies: list(aclTokenPolicyLink),
-  Roles: list(aclTokenRoleLink),
-  ServiceIdentities: list(optional(aclServiceIdentity)),
-  NodeIdentities: list(optional(aclNodeIdentity)),
-  TemplatedPolicies: list(optional(aclTemplatedPolicy)),
-  ExpirationTime: optional(time),
-  CreateTime: time,
-  Hash: bytes,
-  ...INDEXES,
-});
-
-export const aclPolicy = structure({
-  ...texts('ID', 'Name', 'Description', 'Rules'),
-  Datacenters: list(text),
-  Hash: bytes,
-  ...INDEXES,
-});
-
-export const aclRolePolicyLink = structure({ ...texts('ID', 'Name') });
-
-export const aclRole = structure({
-  ...texts('ID', 'Name', 'Description'),
-  Policies: list(aclRolePolicyLink),
-  ServiceIdentities: list(optional(aclServiceIdentity)),
-  NodeIdentities: list(optional(aclNodeIdentity)),
-  TemplatedPolicies: list(optional(aclTemplatedPolicy)),
-  Hash: bytes,
-  ...INDEXES,
-});
+export const aclRole = formOf(api.roleRecord);
 
 export const aclTokenResponse = structure({
   ...texts('SourceDatacenter', 'AgentACLDefaultPolicy', 'AgentACLDownPolicy', 'ResolvedByAgent'),
@@ -101,19 +46,7 @@ export const aclTokenListRequest = structure({
   ...READ,
 });
 
-export const aclTokenListStub = structure({
-  ...texts('Name', 'AccessorID', 'SecretID', 'Description', 'AuthMethod'),
-  Local: flag,
-  Policies: list(aclTokenPolicyLink),
-  Roles: list(aclTokenRoleLink),
-  ServiceIdentities: list(optional(aclServiceIdentity)),
-  NodeIdentities: list(optional(aclNodeIdentity)),
-  TemplatedPolicies: list(optional(aclTemplatedPolicy)),
-  ExpirationTime: optional(time),
-  CreateTime: time,
-  Hash: bytes,
-  ...INDEXES,
-});
+export const aclTokenListStub = formOf(api.tokenRecord);
 
 export const aclTokenListResponse = structure({ Tokens: list(optional(aclTokenListStub)), ...META });
 
@@ -135,12 +68,7 @@ export const aclPolicyDeleteRequest = structure({ ...texts('PolicyID', 'Datacent
 
 export const aclPolicyListRequest = structure({ Datacenter: text, ...READ });
 
-export const aclPolicyListStub = structure({
-  ...texts('ID', 'Name', 'Description'),
-  Datacenters: list(text),
-  Hash: bytes,
-  ...INDEXES,
-});
+export const aclPolicyListStub = formOf(api.policySummaryRecord);
 
 export const aclPolicyListResponse = structure({ Policies: list(optional(aclPolicyListStub)), ...META });
 
@@ -158,11 +86,7 @@ export const aclRoleListResponse = structure({ Roles: list(optional(aclRole)), .
 
 export const aclBindingRuleGetRequest = structure({ ...texts('BindingRuleID', 'Datacenter'), ...READ });
 
-export const aclBindingRule = structure({
-  ...texts('ID', 'Description', 'AuthMethod', 'Selector', 'BindType', 'BindName'),
-  BindVars: optional(aclTemplatedPolicyVariables),
-  ...INDEXES,
-});
+export const aclBindingRule = formOf(api.bindingRuleRecord);
 
 export const aclBindingRuleResponse = structure({ BindingRule: optional(aclBindingRule), ...META });
 
@@ -176,12 +100,7 @@ export const aclBindingRuleListResponse = structure({ BindingRules: list(optiona
 
 export const aclAuthMethodGetRequest = structure({ ...texts('AuthMethodName', 'Datacenter'), ...READ });
 
-export const aclAuthMethod = structure({
-  ...texts('Name', 'Type', 'DisplayName', 'Description', 'TokenLocality', 'TokenNameFormat'),
-  MaxTokenTTL: duration,
-  Config: map(anything),
-  ...INDEXES,
-});
+export const aclAuthMethod = formOf(api.authMethodRecord);
 
 export const aclAuthMethodResponse = structure({ AuthMethod: optional(aclAuthMethod), ...META });
 
@@ -191,25 +110,19 @@ export const aclAuthMethodDeleteRequest = structure({ ...texts('AuthMethodName',
 
 export const aclAuthMethodListRequest = structure({ Datacenter: text, ...READ });
 
-export const aclAuthMethodListStub = structure({
-  ...texts('Name', 'Type', 'DisplayName', 'Description', 'TokenLocality', 'TokenNameFormat'),
-  MaxTokenTTL: duration,
-  ...INDEXES,
-});
+export const aclAuthMethodListStub = formOf(api.authMethodSummaryRecord);
 
 export const aclAuthMethodListResponse = structure({ AuthMethods: list(optional(aclAuthMethodListStub)), ...META });
 
-export const aclLoginParams = structure({ ...texts('AuthMethod', 'BearerToken'), Meta: map(text) });
+export const aclLoginParams = formOf(api.loginRequest);
 
 export const aclLoginRequest = structure({ ...texts('Datacenter', 'Token'), Auth: optional(aclLoginParams) });
 
 export const aclLogoutRequest = structure({ ...texts('Datacenter', 'Token') });
 
-export const aclAuthorizationRequest = structure({ ...texts('Resource', 'Segment', 'Access') });
-
 export const remoteACLAuthorizationRequest = structure({
   Datacenter: text,
-  Requests: list(aclAuthorizationRequest),
+  Requests: formOf(api.authorizationRequests),
   ...READ,
 });
 

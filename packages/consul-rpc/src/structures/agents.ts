@@ -1,18 +1,18 @@
+import * as api from '@tribune/http-api';
+import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
-import { bytes, float, floats, list, optional, structure, texts } from './form';
+import { bytes, list, optional, structure, texts } from './form';
 
-/** Consul's structures for events and distances, member by member. */
+/** Consul's structures for events and distances. Records have the members that the HTTP API describes. */
+
 export const eventFireRequest = structure({ ...texts('Datacenter', 'Name'), Payload: bytes, ...READ });
 
 export const eventFireResponse = structure({ ...META });
 
-export const coordinateValue = structure({ ...floats('Error', 'Adjustment', 'Height'), Vec: list(float) });
+export const coordinateValue = membersOf(api.coordinateRequest).Coord;
 
-export const coordinateUpdateRequest = structure({
-  ...texts('Datacenter', 'Node', 'Segment', 'Token'),
-  Coord: optional(coordinateValue),
-});
+export const coordinateUpdateRequest = formOf(api.coordinateRequest);
 
-export const coordinate = structure({ ...texts('Node', 'Segment', 'Partition'), Coord: optional(coordinateValue) });
+export const coordinate = structure({ ...texts('Node', 'Segment', 'Partition'), Coord: coordinateValue });
 
 export const indexedCoordinates = structure({ Coordinates: list(optional(coordinate)), ...META });

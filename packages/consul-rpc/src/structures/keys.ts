@@ -1,15 +1,12 @@
-import { INDEXES, META, READ } from './read-options';
-import { bytes, nanoseconds, integer, integers, list, optional, structure, text, texts, exactText } from './form';
+import * as api from '@tribune/http-api';
+import { formOf, membersOf } from './described';
+import { META, READ } from './read-options';
+import { integer, list, optional, structure, text, texts, exactText } from './form';
 import { healthCheck, node, nodeService } from './catalog';
 
-/** Consul's structures for keys, sessions and transactions, member by member. */
-export const dirEntry = structure({
-  ...integers('LockIndex', 'Flags'),
-  Key: exactText,
-  Session: text,
-  Value: bytes,
-  ...INDEXES,
-});
+/** Consul's structures for keys, sessions and transactions. Records have the members that the HTTP API describes. */
+
+export const dirEntry = formOf(api.keyRecord);
 
 export const kvsRequest = structure({ ...texts('Datacenter', 'Op', 'Token'), DirEnt: dirEntry });
 
@@ -21,16 +18,7 @@ export const indexedDirEntries = structure({ Entries: list(optional(dirEntry)), 
 
 export const indexedKeyList = structure({ Keys: list(text), ...META });
 
-export const serviceCheck = structure({ ...texts('ID', 'Namespace') });
-
-export const session = structure({
-  ...texts('ID', 'Name', 'Node', 'Behavior', 'TTL'),
-  LockDelay: nanoseconds,
-  NodeChecks: list(text),
-  ServiceChecks: list(serviceCheck),
-  Checks: list(text),
-  ...INDEXES,
-});
+export const session = structure({ ...membersOf(api.sessionRecord), Checks: list(text) });
 
 export const sessionRequest = structure({ ...texts('Datacenter', 'Op', 'Token'), Session: session });
 

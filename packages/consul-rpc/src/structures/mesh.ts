@@ -1,3 +1,6 @@
+import * as entries from '@tribune/config-entry';
+import * as api from '@tribune/http-api';
+import { formOf } from './described';
 import { INDEXES, META, READ } from './read-options';
 import {
   accessLogsConfig,
@@ -13,7 +16,6 @@ import {
 } from './catalog';
 import {
   anything,
-  bytes,
   duration,
   durations,
   flag,
@@ -30,7 +32,8 @@ import {
   time,
 } from './form';
 
-/** Consul's structures for the service mesh, member by member. */
+/** Consul's structures for the service mesh. Records have the members that the HTTP API describes. */
+
 export const caSignRequest = structure({ ...texts('Datacenter', 'CSR', 'Token') });
 
 export const issuedCert = structure({
@@ -114,45 +117,7 @@ export const intentionQueryRequest = structure({
   ...READ,
 });
 
-export const intentionHTTPHeaderPermission = structure({
-  ...texts('Name', 'Exact', 'Prefix', 'Suffix', 'Contains', 'Regex'),
-  ...flags('Present', 'Invert', 'IgnoreCase'),
-});
-
-export const intentionHTTPPermission = structure({
-  ...texts('PathExact', 'PathPrefix', 'PathRegex'),
-  Header: list(intentionHTTPHeaderPermission),
-  Methods: list(text),
-});
-
-export const intentionJWTClaimVerification = structure({ Value: text, Path: list(text) });
-
-export const intentionJWTProvider = structure({
-  Name: text,
-  VerifyClaims: list(optional(intentionJWTClaimVerification)),
-});
-
-export const intentionJWTRequirement = structure({ Providers: list(optional(intentionJWTProvider)) });
-
-export const intentionPermission = structure({
-  Action: text,
-  HTTP: optional(intentionHTTPPermission),
-  JWT: optional(intentionJWTRequirement),
-});
-
-export const intention = structure({
-  ...texts('ID', 'Description', 'SourceNS', 'SourceName', 'DestinationNS', 'DestinationName'),
-  ...texts('SourcePartition', 'DestinationPartition', 'SourcePeer', 'SourceSamenessGroup', 'SourceType'),
-  ...texts('Action', 'DefaultAddr'),
-  ...integers('DefaultPort', 'Precedence'),
-  Permissions: list(optional(intentionPermission)),
-  JWT: optional(intentionJWTRequirement),
-  Meta: map(text),
-  CreatedAt: time,
-  UpdatedAt: time,
-  Hash: bytes,
-  ...INDEXES,
-});
+export const intention = formOf(api.intentionRecord);
 
 export const indexedIntentionMatches = structure({ Matches: list(list(optional(intention))), ...META });
 
@@ -162,14 +127,7 @@ export const intentionListRequest = structure({ Legacy: flag, Datacenter: text, 
 
 export const intentionQueryCheckResponse = structure({ Allowed: flag });
 
-export const sourceIntention = structure({
-  ...texts('Name', 'Action', 'LegacyID', 'Type', 'Description', 'Peer', 'SamenessGroup'),
-  Precedence: integer,
-  Permissions: list(optional(intentionPermission)),
-  LegacyMeta: map(text),
-  LegacyCreateTime: optional(time),
-  LegacyUpdateTime: optional(time),
-});
+export const sourceIntention = formOf(entries.intentionSource);
 
 export const intentionMutation = structure({
   ID: text,
@@ -192,53 +150,15 @@ export const discoveryChainRequest = structure({
   ...READ,
 });
 
-export const serviceRouteHTTPMatchHeader = structure({
-  ...texts('Name', 'Exact', 'Prefix', 'Suffix', 'Regex'),
-  ...flags('Present', 'Invert'),
-});
-
-export const serviceRouteHTTPMatchQueryParam = structure({ ...texts('Name', 'Exact', 'Regex'), Present: flag });
-
-export const serviceRouteHTTPMatch = structure({
-  ...texts('PathExact', 'PathPrefix', 'PathRegex'),
-  CaseInsensitive: flag,
-  Header: list(serviceRouteHTTPMatchHeader),
-  QueryParam: list(serviceRouteHTTPMatchQueryParam),
-  Methods: list(text),
-});
-
-export const serviceRouteMatch = structure({ HTTP: optional(serviceRouteHTTPMatch) });
-
-export const httpHeaderModifiers = structure({ Add: map(text), Set: map(text), Remove: list(text) });
-
-export const serviceRouteDestination = structure({
-  ...texts('Service', 'ServiceSubset', 'Namespace', 'Partition', 'PrefixRewrite'),
-  ...durations('RequestTimeout', 'IdleTimeout'),
-  RetryOnConnectFailure: flag,
-  NumRetries: integer,
-  RetryOn: list(text),
-  RetryOnStatusCodes: list(integer),
-  RequestHeaders: optional(httpHeaderModifiers),
-  ResponseHeaders: optional(httpHeaderModifiers),
-});
-
-export const serviceRoute = structure({
-  Match: optional(serviceRouteMatch),
-  Destination: optional(serviceRouteDestination),
-});
+export const serviceRoute = formOf(entries.route);
 
 export const discoveryRoute = structure({ NextNode: text, Definition: optional(serviceRoute) });
 
-export const serviceSplit = structure({
-  ...texts('Service', 'ServiceSubset', 'Namespace', 'Partition'),
-  Weight: float,
-  RequestHeaders: optional(httpHeaderModifiers),
-  ResponseHeaders: optional(httpHeaderModifiers),
-});
+export const serviceSplit = formOf(entries.split);
 
 export const discoverySplit = structure({ NextNode: text, Weight: float, Definition: optional(serviceSplit) });
 
-export const serviceResolverFailoverPolicy = structure({ Mode: text, Regions: list(text) });
+export const serviceResolverFailoverPolicy = formOf(entries.failoverPolicy);
 
 export const discoveryFailover = structure({
   Targets: list(text),
@@ -253,24 +173,7 @@ export const discoveryResolver = structure({
   Failover: optional(discoveryFailover),
 });
 
-export const ringHashConfig = structure({ ...integers('MinimumRingSize', 'MaximumRingSize') });
-
-export const leastRequestConfig = structure({ ChoiceCount: integer });
-
-export const cookieConfig = structure({ Path: text, TTL: duration, Session: flag });
-
-export const hashPolicy = structure({
-  ...texts('Field', 'FieldValue'),
-  ...flags('SourceIP', 'Terminal'),
-  CookieConfig: optional(cookieConfig),
-});
-
-export const loadBalancer = structure({
-  Policy: text,
-  RingHashConfig: optional(ringHashConfig),
-  LeastRequestConfig: optional(leastRequestConfig),
-  HashPolicies: list(hashPolicy),
-});
+export const loadBalancer = formOf(entries.loadBalancer);
 
 export const discoveryGraphNode = structure({
   ...texts('Type', 'Name'),
@@ -280,9 +183,9 @@ export const discoveryGraphNode = structure({
   LoadBalancer: optional(loadBalancer),
 });
 
-export const serviceResolverSubset = structure({ OnlyPassing: flag, Filter: text });
+export const serviceResolverSubset = formOf(entries.subset);
 
-export const discoveryPrioritizeByLocality = structure({ Mode: text });
+export const discoveryPrioritizeByLocality = formOf(entries.prioritizeByLocality);
 
 export const discoveryTarget = structure({
   ...texts('ID', 'Service', 'ServiceSubset', 'Namespace', 'Partition', 'Datacenter', 'Peer', 'SNI', 'Name'),
@@ -320,19 +223,9 @@ export const serviceConfigRequest = structure({
 
 export const opaqueUpstreamConfig = structure({ Upstream: peeredServiceName, Config: map(anything) });
 
-export const destinationConfig = structure({ Port: integer, Addresses: list(text) });
+export const destinationConfig = formOf(entries.destination);
 
-export const instanceLevelRouteRateLimits = structure({
-  ...texts('PathExact', 'PathPrefix', 'PathRegex'),
-  ...integers('RequestsPerSecond', 'RequestsMaxBurst'),
-});
-
-export const instanceLevelRateLimits = structure({
-  ...integers('RequestsPerSecond', 'RequestsMaxBurst'),
-  Routes: list(instanceLevelRouteRateLimits),
-});
-
-export const rateLimits = structure({ InstanceLevel: instanceLevelRateLimits });
+export const rateLimits = formOf(entries.serviceRateLimits);
 
 export const serviceConfigResponse = structure({
   ...texts('MutualTLSMode', 'Mode'),

@@ -1,31 +1,14 @@
+import * as api from '@tribune/http-api';
+import { formOf, membersOf } from './described';
 import { INDEXES, META, READ } from './read-options';
-import { checkServiceNode, healthCheck, nodeService, querySource } from './catalog';
+import { checkServiceNode, querySource } from './catalog';
 import { coordinate } from './agents';
-import {
-  duration,
-  durations,
-  flag,
-  flags,
-  integer,
-  integers,
-  list,
-  map,
-  optional,
-  structure,
-  text,
-  texts,
-  time,
-} from './form';
+import { duration, flag, flags, integer, integers, list, map, optional, structure, text, texts, time } from './form';
 import { peeredServiceName } from './mesh';
 
-/** Consul's structures for operators, member by member. */
-export const autopilotConfig = structure({
-  ...flags('CleanupDeadServers', 'DisableUpgradeMigration'),
-  ...durations('LastContactThreshold', 'ServerStabilizationTime'),
-  ...integers('MaxTrailingLogs', 'MinQuorum'),
-  ...texts('RedundancyZoneTag', 'UpgradeVersionTag'),
-  ...INDEXES,
-});
+/** Consul's structures for operators. Records have the members that the HTTP API describes. */
+
+export const autopilotConfig = formOf(api.autopilotRequest);
 
 export const autopilotSetConfigRequest = structure({
   ...texts('Datacenter', 'Token'),
@@ -129,13 +112,7 @@ export const federationStateResponse = structure({ State: optional(federationSta
 
 export const indexedFederationStates = structure({ States: list(optional(federationState)), ...META });
 
-export const nodeInfo = structure({
-  ...texts('ID', 'Node', 'Partition', 'PeerName', 'Address'),
-  TaggedAddresses: map(text),
-  Meta: map(text),
-  Services: list(optional(nodeService)),
-  Checks: list(optional(healthCheck)),
-});
+export const nodeInfo = structure({ ...membersOf(api.nodeInfoRecord), Partition: text });
 
 export const indexedNodeDump = structure({
   ImportedDump: list(optional(nodeInfo)),

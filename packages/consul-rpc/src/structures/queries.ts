@@ -1,8 +1,11 @@
-import { INDEXES, META, READ } from './read-options';
+import * as api from '@tribune/http-api';
+import { formOf, membersOf } from './described';
+import { META, READ } from './read-options';
 import { checkServiceNode, querySource } from './catalog';
-import { flag, flags, integer, list, map, optional, structure, text, texts } from './form';
+import { flag, integer, list, optional, structure, text, texts } from './form';
 
-/** Consul's structures for prepared queries, member by member. */
+/** Consul's structures for prepared queries. Records have the members that the HTTP API describes. */
+
 export const preparedQueryExecuteRequest = structure({
   ...texts('Datacenter', 'QueryIDOrName'),
   Connect: flag,
@@ -12,7 +15,7 @@ export const preparedQueryExecuteRequest = structure({
   ...READ,
 });
 
-export const queryDNSOptions = structure({ TTL: text });
+export const queryDNSOptions = membersOf(api.preparedQuery).DNS;
 
 export const preparedQueryExecuteResponse = structure({
   ...texts('Service', 'Datacenter', 'PeerName'),
@@ -24,33 +27,7 @@ export const preparedQueryExecuteResponse = structure({
 
 export const preparedQuerySpecificRequest = structure({ ...texts('Datacenter', 'QueryID'), ...READ });
 
-export const queryTemplateOptions = structure({ ...texts('Type', 'Regexp'), RemoveEmptyTags: flag });
-
-export const queryFailoverTarget = structure({ ...texts('Peer', 'Datacenter') });
-
-export const queryFailoverOptions = structure({
-  NearestN: integer,
-  Datacenters: list(text),
-  Targets: list(queryFailoverTarget),
-});
-
-export const serviceQuery = structure({
-  ...texts('Service', 'SamenessGroup', 'Near', 'Peer'),
-  ...flags('OnlyPassing', 'Connect'),
-  Failover: queryFailoverOptions,
-  IgnoreCheckIDs: list(text),
-  Tags: list(text),
-  NodeMeta: map(text),
-  ServiceMeta: map(text),
-});
-
-export const preparedQuery = structure({
-  ...texts('ID', 'Name', 'Session', 'Token'),
-  Template: queryTemplateOptions,
-  Service: serviceQuery,
-  DNS: queryDNSOptions,
-  ...INDEXES,
-});
+export const preparedQuery = formOf(api.preparedQuery);
 
 export const preparedQueryExecuteRemoteRequest = structure({
   Datacenter: text,

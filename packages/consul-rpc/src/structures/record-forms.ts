@@ -1,57 +1,38 @@
-import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance } from '@tribune/model';
+import * as api from '@tribune/http-api';
+import type { CheckServiceNode, HealthCheck, Node, ServiceInstance } from '@tribune/model';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Renaming = (value: never) => unknown;
+
+/** Gives fields the names of their members, at every depth. Undefined: a value of this type has these names already. */
+function renamingOf({ container, members }: api.Type<unknown>): Renaming | undefined {
+  if (container) {
+    const item = renamingOf(container.of) as ((value: unknown) => unknown) | undefined;
+    if (!item || container.kind === 'pointer') return item;
+    if (container.kind === 'list') return (items: readonly unknown[]) => items.map(item);
+    return (all: Fields) => Object.fromEntries(Object.entries(all).map(([key, one]) => [key, item(one)]));
+  }
+  if (!members?.some(({ name, field }) => name !== field)) return undefined;
+  const parts = members.map(({ name, field, type }) => ({ name, field, rename: renamingOf(type) }));
+  return (row: Fields) => {
+    const renamed: Record<string, unknown> = {};
+    for (const { name, field, rename } of parts) {
+      const value = row[field];
+      if (value !== undefined) renamed[name] = rename && value !== null ? rename(value as never) : value;
+    }
+    return renamed;
+  };
+}
 
 /** The rows of the catalog with Consul's names, exactly as they were registered: lists and maps that are `null` stay so. */
-export const nodeRecord = (row: Node): object => ({
-  ID: row.id,
-  Node: row.node,
-  Address: row.address,
-  Datacenter: row.datacenter,
-  TaggedAddresses: row.taggedAddresses,
-  Meta: row.meta,
-  Locality: localityRecord(row.locality),
-  ...indexes(row),
-});
+export const nodeRecord = renamingOf(api.nodeRecord) as (row: Node) => object;
+export const checkRecord = renamingOf(api.checkRecord) as (row: HealthCheck) => object;
+const instance = renamingOf(api.instanceRecord) as (row: ServiceInstance) => object;
 
-export const instanceRecord = (row: ServiceInstance, weights = row.weights): object => ({
-  Kind: row.kind,
-  ID: row.id,
-  Service: row.service,
-  Tags: row.tags,
-  Address: row.address,
-  TaggedAddresses:
-    row.taggedAddresses &&
-    Object.fromEntries(
-      Object.entries(row.taggedAddresses).map(([name, one]) => [name, { Address: one.address, Port: one.port }]),
-    ),
-  Meta: row.meta,
-  Port: row.port,
-  Ports: row.ports && row.ports.map(({ name, port, isDefault }) => ({ Name: name, Port: port, Default: isDefault })),
-  SocketPath: row.socketPath,
-  Weights: { Passing: weights.passing, Warning: weights.warning },
-  EnableTagOverride: row.enableTagOverride,
-  Locality: localityRecord(row.locality),
-  Proxy: row.proxy,
-  Connect: { Native: row.connectNative },
-  ...indexes(row),
-});
-
-export const checkRecord = (row: HealthCheck): object => ({
-  Node: row.node,
-  CheckID: row.checkId,
-  Name: row.name,
-  Status: row.status,
-  Notes: row.notes,
-  Output: row.output,
-  ServiceID: row.serviceId,
-  ServiceName: row.serviceName,
-  ServiceTags: row.serviceTags,
-  Type: row.type,
-  Interval: row.interval,
-  Timeout: row.timeout,
-  ExposedPort: row.exposedPort,
-  Definition: row.definition,
-  ...indexes(row),
-});
+export const instanceRecord = (row: ServiceInstance, weights = row.weights): object =>
+  Object.assign(instance(weights === row.weights ? row : { ...row, weights }), {
+    Connect: { Native: row.connectNative },
+  });
 
 /** An instance with its node and checks. */
 export const healthRecord = ({ node, service, checks }: CheckServiceNode): object => ({
@@ -66,13 +47,6 @@ export const serviceNodeRecord = (node: Node, row: ServiceInstance): object => (
   NodeMeta: node.meta,
   ...Object.fromEntries(Object.entries(instanceRecord(row)).map(([name, value]) => [`Service${name}`, value])),
   ServiceName: row.service,
-  ...indexes(row),
-});
-
-const localityRecord = (locality: Locality | null): object | null =>
-  locality && { Region: locality.region, Zone: locality.zone };
-
-const indexes = (row: { readonly createIndex: number; readonly modifyIndex: number }): object => ({
   CreateIndex: row.createIndex,
   ModifyIndex: row.modifyIndex,
 });

@@ -28,7 +28,7 @@ export const clientLocality = {
 };
 
 export const addresses = map(record('ServiceAddress', { Address: as('address', text), Port: as('port', int) }));
-const weights = record('Weights', { Passing: as('passing', int), Warning: as('warning', int) });
+export const weights = record('Weights', { Passing: as('passing', int), Warning: as('warning', int) });
 /** Without weights, each instance counts as one. */
 export const weightsOrDefault = {
   ...preset(nullable(weights), { passing: 1, warning: 1 }),

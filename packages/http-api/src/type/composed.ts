@@ -13,6 +13,7 @@ export function list<T, Given, Printed>(
   const rules = { goName, item };
   return {
     goName,
+    container: { kind: 'list', of: item },
     zero: null,
     schema: () => schema.nullable(schema.list(item.schema())),
     printedSchema: () => schema.nullable(schema.list(item.printedSchema())),
@@ -38,6 +39,7 @@ export function map<T, Given, Printed>(
   const rules = { goName, item };
   return {
     goName,
+    container: { kind: 'map', of: item },
     zero: null,
     schema: () => schema.nullable(schema.map(item.schema())),
     printedSchema: () => schema.nullable(schema.map(item.printedSchema())),
@@ -61,6 +63,7 @@ export function nullable<T, Given, Printed>(
 ): Type<T | null, Given | null, Printed | null> {
   return {
     ...type,
+    container: { kind: 'pointer', of: type },
     zero: null,
     schema: () => schema.nullable(type.schema()),
     printedSchema: () => schema.nullable(type.printedSchema()),

@@ -88,6 +88,7 @@ function partsOf(name: string, goName: string, types: MemberTypes, options: Reco
 }
 
 export interface JoinedType<Value, Printed> extends PrintedType<Value, Printed> {
+  readonly members: readonly Member[];
   print(value: Value): Printed;
 }
 
@@ -100,6 +101,9 @@ export const joined = <Value, A, B>(
   const members = () => [...one.members, ...other.members];
   const printers = once(() => ({ one: printerOf(one.members), other: printerOf(other.members) }));
   return {
+    get members() {
+      return members();
+    },
     print(value) {
       const print = printers();
       return print.other(ofOther(value) as Fields, print.one(ofOne(value) as Fields, {})) as never;

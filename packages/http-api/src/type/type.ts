@@ -1,4 +1,5 @@
 import type { JsonSchema } from '../description/json-schema';
+import type { Member } from './members';
 import type { Reading } from './reading';
 import type { Selector } from './selector';
 
@@ -13,6 +14,10 @@ export interface Type<T, Given = unknown, Printed = Given> extends PrintedType<T
   readonly zero: T;
   read(given: unknown, reading: Reading): T;
   readonly schema: () => JsonSchema<Given>;
+  /** Of a record. With `container`, it tells other encodings what a value consists of. */
+  readonly members?: readonly Member[];
+  /** Of a list, a map or a pointer. It goes before `members`. */
+  readonly container?: { readonly kind: 'list' | 'map' | 'pointer'; readonly of: Type<unknown> };
 }
 
 /** What is only in answers. */
