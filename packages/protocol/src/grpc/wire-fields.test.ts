@@ -7,6 +7,7 @@ describe('JSON in a field', () => {
     [{ a: [1, 'two', { three: null }], b: true, c: 1.5e300 }],
     [{ long: 9223372036854775807n, negative: -9223372036854775808n, list: [18446744073709551615n] }],
     [{ text: '12345678901234567890 {"$bigint":"1"}', 'k"ey': '\\"9007199254740993' }],
+    [{ setting: { $bigint: '1' }, markup: '<a> & b' }],
   ])('%o comes back as it was', (value) => {
     expect(jsonFromWire(jsonToWire(value), 'x')).toEqual(value);
   });
