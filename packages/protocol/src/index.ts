@@ -116,15 +116,19 @@ export {
 export {
   type AclProto,
   type Ask,
+  type AutoConfigProto,
   type ConnectCaProto,
   type DataplaneProto,
   type DiscoveryProto,
   type Implementation,
+  type OperatorProto,
+  type PeeringProto,
   type RaftProto,
   type Received,
   type Sent,
   type ServerDiscoveryProto,
   type StateProto,
+  type SubscribeProto,
 } from './grpc/messages';
 export { type DnsApi, type DnsTransport } from './api/dns';
 export { connectDns } from './client/dns-client';

@@ -1,4 +1,5 @@
 import type { UntypedServiceImplementation } from '@grpc/grpc-js';
+import type { OperatorProto, PeeringProto, Received } from '@tribune/protocol';
 import type { Question, ServerApi } from '../http/server-api';
 import { metaOf, readParameters } from '../methods/method';
 import { answeredCall } from './answered-call';
@@ -19,7 +20,7 @@ const call = <Request>(api: ServerApi, ask: (request: Request) => Question, shap
 
 /** Peered clusters, for the clients of an agent. */
 export const peerings = (api: ServerApi): UntypedServiceImplementation => ({
-  peeringRead: call<Named>(
+  peeringRead: call<Received<PeeringProto['PeeringReadRequest']>>(
     api,
     ({ Name }) => ({ path: ['peering', Name] }),
     (peering: Json | null) => ({ Peering: peering && peeringMessage(peering) }),
@@ -29,7 +30,11 @@ export const peerings = (api: ServerApi): UntypedServiceImplementation => ({
     () => ({ path: ['peerings'] }),
     (found: readonly Json[]) => ({ Peerings: found.map(peeringMessage) }),
   ),
-  peeringDelete: call<Named>(api, ({ Name }) => ({ method: 'DELETE', path: ['peering', Name] }), nothing),
+  peeringDelete: call<Received<PeeringProto['PeeringDeleteRequest']>>(
+    api,
+    ({ Name }) => ({ method: 'DELETE', path: ['peering', Name] }),
+    nothing,
+  ),
   generateToken: call<object>(
     api,
     (body) => ({ method: 'POST', path: ['peering', 'token'], body }),
@@ -38,9 +43,6 @@ export const peerings = (api: ServerApi): UntypedServiceImplementation => ({
   establish: call<object>(api, (body) => ({ method: 'POST', path: ['peering', 'establish'], body }), nothing),
 });
 
-interface Named {
-  readonly Name: string;
-}
 const nothing = (): object => ({});
 
 /** gRPC has no `null`, and times as numbers. */
@@ -58,7 +60,7 @@ const present = (members: Json): Json =>
 
 /** What operators do with servers. */
 export const operations = (api: ServerApi): UntypedServiceImplementation => ({
-  transferLeader: call<{ readonly ID: string }>(
+  transferLeader: call<Received<OperatorProto['TransferLeaderRequest']>>(
     api,
     ({ ID }) => ({ method: 'POST', path: ['operator', 'raft', 'transfer-leader'], query: { id: ID } }),
     ({ Success }: { readonly Success: boolean }) => ({ success: Success }),

@@ -1,14 +1,12 @@
 import type { UntypedServiceImplementation } from '@grpc/grpc-js';
 import { entryOf, exportedServices, isSameName, type ExportedServices } from '@tribune/config-entry';
 import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, recognizedPeers, type PeerMesh } from '@tribune/model';
+import type { PeeringProto, Received } from '@tribune/protocol';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { LocalState } from '../methods/local-state';
 import { answeredCall } from './answered-call';
 
-interface BundlesRequest {
-  readonly ServiceName: string;
-  readonly Kind: string;
-}
+type BundlesRequest = Received<PeeringProto['TrustBundleListByServiceRequest']>;
 
 const KINDS = [PEER_MESH, CERTIFICATE_ROOT, exportedServices.kind];
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);

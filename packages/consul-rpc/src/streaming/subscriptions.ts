@@ -2,22 +2,14 @@ import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
 import { AccessError, type Grant } from '@tribune/acl';
 import { messageOf } from '@tribune/platform';
+import type { Received, SubscribeProto } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
 import { farHealth, localHealth, type Sight, type Sighting, type Subject } from './service-health';
 import { deregistered, registered, together, type SubscriptionEvent } from './subscription-events';
 
-interface SubscribeRequest {
-  readonly Topic: string;
-  readonly Key: string;
-  readonly Token: string;
-  /** Decimal. */
-  readonly Index: string;
-  readonly Datacenter: string;
-  readonly PeerName: string;
-  readonly NamedSubject: { readonly Key: string; readonly PeerName: string } | null;
-}
+type SubscribeRequest = Received<SubscribeProto['SubscribeRequest']>;
 type SubscribeCall = ServerWritableStream<SubscribeRequest, SubscriptionEvent>;
 
 const TOPICS: Readonly<Record<string, { readonly connect: boolean }>> = {

@@ -1,17 +1,10 @@
-import { loadService } from '@tribune/protocol';
+import { loadService, type AutoConfigProto, type Received } from '@tribune/protocol';
 import { timestampOf } from '../grpc/timestamp';
 import { bytes, type Form } from './form';
 
 type Json = Readonly<Record<string, unknown>>;
 
-interface AutoConfigRequest {
-  readonly Datacenter: string;
-  readonly Node: string;
-  readonly Segment: string;
-  readonly Partition: string;
-  readonly JWT: string;
-  readonly CSR: string;
-}
+type AutoConfigRequest = Received<AutoConfigProto['AutoConfigRequest']>;
 
 const codec = () => loadService('hashicorp.consul.internal.autoconf.AutoConfig').definition['InitialConfiguration']!;
 

@@ -29,6 +29,12 @@ export type DataplaneProto = import('../../messages/dataplane').ProtoGrpcType['h
 export type DnsProto = import('../../messages/dns').ProtoGrpcType['hashicorp']['consul']['dns'];
 export type PeerStreamProto =
   import('../../messages/peerstream').ProtoGrpcType['hashicorp']['consul']['internal']['peerstream'];
+export type PeeringProto = import('../../messages/peering').ProtoGrpcType['hashicorp']['consul']['internal']['peering'];
+export type OperatorProto =
+  import('../../messages/operator').ProtoGrpcType['hashicorp']['consul']['internal']['operator'];
+export type AutoConfigProto =
+  import('../../messages/auto_config').ProtoGrpcType['hashicorp']['consul']['internal']['autoconf'];
+export type SubscribeProto = import('../../messages/subscribe').ProtoGrpcType['subscribe'];
 export type ServerDiscoveryProto =
   import('../../messages/serverdiscovery').ProtoGrpcType['hashicorp']['consul']['serverdiscovery'];
 
