@@ -14,7 +14,14 @@ export type {
   PathOf,
   QueryOf,
 } from './description/operation';
-export { addressOf, type Address, type ApiPath, type ApiPathParts, type ParametersOf } from './description/address';
+export {
+  addressOf,
+  type Address,
+  type ApiPath,
+  type ApiPathParts,
+  type ApiPattern,
+  type ParametersOf,
+} from './description/address';
 export type { Parameter } from './description/parameters';
 export { patternOf, type KnownReach } from './description/reach';
 export { reaches } from './operations/reaches';

@@ -14,6 +14,10 @@ type Filled<Path> = Path extends `${infer Start}{${string}}${infer Rest}` ? `${S
 /** The path of any operation as a text, such as `/v1/session/renew/${string}`: for who makes requests of its own. */
 export type ApiPath = Filled<PathOfName<OperationName>>;
 
+type Beginning<Path> = Path extends `${infer Start}{${string}` ? Start : Path;
+/** The pattern of any operation, such as `/v1/session/renew/`: metrics name routes so. */
+export type ApiPattern = Beginning<PathOfName<OperationName>>;
+
 type Part<Text> = Text extends `{${string}}` ? string : Text;
 type PartsOf<Path> = Path extends `${infer First}/${infer Rest}`
   ? readonly [Part<First>, ...PartsOf<Rest>]

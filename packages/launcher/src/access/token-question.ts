@@ -1,6 +1,7 @@
 import type { Agent } from 'node:http';
 import { AccessError, ANONYMOUS_SECRET } from '@tribune/acl';
 import { askJson } from '@tribune/federation';
+import type { ApiPath } from '@tribune/http-api';
 import { parseTime } from '@tribune/platform';
 import { NOT_CONTROLLED, type KnownToken } from './remote-access';
 
@@ -23,7 +24,7 @@ export async function askForToken(
   datacenter: string,
   secret: string,
 ): Promise<KnownToken | typeof NOT_CONTROLLED> {
-  const path = '/v1/acl/token/self?expanded';
+  const path: `${ApiPath}?expanded` = '/v1/acl/token/self?expanded';
   const { status, body } = await askJson(servers, { method: 'GET', path, token: secret || ANONYMOUS_SECRET });
   if (status === 401) return NOT_CONTROLLED;
   if (status === 403) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, body);

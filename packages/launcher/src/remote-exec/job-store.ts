@@ -1,3 +1,4 @@
+import type { ApiPath } from '@tribune/http-api';
 import { posix } from 'node:path';
 import { requestOwnApi, type ApiAddress } from '../agent/own-api';
 
@@ -52,7 +53,7 @@ export class JobStore {
   }
 
   private send(method: string, key: string, query: string, body?: string | Uint8Array): Promise<Response> {
-    const path = `/v1/kv/${key.split('/').map(encodeURIComponent).join('/')}?${query}`;
+    const path: ApiPath = `/v1/kv/${key.split('/').map(encodeURIComponent).join('/')}?${query}`;
     return new Promise((resolve, reject) => {
       const headers = this.token === '' ? {} : { 'X-Consul-Token': this.token };
       const options = { method, path, headers, signal: this.signal, timeout: TIMEOUT_MS };

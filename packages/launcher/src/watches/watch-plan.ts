@@ -1,3 +1,4 @@
+import type { ApiPath } from '@tribune/http-api';
 import { parseGoDuration, type PlainObject, type PlainValue } from '@tribune/platform';
 
 /** One entry of `watches`: a query, and a handler for its changes. */
@@ -68,7 +69,7 @@ function pathOf(type: WatchType, read: EntryReader, report: PlanReport): string 
     if (read.text(key) === '') report(key, `must be specified for a watch of type ${type}`);
     return read.text(key);
   };
-  const at = (path: string): string => (query.size > 0 ? `${path}?${query.toString()}` : path);
+  const at = (path: ApiPath): string => (query.size > 0 ? `${path}?${query.toString()}` : path);
   const encoded = (key: string): string => key.split('/').map(encodeURIComponent).join('/');
   switch (type) {
     case 'key':

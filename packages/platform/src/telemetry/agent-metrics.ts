@@ -1,3 +1,4 @@
+import type { ApiPattern } from '@tribune/http-api';
 import type { ConsulMetric } from './series';
 import { counter, gauge, NODE, of, sample, type Extra } from './row';
 
@@ -19,7 +20,7 @@ const CLIENT: readonly ConsulMetric[] = [
 const HTTP = 'tribune_catalog_api_requests_total';
 const DNS = 'tribune_dns_gateway_queries_total';
 /** What Consul counts by name, and its route. */
-const ENDPOINTS: Readonly<Record<string, string>> = {
+const ENDPOINTS: Readonly<Record<string, ApiPattern>> = {
   catalog_register: '/v1/catalog/register',
   catalog_deregister: '/v1/catalog/deregister',
   catalog_datacenters: '/v1/catalog/datacenters',

@@ -1,3 +1,4 @@
+import type { ApiPattern } from '@tribune/http-api';
 import type { ConsulMetric, Labels } from './series';
 import { counter, DATACENTER, gauge, of, sample } from './row';
 
@@ -125,7 +126,7 @@ const WRITES = Object.entries(COMMANDS).map(([name, command]) =>
 
 const HTTP = 'tribune_catalog_api_requests_total';
 /** What servers do for a request, and its route. */
-const REQUESTS: Readonly<Record<string, Labels>> = {
+const REQUESTS: Readonly<Record<string, Labels & { readonly route: ApiPattern }>> = {
   'session.renew': { route: '/v1/session/renew/' },
   'prepared-query.execute': { route: '/v1/query/', method: 'GET' },
   'discovery_chain.get': { route: '/v1/discovery-chain/' },
