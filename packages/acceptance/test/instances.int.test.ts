@@ -92,6 +92,29 @@ describe('an agent with several instances of its front ends', () => {
     expect(answers).toEqual(answers.map(() => [expect.objectContaining({ port: 8080 })]));
     await eventually('a new instance', async () => instancesOf('dns-gateway').length === 2);
   });
+
+  it('has one rate of requests to servers for all instances of a client agent', async () => {
+    const client = await AgentProcess.create('limited', {
+      retry_join: [`127.0.0.1:${agent.ports.serf_lan}`],
+      pieces: { 'catalog-api': { instances: 2 } },
+      limits: { rpc_rate: 0, rpc_max_burst: 6 },
+    });
+    const write = async (): Promise<number> => (await client.http.send('PUT', '/v1/kv/limited', 'x')).status;
+    /** A reload gives a full burst. */
+    const refill = () => client.http.put('/v1/agent/reload');
+    try {
+      client.start();
+      await eventually('a server answers', async () => (await refill(), (await write()) === 200));
+      await refill();
+      const ofOneConnection: number[] = [];
+      for (let count = 0; count < 7; count++) ofOneConnection.push(await write());
+      expect(ofOneConnection).toEqual([200, 200, 200, 200, 200, 200, 429]);
+      // Connections go to the instances in turn.
+      expect(await Promise.all([write(), write(), write(), write()])).toEqual([429, 429, 429, 429]);
+    } finally {
+      await client.dispose();
+    }
+  });
 });
 
 /** Open HTTP connections to all instances, with the one that asks. */

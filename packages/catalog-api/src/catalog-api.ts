@@ -74,7 +74,8 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
   // As in Consul, only client agents count and limit what they ask.
   const asked = options.server ? undefined : serverRequests(given.metrics);
   const rateNow = () => options.limits.rpcRate;
-  const collaborators = asked ? { ...given, state: askedState(given.state, asked, given.clock, rateNow) } : given;
+  const limited = asked && askedState(given.state, asked, given.clock, rateNow, given.takeServerRequest);
+  const collaborators = limited ? { ...given, state: limited } : given;
   let context: INestApplicationContext | undefined;
   let server: HttpServer | undefined;
   let relayed: HttpServer | undefined;

@@ -40,6 +40,8 @@ export interface CatalogApiCollaborators {
   readonly access?: AccessControl;
   /** Of clients, to other processes that serve the same ports. @default there are none */
   readonly otherConnections?: OtherConnections;
+  /** Whether `limits.rpcRate`, which these processes share, allows a request now. @default this process has it for itself */
+  readonly takeServerRequest?: () => Promise<boolean>;
   /** Gets an event for each request. @default none */
   readonly audit?: AuditSink;
   /** The token of requests that have none (`acl.tokens.default`); '' for the anonymous one. */

@@ -2,7 +2,7 @@ import type { AuditSink } from '@tribune/catalog-api';
 import type { CompositionInput } from '../agent/composition';
 import type { AgentCalls } from './process-calls';
 
-type OfProcess = 'order' | 'connections' | 'followLog' | 'unfollowLog' | 'logged';
+type OfProcess = 'order' | 'connections' | 'takeServerRequest' | 'followLog' | 'unfollowLog' | 'logged';
 
 /** What the processes of an agent can ask of it. */
 export function agentCalls(

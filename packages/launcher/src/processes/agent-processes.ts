@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { mergedReadings, messageOf, type MetricReading } from '@tribune/platform';
+import { mergedReadings, messageOf, TokenBucket, type MetricReading } from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
 import { auditFiles } from '../agent/audit-files';
 import type { Composition, CompositionInput } from '../agent/composition';
+import { rpcRateOf } from '../agent/options/rpc-rate';
 import { makeSocketFolder } from '../agent/temporary-folder';
 import type { AgentConfig } from '../config/agent-config';
 import type { PieceName } from '../config/schema/pieces';
@@ -39,10 +40,13 @@ class AgentProcesses {
   private readonly followers: LogFollowers;
   /** What is in force. A process that is started again begins with it. */
   private current: AgentConfig;
+  /** Of all processes together. */
+  private serverRequests: TokenBucket | undefined;
 
   constructor(private readonly input: CompositionInput) {
     const { config, identity } = input;
     this.folder = makeSocketFolder(identity.dataPath);
+    this.useRate(config);
     this.audit = auditFiles(config.audit, input.ports.logger);
     this.followers = new LogFollowers(input.ports.logger, (...order) => {
       for (const one of this.all) one.tell('forwardLog', ...order);
@@ -78,6 +82,7 @@ class AgentProcesses {
 
   async reload(config: AgentConfig): Promise<readonly string[]> {
     this.current = { ...config, pieces: this.own.pieces };
+    this.useRate(config);
     const reload = (one: PieceProcess): Promise<readonly string[]> | undefined =>
       one.calls?.reload(this.configOf(one)).catch((error: unknown) => [`${one.name}: ${messageOf(error)}`]);
     const problems = await Promise.all(this.all.map(reload));
@@ -99,6 +104,11 @@ class AgentProcesses {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
+  private useRate(config: AgentConfig): void {
+    const rate = rpcRateOf(config);
+    this.serverRequests = rate && new TokenBucket(rate, this.input.ports.clock);
+  }
+
   private processOf(name: PieceName, count: number, index: number): PieceProcess {
     const { identity, ports, security, log } = this.input;
     const copy = { count, index };
@@ -113,6 +123,7 @@ class AgentProcesses {
           connections(kind, counts) {
             for (const one of others()) one.tell('connections', index, kind, counts);
           },
+          takeServerRequest: () => this.serverRequests?.take() ?? true,
           followLog: (follower, level) => this.followers.follow(process, follower, level),
           unfollowLog: (follower) => this.followers.unfollow(process, follower),
           logged: (key, record) => this.followers.take(key, record),

@@ -74,6 +74,11 @@ export class OwningAgent {
     return this.shared.of(kind);
   }
 
+  /** Whether `limits.rpc_rate` allows a request now. */
+  takeServerRequest(): Promise<boolean> {
+    return this.channel.theirs.takeServerRequest();
+  }
+
   /** The metrics of all processes under Consul's names. */
   telemetry(...options: ConstructorParameters<typeof Telemetry>): Telemetry {
     return new OwnersTelemetry(this.channel, ...options);

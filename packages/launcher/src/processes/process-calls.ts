@@ -35,6 +35,8 @@ export interface AgentCalls extends ControlApi {
   /** A line for the audit log. */
   audit(line: string): void;
   connections(kind: ConnectionKind, counts: ConnectionCounts): void;
+  /** Whether `limits.rpc_rate` allows a request now, which then counts. */
+  takeServerRequest(): boolean;
   /** From now on the process gets the lines of all logs, with this number. */
   followLog(follower: number, level: LogLevel): void;
   unfollowLog(follower: number): void;

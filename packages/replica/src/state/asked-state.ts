@@ -28,18 +28,21 @@ export function serverRequests(metrics: Metrics): ServerRequests {
 /**
  * The state that a client agent asks its servers for: counted, and with a limit for the number of requests (Consul's
  * `limits.rpc_rate`) if there is one. A new rate starts with a full burst.
+ *
+ * @param takeShared asks who keeps the rate for several processes whether a request may be sent
  */
 export function askedState(
   state: StateApi,
   requests: ServerRequests,
   clock: Clock,
   rateNow: () => Rate | undefined,
+  takeShared?: () => Promise<boolean>,
 ): StateApi {
   let rate: Rate | undefined;
   let bucket: TokenBucket | undefined;
   const ask = async <T>(request: () => T | Promise<T>): Promise<T> => {
     if (rate !== rateNow()) bucket = (rate = rateNow()) && new TokenBucket(rate, clock);
-    if (bucket && !bucket.take()) {
+    if (bucket && !(takeShared ? await takeShared() : bucket.take())) {
       requests.refused.count++;
       throw rateLimited(EXCEEDED);
     }

@@ -5,11 +5,13 @@ import { CONSUL_VERSION } from '@tribune/platform';
 import { debugConfigOf } from './debug-config';
 import { dnsOptionsOf, dnsRulesOf } from './dns-options';
 import { grpcPortsOf } from './grpc-ports';
+import { rpcRateOf } from './rpc-rate';
 import { telemetryOptionsOf } from '../../telemetry/telemetry-settings';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
   const { limits, httpConfig } = config;
   const { copy } = config.pieces;
+  const rpcRate = rpcRateOf(config);
   const { domain, altDomain } = dnsOptionsOf(config);
   return {
     http: config.http,
@@ -39,9 +41,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
       kvMaxValueSize: limits.kv_max_value_size,
       txnMaxReqLen: limits.txn_max_req_len,
       bodyBytesMax: limits.http_max_request_body_size,
-      ...(limits.rpc_rate >= 0 && {
-        rpcRate: { perSecond: limits.rpc_rate / copy.count, burst: Math.ceil(limits.rpc_max_burst / copy.count) },
-      }),
+      ...(rpcRate && { rpcRate }),
       ...given({
         headersMs: httpConfig.read_header_timeout,
         requestMs: httpConfig.read_timeout,
