@@ -155,6 +155,11 @@ test('on a phone: datacenter, token, state of the connection and all pages', asy
   expect(small).toEqual([]);
 });
 
+test('a wide screen at a zoom of 200 % names the datacenter and the token', async () => {
+  const page = await shop.tab('overview', 'on-call', { viewport: { width: 960, height: 540 } });
+  for (const text of ['eu-central', 'on-call']) await page.locator('header').first().getByText(text).waitFor();
+});
+
 test('a rack that fails is one line', async () => {
   const found = await shop.call<{ Node: string; Address: string }[]>('GET /v1/catalog/nodes?node-meta=rack:r7');
   const Output = 'Agent not live or unreachable';

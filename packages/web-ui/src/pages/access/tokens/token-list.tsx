@@ -21,7 +21,7 @@ export const TokenList = () => (
     </AccessHead>
     <ObjectList
       kind={TOKEN}
-      columns="minmax(220px, 1.2fr) minmax(200px, 1.5fr) 120px 96px 112px 80px"
+      columns="minmax(120px, 1.4fr) minmax(64px, 1.5fr) minmax(40px, 0.6fr) 80px 104px 64px"
       headings={['Token', 'Policies and roles', 'Auth method', 'Expires', 'Last use', ['Created', 'end']]}
       textOf={textOf}
       sortValues={SORT_VALUES}

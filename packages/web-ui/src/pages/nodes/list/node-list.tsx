@@ -22,7 +22,7 @@ import { NoNodes } from './no-nodes';
 import { useDistances } from '../use-distances';
 import { useLeader } from './use-leader';
 
-const COLUMNS = 'minmax(144px, 1fr) 104px minmax(96px, 1.6fr) 60px minmax(40px, 92px) 48px 68px 90px';
+const COLUMNS = 'minmax(160px, 1fr) 112px minmax(96px, 1.6fr) 60px minmax(40px, 92px) 48px 68px 90px';
 const HEADINGS = [
   ...['Node', 'Address', 'Reason or services'],
   ['Instances', 'end'] as const,
