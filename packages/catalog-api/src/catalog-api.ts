@@ -75,12 +75,16 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
   const asked = options.server ? undefined : serverRequests(given.metrics);
   const rateNow = () => options.limits.rpcRate;
   const limited = asked && askedState(given.state, asked, given.clock, rateNow, given.takeServerRequest);
-  const collaborators = limited ? { ...given, state: limited } : given;
+  const collaborators = limited
+    ? { ...given, state: limited }
+    : {
+        ...given,
+        clientLimits: given.clientLimits ?? new ClientLimits({ ...given, logger: given.logger.child('rate-limit') }),
+      };
   let context: INestApplicationContext | undefined;
   let server: HttpServer | undefined;
   let relayed: HttpServer | undefined;
   let guests: HttpServer | undefined;
-  let ofClients: ClientLimits | undefined;
   return {
     get port() {
       return server?.port ?? 0;
@@ -113,7 +117,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         logger: false,
         abortOnError: false,
       });
-      ({ server, relayed, guests, limits: ofClients } = serversOf(context, options, collaborators));
+      ({ server, relayed, guests } = serversOf(context, options, collaborators));
       if (!collaborators.telemetry) await context.get<Telemetry>(TELEMETRY).start();
       await context.get(Parking).start();
       if (!collaborators.datacenters) await context.get(Datacenters).start();
@@ -131,7 +135,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       // Without a leader, what they have asked takes seconds.
       await Promise.race([Promise.all(background), sleep(given.clock, BACKGROUND_MS)]);
       context?.get(LastHour).stop();
-      ofClients?.stop();
+      collaborators.clientLimits?.stop();
       const unpark = (): void => {
         context?.get(Parking).releaseAll();
         context?.get(EventWait).releaseAll();
@@ -166,8 +170,6 @@ interface Servers {
   readonly relayed: HttpServer;
   /** For peered clusters. */
   readonly guests: HttpServer;
-  /** Only servers have them. */
-  readonly limits: ClientLimits | undefined;
 }
 
 function serversOf(
@@ -182,7 +184,8 @@ function serversOf(
   metrics.observe(parking);
   const counted = (route: string, status: number): void => tally.counted(route, 'GET', status);
   const tokens = context.get(RequestTokens);
-  const limits = options.server ? clientLimits(collaborators, tokens) : undefined;
+  const limits = collaborators.clientLimits;
+  limits?.follow(collaborators.view, (token) => accessorOf(token, tokens));
   const served = routerOf(context.get(DiscoveryService));
   const router = limits ? withLimitedReads(served, limits) : served;
   const cap = new ConnectionCap(
@@ -247,25 +250,19 @@ function serversOf(
     },
   );
   return {
-    limits,
     server,
     relayed: new HttpServer([], others, cap, logger, relayedLimits),
     guests: new HttpServer([], peers, cap, logger, relayedLimits),
   };
 }
 
-function clientLimits(
-  { view, clock, logger, metrics }: CatalogApiCollaborators,
-  { access }: RequestTokens,
-): ClientLimits {
-  const accessorOf = async (token: string): Promise<string> => {
-    try {
-      return (await access.resolve(token)).accessor;
-    } catch {
-      return '';
-    }
-  };
-  return new ClientLimits({ view, clock, logger: logger.child('rate-limit'), metrics, accessorOf });
+/** '' for a token that is not known. */
+async function accessorOf(token: string, { access }: RequestTokens): Promise<string> {
+  try {
+    return (await access.resolve(token)).accessor;
+  } catch {
+    return '';
+  }
 }
 
 type Parts = Pick<

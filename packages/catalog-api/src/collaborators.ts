@@ -1,5 +1,6 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
+import type { ClientLimits } from '@tribune/config-entry';
 import type { Datacenters, Peers, RemoteCatalogs } from '@tribune/federation';
 import type {
   Clock,
@@ -38,6 +39,8 @@ export interface CatalogApiCollaborators {
   readonly control: AgentControl;
   /** @default no access control */
   readonly access?: AccessControl;
+  /** On a server, shared with the other interfaces. They follow `view` while the HTTP API runs. @default its own */
+  readonly clientLimits?: ClientLimits;
   /** Of clients, to other processes that serve the same ports. @default there are none */
   readonly otherConnections?: OtherConnections;
   /** Whether `limits.rpcRate`, which these processes share, allows a request now. @default this process has it for itself */

@@ -7,12 +7,14 @@ import {
   type Readiness,
   type Startable,
 } from '@tribune/platform';
-import type { CatalogApi, DnsApi, DnsTransport } from '@tribune/protocol';
+import type { CallSender, CatalogApi, DnsApi, DnsTransport } from '@tribune/protocol';
 import { Answers } from './answers';
 import { dnsMetrics, type DnsMetrics } from './metrics';
 import { OptionsInvalid, validateDnsOptions, validateDnsSettings } from './options-validation';
 import type { DnsGatewayOptions, DnsSettings } from './options';
+import type { Answering } from './server/answering';
 import { Listeners } from './server/listeners';
+import type { QueryLimit } from './server/query-limit';
 import { readTurn } from './server/turn-queue';
 import { TokenAnswers } from './token-answers';
 
@@ -21,6 +23,8 @@ export interface DnsGatewayCollaborators {
   readonly catalog: CatalogApi;
   /** The same for queries that come with an access token. @default `catalog` */
   readonly catalogFor?: (token: string) => CatalogApi;
+  /** @default none */
+  readonly queryLimit?: QueryLimit;
   readonly random: Random;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -65,7 +69,7 @@ class Gateway implements DnsGateway {
     this.others = new TokenAnswers(
       (token) => new Answers(narrow, this.settings, { ...collaborators, metrics, catalog: catalogFor(token) }),
     );
-    this.listeners = new Listeners(options, this.answers.handler, collaborators.clock, collaborators.logger);
+    this.listeners = new Listeners(options, this.answering(), collaborators.clock, collaborators.logger);
   }
 
   get port(): number {
@@ -94,9 +98,18 @@ class Gateway implements DnsGateway {
     return this.answers.isReady ? { ready: true } : { ready: false, reason: 'the catalog has not been read yet' };
   }
 
-  async answer(message: Uint8Array, transport: DnsTransport, token: string): Promise<Uint8Array | undefined> {
+  async answer(
+    message: Uint8Array,
+    transport: DnsTransport,
+    token: string,
+    sender?: CallSender,
+  ): Promise<Uint8Array | undefined> {
+    const { queryLimit } = this.collaborators;
+    const packet = Buffer.from(message);
+    if (sender && queryLimit?.isOn() && queryLimit.refuses(sender, token))
+      return this.answers.handler.refuseAboveLimit(packet);
     const { handler } = token === '' ? this.answers : await this.others.for(token);
-    return handler.handle(Buffer.from(message), transport);
+    return handler.handle(packet, transport);
   }
 
   reload(next: DnsSettings): void {
@@ -105,6 +118,18 @@ class Gateway implements DnsGateway {
     this.settings = next;
     this.answers.reload(next);
     this.others.reload(next);
+  }
+
+  /** For packets. They have no token. */
+  private answering(): Answering {
+    const { handler } = this.answers;
+    const { queryLimit } = this.collaborators;
+    return {
+      handle: (packet, transport, address) =>
+        queryLimit?.isOn() && queryLimit.refuses({ address: address.replace(/^::ffff:/, '') }, '')
+          ? handler.refuseAboveLimit(packet)
+          : handler.handle(packet, transport),
+    };
   }
 
   private metrics(): DnsMetrics {

@@ -3,4 +3,5 @@
  * @packageDocumentation
  */
 export { createDnsGateway, type DnsGateway } from './gateway';
+export type { QueryLimit } from './server/query-limit';
 export { dnsBoundsDefaults, dnsGatewayDefaults, type DnsGatewayOptions, type DnsSettings } from './options';

@@ -1,5 +1,6 @@
 import type { ClientLimits, RequestCategory } from '@tribune/config-entry';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
+import type { Caller } from './caller';
 import type { Shortcut } from './dispatcher';
 import type { ServedRoute } from './route';
 import { Router } from './router';
@@ -43,15 +44,20 @@ function limited(route: ServedRoute, limits: ClientLimits): ServedRoute {
   return {
     ...route,
     handler: (call) => {
-      if (limits.isOn) {
-        const { token, origin } = call.caller;
-        const { node, address } = origin;
-        const request = { op: 'read', category, token, node, address } as const;
-        if (limits.refuses(request)) throw rateLimited(RETRY_ELSEWHERE);
-      }
+      if (limits.isOn) countRead(call.caller, category, limits);
       return handler(call);
     },
   };
+}
+
+/** Throws if the client has read more than it may. */
+export function countRead(
+  { token, origin }: Caller,
+  category: RequestCategory | undefined,
+  limits: ClientLimits,
+): void {
+  const { node, address } = origin;
+  if (limits.refuses({ op: 'read', category, token, node, address })) throw rateLimited(RETRY_ELSEWHERE);
 }
 
 /** `none`: the request has no limit, so that operators see what happens. */

@@ -10,7 +10,8 @@ function limited(kind: string, entry: object) {
   const lines: object[] = [];
   const logger = { ...silentLogger, warn: (_: string, fields: object) => void lines.push(fields) };
   const accessorOf = (token: string): string => `id of ${token}`;
-  const limits = new ClientLimits({ view: machine.view, clock, logger, metrics, accessorOf });
+  const limits = new ClientLimits({ clock, logger, metrics });
+  limits.follow(machine.view, accessorOf);
   const set = (value: object): void => {
     const row = { kind, name: 'global', value: JSON.stringify({ Kind: kind, Name: 'global', ...value }) };
     machine.apply(machine.revision + 1, encodeCommand({ type: 'entry-set', ...row }));

@@ -16,15 +16,15 @@ export interface LimitedRequest {
 }
 
 export interface ClientLimitsCollaborators {
-  readonly view: View;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly logger: Logger;
   readonly metrics?: Metrics;
-  /** The public name of a token, for the log. */
-  readonly accessorOf: (token: string) => string | Promise<string>;
 }
 
 export const LIMITED_METRIC = 'tribune_client_limited_total';
+
+/** The public name of a token, for the log. */
+type AccessorOf = (token: string) => string | Promise<string>;
 
 /** After a pause, this many seconds' worth of requests may come at once. */
 const BURST_S = 10;
@@ -44,19 +44,26 @@ export class ClientLimits {
   /** The one used last is at the end. */
   private readonly budgets = new Map<string, Budget>();
   private readonly exceeded: Counter<'limit' | 'op' | 'mode'>;
-  private readonly unfollow: () => void;
+  private unfollow = (): void => undefined;
+  private accessorOf: AccessorOf | undefined;
 
   constructor(private readonly collaborators: ClientLimitsCollaborators) {
-    const { view, metrics = new Metrics() } = collaborators;
+    const { metrics = new Metrics() } = collaborators;
     const labels = ['limit', 'op', 'mode'] as const;
     this.exceeded = metrics.counter(LIMITED_METRIC, 'Requests above a limit of clients', labels);
+  }
+
+  /** From now on, the entries of this view hold. */
+  follow(view: View, accessorOf?: AccessorOf): void {
+    this.unfollow();
+    this.accessorOf = accessorOf;
     this.unfollow = view.follow(
       (_revision, deltas) => {
-        if (deltas.some((delta) => delta.table === 'entries' && LIMIT_KINDS.includes(delta.row.kind))) this.read();
+        if (deltas.some((delta) => delta.table === 'entries' && LIMIT_KINDS.includes(delta.row.kind))) this.read(view);
       },
       ['entries'],
     );
-    this.read();
+    this.read(view);
   }
 
   /** Nothing has to be asked while there are no limits. */
@@ -74,8 +81,8 @@ export class ClientLimits {
     this.unfollow();
   }
 
-  private read(): void {
-    this.rules = limitRules(this.collaborators.view.tables);
+  private read(view: View): void {
+    this.rules = limitRules(view.tables);
     this.budgets.clear();
   }
 
@@ -109,11 +116,11 @@ export class ClientLimits {
     { op, token, node, address }: LimitedRequest,
     of: Budget,
   ): void {
-    const { clock, logger, accessorOf } = this.collaborators;
+    const { clock, logger } = this.collaborators;
     if (clock.monotonicMs() - of.reportedMs < REPORT_MS) return;
     of.reportedMs = clock.monotonicMs();
     const what = { limit: name, op, category, node, address, refused: isEnforced };
-    void Promise.resolve(accessorOf(token)).then((accessor) =>
+    void Promise.resolve(this.accessorOf?.(token)).then((accessor) =>
       logger.warn('a client sends more requests than its limit allows', { ...what, accessor }),
     );
   }

@@ -1,7 +1,7 @@
 import type { Clock, Logger, Startable } from '@tribune/platform';
 import type { DnsGatewayOptions } from '../options';
 import { isWildcard } from './local-addresses';
-import type { QueryHandler } from './query-handler';
+import type { Answering } from './answering';
 import { TcpListener } from './tcp-listener';
 import { TurnQueue } from './turn-queue';
 import { UdpListener } from './udp-listener';
@@ -19,7 +19,7 @@ export class Listeners implements Startable {
 
   constructor(
     private readonly options: DnsGatewayOptions,
-    private readonly handler: QueryHandler,
+    private readonly handler: Answering,
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {

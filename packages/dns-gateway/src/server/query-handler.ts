@@ -51,6 +51,15 @@ export class QueryHandler {
     return this.collaborators.metrics.timed(() => this.handleNow(packet, transport));
   }
 
+  /** The answer for a client that has sent more queries than it may. */
+  refuseAboveLimit(packet: Buffer): Buffer | undefined {
+    const parsed = parseQuery(packet);
+    if (parsed.kind === 'ignore') return this.ignore(parsed.reason);
+    return this.refuse(
+      parsed.kind === 'bad' ? parsed : refusalOf(packet, RCODE.REFUSED, 'rate limit exceeded', parsed),
+    );
+  }
+
   private handleNow(packet: Buffer, transport: Transport): Buffer | undefined | Promise<Buffer | undefined> {
     let query: Query | undefined;
     try {
@@ -228,13 +237,18 @@ export class QueryHandler {
   private fail(packet: Buffer, thrown: unknown, query?: Query): Buffer {
     this.collaborators.metrics.handlerFailed();
     this.collaborators.logger.error('query failed', { error: messageOf(thrown) });
-    const [id, flags] = [packet.readUInt16BE(0), packet.readUInt16BE(2)];
-    const asked = query && { question: packet.subarray(HEADER_BYTES, query.nameEnd + 4), edns: query.edns };
-    return assembleRefusal(
-      { kind: 'bad', id, flags, rcode: RCODE.SERVFAIL, reason: '', ...asked },
-      { recursionAvailable: false, truncate: false, authoritative: false },
-    );
+    return assembleRefusal(refusalOf(packet, RCODE.SERVFAIL, '', query), {
+      recursionAvailable: false,
+      truncate: false,
+      authoritative: false,
+    });
   }
+}
+
+function refusalOf(packet: Buffer, rcode: BadQuery['rcode'], reason: string, query?: Query): BadQuery {
+  const [id, flags] = [packet.readUInt16BE(0), packet.readUInt16BE(2)];
+  const asked = query && { question: packet.subarray(HEADER_BYTES, query.nameEnd + 4), edns: query.edns };
+  return { kind: 'bad', id, flags, rcode, reason, ...asked };
 }
 
 function limitsOf(query: Query, transport: Transport, settings: DnsSettings): ResponseLimits {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Clock, Timer } from '@tribune/platform';
 import type { DnsBounds } from '../options';
-import type { QueryHandler } from './query-handler';
+import type { Answering } from './answering';
 import type { TurnQueue } from './turn-queue';
 
 export type ConnectionBounds = Pick<DnsBounds, 'tcpIdleMs' | 'tcpMessageMs' | 'tcpPipelineMax'>;
@@ -25,7 +25,7 @@ export class TcpConnection {
     private readonly socket: Socket,
     private readonly bounds: ConnectionBounds,
     private readonly collaborators: {
-      readonly handler: QueryHandler;
+      readonly handler: Answering;
       readonly clock: Clock;
       readonly turns: TurnQueue;
       readonly active: () => void;
@@ -99,7 +99,7 @@ export class TcpConnection {
   }
 
   private answer(packet: Buffer): void {
-    const response = this.collaborators.handler.handle(packet, 'tcp');
+    const response = this.collaborators.handler.handle(packet, 'tcp', this.socket.remoteAddress ?? '');
     // Not a DNS query.
     if (!response) return this.close();
     if (!(response instanceof Promise)) return this.send(response);

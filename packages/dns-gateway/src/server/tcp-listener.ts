@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Clock, Startable } from '@tribune/platform';
 import type { DnsBounds } from '../options';
-import type { QueryHandler } from './query-handler';
+import type { Answering } from './answering';
 import { readTurn, type TurnQueue } from './turn-queue';
 import { TcpConnection, type ConnectionBounds } from './tcp-connection';
 
@@ -20,7 +20,7 @@ export class TcpListener implements Startable {
     private readonly requestedPort: number,
     private readonly bounds: TcpBounds,
     private readonly collaborators: {
-      readonly handler: QueryHandler;
+      readonly handler: Answering;
       readonly clock: Clock;
       readonly turns: TurnQueue;
     },

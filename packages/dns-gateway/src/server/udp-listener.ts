@@ -2,7 +2,7 @@ import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from '
 import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
 import type { Startable } from '@tribune/platform';
-import type { QueryHandler } from './query-handler';
+import type { Answering } from './answering';
 import { readTurn } from './turn-queue';
 
 /** Holds bursts that arrive while the event loop is busy. The kernel may grant less. */
@@ -17,8 +17,6 @@ const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number);
 /** Whether several sockets of ours can have one port: on Linux, from Node 22.12 on. */
 export const CAN_SHARE_PORTS =
   SHARED.reusePort && (MAJOR > 23 || (MAJOR === 23 && MINOR >= 1) || (MAJOR === 22 && MINOR >= 12));
-
-export type Answering = Pick<QueryHandler, 'handle'>;
 
 /** One address. */
 export class UdpListener implements Startable {
@@ -80,7 +78,7 @@ export class UdpListener implements Startable {
 
   private receive(socket: Socket, packet: Buffer, remote: RemoteInfo): void {
     this.receivedCount++;
-    const response = this.handler.handle(packet, 'udp');
+    const response = this.handler.handle(packet, 'udp', remote.address);
     if (!response) return;
     if (response instanceof Promise) this.sendLater(socket, response, remote);
     else this.send(socket, response, remote);

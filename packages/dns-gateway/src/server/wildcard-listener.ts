@@ -1,6 +1,7 @@
 import { messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
 import { localAddresses } from './local-addresses';
-import { CAN_SHARE_PORTS, UdpListener, type Answering } from './udp-listener';
+import type { Answering } from './answering';
+import { CAN_SHARE_PORTS, UdpListener } from './udp-listener';
 
 export interface WildcardCollaborators {
   readonly handler: Answering;
@@ -49,9 +50,9 @@ export class WildcardListener implements Startable {
     const { handler, sharesPort } = this.collaborators;
     if (sharesPort && !CAN_SHARE_PORTS) return this.startWithoutCommon();
     const answering: Answering = {
-      handle: (packet, transport) => {
+      handle: (packet, transport, address) => {
         this.lookWithin(LOOK_AFTER_QUERY_MS);
-        return handler.handle(packet, transport);
+        return handler.handle(packet, transport, address);
       },
     };
     const common = new UdpListener(this.host, this.requestedPort, answering, true);

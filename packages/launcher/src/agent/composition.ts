@@ -1,6 +1,8 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { AgentControl } from '@tribune/catalog-api';
+import type { ClientLimits } from '@tribune/config-entry';
+import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
 import type { Clock, LogSource, Metrics, Random, Telemetry } from '@tribune/platform';
 import type {
@@ -21,7 +23,9 @@ import type { OwningAgent } from '../processes/owning-agent';
 import type { Step } from '../supervisor/supervisor';
 import type { AgentTokenStore } from '../access/agent-token-store';
 import type { AgentConfig } from '../config/agent-config';
+import type { PieceName } from '../config/schema/pieces';
 import type { AgentIdentity } from './identity';
+import type * as LimitsModule from './limited-clients';
 import type { AgentSecurity } from './security';
 
 /** Clock, random source, logger and metrics, shared by all components. */
@@ -32,10 +36,16 @@ export interface AgentPorts {
   readonly metrics: Metrics;
 }
 
+/** Of a process of a server that answers clients. */
+interface SharedLimits {
+  readonly clientLimits?: ClientLimits;
+  readonly queryLimit?: QueryLimit;
+}
+
 export interface CompositionInput {
   readonly config: AgentConfig;
   readonly identity: AgentIdentity;
-  readonly ports: AgentPorts & { readonly telemetry: Telemetry };
+  readonly ports: AgentPorts & SharedLimits & { readonly telemetry: Telemetry };
   readonly security: AgentSecurity;
   readonly control: AgentControl;
   readonly tokens: AgentTokenStore;
@@ -115,6 +125,14 @@ export interface Listening {
 
 /** Connects the pieces of the agent: those of this process, those in processes that it starts, and those elsewhere. */
 export function composeAgent(input: CompositionInput): Composition {
+  const { mode, pieces } = input.config;
+  const isHere = (name: PieceName): boolean => pieces.here.includes(name) && !pieces.processes[name];
+  if (mode !== 'server' || !(isHere('catalog-api') || isHere('dns-gateway'))) return composePieces(input);
+  const { withLimitedClients } = require('./limited-clients') as typeof LimitsModule;
+  return withLimitedClients(input, isHere('catalog-api'), composePieces);
+}
+
+function composePieces(input: CompositionInput): Composition {
   const { processes } = input.config.pieces;
   if (Object.keys(processes).length > 0)
     return (require('../processes/agent-processes') as typeof ProcessesModule).composeProcesses(input);

@@ -50,3 +50,11 @@ export function originProblem({ node, address, message }: Origin): string | unde
   if ('problem' in read) return `message ${read.problem}`;
   return CONTROLS.test(message) ? 'message has more than one line' : undefined;
 }
+
+/** From whom a call comes. */
+export interface CallSender {
+  /** The IP address of the other side; `unix` for a Unix socket. */
+  readonly address: string;
+  /** For whom the other side calls, as it says. Only agents can be believed. */
+  readonly relayed?: Sender;
+}

@@ -11,9 +11,11 @@ const TIMEOUT_MS = 10_000;
 export function connectDns(settings: ChannelSettings): DnsApi & { close(): void } {
   const stub = openClient(DNS_SERVICE, settings);
   return {
-    async answer(msg, transport, token) {
+    async answer(msg, transport, token, sender) {
       const protocol = transport === 'tcp' ? 'PROTOCOL_TCP' : 'PROTOCOL_UDP';
-      const caller = new ApiCaller<DnsProto['DNSService']>(stub, TIMEOUT_MS, () => token);
+      // Only the address that this process has seen: anybody could say for whom they ask.
+      const client = sender && { node: '', address: sender.address };
+      const caller = new ApiCaller<DnsProto['DNSService']>(stub, TIMEOUT_MS, () => token, client);
       return (await caller.read('query', { msg, protocol })).msg;
     },
     close: () => stub.close(),

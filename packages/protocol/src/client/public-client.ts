@@ -16,6 +16,9 @@ export interface PublicClient {
   close(): void;
 }
 
+/** What an agent reads for itself, such as for DNS, counts for the limits of no client. */
+const OWN: Sender = { node: '', address: '' };
+
 export function connectPublicApi(options: ServersChannelOptions): PublicClient {
   const channel = new ServersChannel(options);
   const settings = (): ApiClientSettings => ({
@@ -23,7 +26,7 @@ export function connectPublicApi(options: ServersChannelOptions): PublicClient {
     channel: channel.client().getChannel(),
   });
   return {
-    catalogFor: (token, sender) => latest(() => connectCatalog({ ...settings(), token, sender })),
+    catalogFor: (token, sender = OWN) => latest(() => connectCatalog({ ...settings(), token, sender })),
     kvFor: (token, sender) => latest(() => connectKv({ ...settings(), token, sender })),
     leasesFor: (token, sender) => latest(() => connectLeases({ ...settings(), token, sender })),
     close: () => channel.close(),

@@ -1,18 +1,12 @@
 import type { Metadata } from '@grpc/grpc-js';
-import type { Sender } from '../api/origin';
+import type { CallSender, Sender } from '../api/origin';
 
 /** The address of the client and the node of its agent, with a space between them. Binary, as nodes can have any name. */
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 type Call = { readonly metadata: Pick<Metadata, 'get'>; getPeer(): string };
 
-/** From whom a call comes. */
-export interface CallSender {
-  /** The IP address of the other side; `unix` for a Unix socket. */
-  readonly address: string;
-  /** For whom the other side calls, as it says. Only agents can be believed. */
-  readonly relayed?: Sender;
-}
+export type { CallSender };
 
 export function senderOf(call: Call): CallSender {
   const [given] = call.metadata.get(SENDER_METADATA);

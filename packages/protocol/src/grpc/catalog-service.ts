@@ -15,7 +15,7 @@ const watchOptions = ({
   ...wire.datacenterFromWire(datacenter),
 });
 
-/** `catalog.v1` over gRPC: converts requests, calls the {@link CatalogApi} of the caller's token, converts results. Reads have no sender. */
+/** `catalog.v1` over gRPC: converts requests, calls the {@link CatalogApi} of the caller's token, converts results. */
 export function catalogService(
   apiFor: (token: string, sender?: CallSender) => CatalogApi,
 ): Implementation<CatalogProto['Catalog']> {
@@ -26,48 +26,48 @@ export function catalogService(
     deregister: apiUnary(async (request, token, sender) =>
       apiFor(token, sender).deregister(wire.deregistrationFromWire(request)),
     ),
-    listServices: apiUnary(async (request, token) => {
-      const { revision, value } = await apiFor(token).listServices(wire.listOptionsFromWire(request));
+    listServices: apiUnary(async (request, token, sender) => {
+      const { revision, value } = await apiFor(token, sender).listServices(wire.listOptionsFromWire(request));
       return { revision, services: value };
     }),
-    listNodes: apiUnary(async (request, token) => {
-      const { revision, value } = await apiFor(token).listNodes(wire.listOptionsFromWire(request));
+    listNodes: apiUnary(async (request, token, sender) => {
+      const { revision, value } = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
       return { revision, nodes: value.map(wire.nodeToWire) };
     }),
-    instances: apiUnary(async (request, token) => {
-      const { revision, value } = await apiFor(token).instances(wire.instancesQueryFromWire(request));
+    instances: apiUnary(async (request, token, sender) => {
+      const { revision, value } = await apiFor(token, sender).instances(wire.instancesQueryFromWire(request));
       return { revision, instances: value.map(wire.instanceToWire) };
     }),
-    executeQuery: apiUnary(async (request, token) => {
-      const { revision, value } = await apiFor(token).executeQuery(wire.executionFromWire(request));
+    executeQuery: apiUnary(async (request, token, sender) => {
+      const { revision, value } = await apiFor(token, sender).executeQuery(wire.executionFromWire(request));
       return { revision, ...wire.queryResultToWire(value) };
     }),
-    virtualAddress: apiUnary(async ({ service, peer }, token) => ({
-      address: await apiFor(token).virtualAddress(service, peer),
+    virtualAddress: apiUnary(async ({ service, peer }, token, sender) => ({
+      address: await apiFor(token, sender).virtualAddress(service, peer),
     })),
-    listDatacenters: apiUnary(async (_request, token) => ({
-      datacenters: await apiFor(token).listDatacenters(),
+    listDatacenters: apiUnary(async (_request, token, sender) => ({
+      datacenters: await apiFor(token, sender).listDatacenters(),
     })),
     watch: (call) =>
       void serveWatch(
         call,
-        ({ service, connect, kind, ...request }, signal, token) =>
-          apiFor(token).watch(service, { ...watchOptions(request), connect, ...(kind && { kind }) }, signal),
+        ({ service, connect, kind, ...request }, signal, token, sender) =>
+          apiFor(token, sender).watch(service, { ...watchOptions(request), connect, ...(kind && { kind }) }, signal),
         instanceBytes,
         (part) => partToWire(part, 'instances', wire.instanceToWire),
       ),
     watchServices: (call) =>
       void serveWatch(
         call,
-        (request, signal, token) => apiFor(token).watchServices(watchOptions(request), signal),
+        (request, signal, token, sender) => apiFor(token, sender).watchServices(watchOptions(request), signal),
         (name: string) => name.length + 8,
         (part) => listPartToWire(part, (name) => name),
       ),
     watchNodes: (call) =>
       void serveWatch(
         call,
-        ({ node, ...request }, signal, token) =>
-          apiFor(token).watchNodes({ ...watchOptions(request), ...(node === '' ? {} : { node }) }, signal),
+        ({ node, ...request }, signal, token, sender) =>
+          apiFor(token, sender).watchNodes({ ...watchOptions(request), ...(node === '' ? {} : { node }) }, signal),
         nodeBytes,
         (part) => listPartToWire(part, wire.nodeToWire),
       ),

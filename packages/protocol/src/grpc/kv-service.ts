@@ -8,28 +8,29 @@ import { serveWatch } from './watch-stream';
 import { partToWire, watchOptionsFromWire } from './watch-wire';
 import { consistencyFromWire, safeFromWire } from './wire-fields';
 
-/** `kv.v1` over gRPC: converts requests, calls the {@link KvApi} of the caller's token, converts results. Reads have no sender. */
+/** `kv.v1` over gRPC: converts requests, calls the {@link KvApi} of the caller's token, converts results. */
 export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi): Implementation<KvProto['KV']> {
   return {
-    get: apiUnary(async ({ key, consistency, revision: wanted }, token) => {
+    get: apiUnary(async ({ key, consistency, revision: wanted }, token, sender) => {
       const past = safeFromWire(wanted, 'revision');
       const options = { consistency: consistencyFromWire(consistency), ...(past > 0 && { revision: past }) };
-      const { revision, value } = await apiFor(token).get(key, options);
+      const { revision, value } = await apiFor(token, sender).get(key, options);
       return { revision, entry: value ? wire.entryToWire(value) : null };
     }),
-    history: apiUnary(async (request, token) =>
-      wire.historyToWire(await apiFor(token).history(wire.historyRequestFromWire(request))),
+    history: apiUnary(async (request, token, sender) =>
+      wire.historyToWire(await apiFor(token, sender).history(wire.historyRequestFromWire(request))),
     ),
     put: apiUnary(async (request, token, sender) => apiFor(token, sender).put(wire.putFromWire(request))),
     delete: apiUnary(async (request, token, sender) => apiFor(token, sender).delete(wire.deleteFromWire(request))),
-    list: apiUnary((request, token) => list(apiFor(token), request)),
+    list: apiUnary((request, token, sender) => list(apiFor(token, sender), request)),
     txn: apiUnary(async ({ ops, message }, token, sender) =>
       wire.txnOutcomeToWire(await apiFor(token, sender).txn(ops.map(wire.txnOpFromWire), { message })),
     ),
     watch: (call) =>
       void serveWatch(
         call,
-        (request, signal, token) => apiFor(token).watch(request.prefix, watchOptionsFromWire(request), signal),
+        (request, signal, token, sender) =>
+          apiFor(token, sender).watch(request.prefix, watchOptionsFromWire(request), signal),
         (entry: KvEntry) => entry.value.length + entry.key.length * 3 + 80,
         (part) => partToWire(part, 'entries', wire.entryToWire),
       ),

@@ -12,7 +12,11 @@ const entry = (key: string): KvEntry => ({
 });
 
 async function sentTo(events: readonly WatchEvent<KvEntry, string>[]): Promise<readonly object[]> {
-  const call = Object.assign(new PassThrough({ objectMode: true }), { request: {}, metadata: new Metadata() });
+  const call = Object.assign(new PassThrough({ objectMode: true }), {
+    request: {},
+    metadata: new Metadata(),
+    getPeer: () => '127.0.0.1:1',
+  });
   const open = async function* (): AsyncGenerator<WatchEvent<KvEntry, string>> {
     yield* events;
   };

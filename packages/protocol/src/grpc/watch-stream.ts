@@ -4,6 +4,7 @@ import { eventLoopTurns, timeLimit } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { Watch, WatchEvent } from '../api/catalog';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
+import { senderOf, type CallSender } from './call-sender';
 import { tokenOf } from './permission';
 import { PartAssembler, partsOf, type WatchPart } from './watch-wire';
 
@@ -16,7 +17,7 @@ let unread = 0;
 /** Serves one watch. The next message is created after the client has read the last, so a slow client costs one message. */
 export async function serveWatch<Request, Item, Key, Wire>(
   call: ServerWritableStream<Request, Wire>,
-  open: (request: Request, signal: AbortSignal, token: string) => Watch<WatchEvent<Item, Key>>,
+  open: (request: Request, signal: AbortSignal, token: string, sender: CallSender) => Watch<WatchEvent<Item, Key>>,
   bytesOf: (item: Item) => number,
   toWire: (part: WatchPart<Item, Key>) => NoInfer<Wire>,
 ): Promise<void> {
@@ -24,7 +25,7 @@ export async function serveWatch<Request, Item, Key, Wire>(
   const abort = (): void => aborter.abort();
   for (const event of ['cancelled', 'close', 'error'] as const) call.on(event, abort);
   try {
-    for await (const event of open(call.request, aborter.signal, tokenOf(call))) {
+    for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call))) {
       for (const part of sharedParts(event, bytesOf, toWire)) {
         if (eventLoopTurns.isSpent) await eventLoopTurns.next();
         const startMs = performance.now();

@@ -38,9 +38,10 @@ export class ServerLimits {
     options: { readonly requestLimits?: RequestLimitOptions },
     private readonly collaborators: ServerLimitsCollaborators,
   ) {
-    const { access, logger } = collaborators;
+    const { access, logger, view } = collaborators;
     const accessorOf = (token: string): string => access.grantOf(token)?.accessor ?? '';
-    this.ofClients = new ClientLimits({ ...collaborators, logger: logger.child('rate-limit'), accessorOf });
+    this.ofClients = new ClientLimits({ ...collaborators, logger: logger.child('rate-limit') });
+    this.ofClients.follow(view, accessorOf);
     this.reload(options);
   }
 

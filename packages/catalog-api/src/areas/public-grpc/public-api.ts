@@ -1,4 +1,5 @@
 import { NO_ACCESS_CONTROL, type AccessControl } from '@tribune/acl';
+import type { ClientLimits } from '@tribune/config-entry';
 import {
   acrossDatacenters,
   noRemoteCatalogs,
@@ -41,6 +42,7 @@ import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
+import { limitedCatalog, limitedKv, type RefusesRead } from './limited-calls';
 import type { PublicApiOptions } from './options';
 import { PublicState } from './public-state';
 
@@ -60,6 +62,8 @@ export interface PublicApiCollaborators {
   readonly access?: AccessControl;
   /** Shared with the HTTP API, which closes them. @default new ones */
   readonly watches?: Watches;
+  /** Shared with the HTTP API, which makes them follow the state. @default none */
+  readonly clientLimits?: ClientLimits;
   /** Knows the addresses of agents that are not in the catalog yet. @default nobody does */
   readonly membership?: Pick<MembershipApi, 'members'>;
 }
@@ -70,6 +74,8 @@ export interface PublicApi {
   catalogFor(token: () => string, sender?: Sender): CatalogApi;
   kvFor(token: () => string, sender?: Sender): KvApi;
   leasesFor(token: () => string, sender?: Sender): LeaseApi;
+  /** For reads that come by gRPC. @default none */
+  readonly limits?: ClientLimits;
   /** Releases the view. Running watches end when their callers abort them. */
   close(): void;
 }
@@ -114,6 +120,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   };
   Object.assign(gauge, { collect });
   return {
+    limits: collaborators.clientLimits,
     catalogFor(token, sender) {
       const own = stateFor(token, sender);
       const catalog = new PublicCatalog(datacenter, { view, state: own, queries, peers });
@@ -145,16 +152,30 @@ export function servePublicGrpc(
 ): void {
   const known = (sender: CallSender | undefined): Sender | undefined =>
     sender && vouchedSender(sender, nodeName, callers);
+  const { limits } = api;
+  /** Undefined while there are no limits, and for what agents and their pieces ask for themselves. */
+  const limitOf = (token: string, sender: CallSender | undefined): RefusesRead | undefined => {
+    if (!limits?.isOn || !sender || (callers === 'agents' && !sender.relayed)) return undefined;
+    return (category) => limits.refuses({ op: 'read', category, token, ...vouchedSender(sender, nodeName, callers) });
+  };
   if (discovery)
     for (const name of PROXY_SERVICES)
       addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
   server.add(
     'tribune.catalog.v1.Catalog',
-    catalogService((token, sender) => api.catalogFor(() => token, known(sender))),
+    catalogService((token, sender) => {
+      const catalog = api.catalogFor(() => token, known(sender));
+      const refuses = limitOf(token, sender);
+      return refuses ? limitedCatalog(catalog, refuses) : catalog;
+    }),
   );
   server.add(
     'tribune.kv.v1.KV',
-    kvService((token, sender) => api.kvFor(() => token, known(sender))),
+    kvService((token, sender) => {
+      const kv = api.kvFor(() => token, known(sender));
+      const refuses = limitOf(token, sender);
+      return refuses ? limitedKv(kv, refuses) : kv;
+    }),
   );
   server.add(
     'tribune.lease.v1.Leases',

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import type { ClientLimits } from '@tribune/config-entry';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
@@ -9,9 +10,10 @@ import type { Call } from '../../http/call';
 import { bytes, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
+import { countRead } from '../../http/limited-reads';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
+import { CLIENT_LIMITS, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
@@ -28,6 +30,7 @@ export class TxnController {
     private readonly txn: TxnService,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
+    @Inject(CLIENT_LIMITS) private readonly limits: ClientLimits | null,
   ) {}
 
   @Serves('PUT /v1/txn')
@@ -37,6 +40,7 @@ export class TxnController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations, errors } = operationsOf(request, this.options.datacenter);
     const isReadOnly = !request.some(writes);
+    if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call.layout, run);

@@ -1,0 +1,97 @@
+import { Metadata, status } from '@grpc/grpc-js';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import { eventually } from '@tribune/testkit';
+import { AgentProcess } from '../src/agent-process';
+import { call, plainClient } from '../src/plain-grpc';
+
+const ROOT = '5f1c0a52-7f0e-4a43-9d0e-0c1b7a0d2f11';
+/** Allows one request, and the next one after a long time. */
+const ONE = { ReadRate: 0.001 };
+/** `consul.service.consul A` */
+const QUERY = Buffer.from('\0\x01\0\0\0\x01\0\0\0\0\0\0\x06consul\x07service\x06consul\0\0\x01\0\x01', 'latin1');
+const [NOERROR, REFUSED] = [0, 5];
+
+describe.each(['one process', 'processes'])('limits of clients, at a server in %s', (layout) => {
+  let agent: AgentProcess;
+  let clients: Record<'kv' | 'catalog' | 'dns', ReturnType<typeof plainClient>>;
+
+  beforeAll(async () => {
+    const acl = { enabled: true, default_policy: 'allow', tokens: { initial_management: ROOT } };
+    const server = { server: true, bootstrap: true, acl, ...(layout === 'processes' && { layout }) };
+    agent = await AgentProcess.create('limits', server);
+    await agent.start().ready();
+    const { grpc } = agent.ports;
+    clients = {
+      kv: plainClient('tribune/kv/v1/kv.proto', 'tribune.kv.v1.KV', grpc),
+      catalog: plainClient('tribune/catalog/v1/catalog.proto', 'tribune.catalog.v1.Catalog', grpc),
+      dns: plainClient('hashicorp/consul/dns/dns.proto', 'hashicorp.consul.dns.DNSService', grpc),
+    };
+    await eventually('an answer of DNS', async () => (await byDns()) === 'answered');
+  });
+  afterAll(async () => {
+    for (const client of Object.values(clients)) client.close();
+    await agent.dispose();
+  });
+
+  const limit = (entry: object): Promise<unknown> =>
+    agent.http.put('/v1/config', { Kind: 'control-plane-request-limit', Name: 'all', Mode: 'enforcing', ...entry });
+  const withToken = (token: string): Metadata => Metadata.fromHttp2Headers({ 'x-consul-token': token });
+  const codeOf = (answer: Promise<unknown>): Promise<number> =>
+    answer.then(
+      () => status.OK,
+      ({ code }: { code: number }) => code,
+    );
+  const getKey = (): Promise<number> => codeOf(call(clients.kv, 'list', { prefix: 'a' }));
+  const queryByGrpc = async (metadata?: Metadata): Promise<number> =>
+    (await call<{ msg: Buffer }>(clients.dns, 'query', { msg: QUERY, protocol: 'PROTOCOL_UDP' }, metadata)).msg[3]! &
+    0xf;
+
+  function byDns(): Promise<string> {
+    const resolver = new Resolver({ tries: 1 });
+    resolver.setServers([`127.0.0.1:${agent.ports.dns}`]);
+    return resolver.resolve4('consul.service.consul').then(
+      () => 'answered',
+      ({ code }: { code: string }) => code,
+    );
+  }
+
+  it('gives a client one budget for HTTP and gRPC, by the kind of request', async () => {
+    await limit({ KV: ONE, Txn: ONE, Subscribe: ONE });
+    await eventually('a refusal', async () => (await getKey()) === status.RESOURCE_EXHAUSTED);
+    expect((await agent.http.send('GET', '/v1/kv/a')).status).toBe(429);
+    expect(await codeOf(call(clients.catalog, 'listNodes', {}))).toBe(status.OK);
+    expect(await codeOf(call(clients.kv, 'put', { key: 'a', value: Buffer.of(1) }))).toBe(status.OK);
+
+    const read = () => agent.http.send('PUT', '/v1/txn', JSON.stringify([{ KV: { Verb: 'get', Key: 'a' } }]));
+    expect([(await read()).status, (await read()).status]).toEqual([200, 429]);
+
+    const open = clients.kv['watch']!({ prefix: 'a' }).on('error', () => undefined);
+    await once(open, 'data');
+    expect(await codeOf(once(clients.catalog['watchServices']!({}), 'data'))).toBe(status.RESOURCE_EXHAUSTED);
+    open.cancel();
+  });
+
+  it('refuses the queries of a client above its limit, whomever it says that it asks for', async () => {
+    await limit({ DNS: ONE });
+    await eventually('a refusal', async () => (await byDns()) === 'EREFUSED');
+    const other = new Metadata();
+    other.set('x-tribune-sender-bin', Buffer.from('10.0.0.1 other'));
+    expect([await queryByGrpc(), await queryByGrpc(other)]).toEqual([REFUSED, REFUSED]);
+  });
+
+  it('gives each token a budget, and does not count what DNS reads for its answers', async () => {
+    await limit({ Source: 'token', ...ONE });
+    await eventually('a new budget', async () => (await queryByGrpc(withToken(ROOT))) === NOERROR);
+    expect(await queryByGrpc(withToken(ROOT))).toBe(REFUSED);
+    expect([await byDns(), await byDns()]).toEqual(['answered', 'EREFUSED']);
+  });
+
+  it('only counts in a dry run', async () => {
+    await limit({ Mode: 'permissive', KV: ONE, DNS: ONE });
+    await eventually('answers', async () => (await byDns()) === 'answered' && (await getKey()) === status.OK);
+    expect([await byDns(), await getKey()]).toEqual(['answered', status.OK]);
+    const { text } = await agent.http.send('GET', '/metrics');
+    expect(text).toMatch(/^tribune_client_limited_total\{limit="all",op="read",mode="permissive".*\} 2$/m);
+  });
+});
