@@ -13,6 +13,7 @@ import { unpackFirst, type PackedMap, type PackedValue } from '../message-pack/p
 import { aclCommands, isAclRequest } from './consul-acl-log';
 import { certificateCommands } from './consul-certificates';
 import { configEntryRequestOf, type ConfigEntryRequest } from './consul-config-entry';
+import { featureGatesCommand } from './consul-feature-gates';
 import { intentionCommand } from './consul-intentions';
 import { indexOf, jsonOf, membersOf, objectOf, textOf } from './consul-json';
 import { autopilotOf, coordinatesOf, FROM_PEERS, kvEntryOf, queryOf, sessionOf } from './consul-objects';
@@ -60,6 +61,7 @@ export class ConsulReplay {
     if (isPeeringRequest(type)) return peeringCommands(type, content, tables);
     if (isVirtualRequest(type)) return virtualCommands(type, value(), tables);
     if (type === RECORD.certificates) return certificateCommands(value(), tables);
+    if (type === RECORD.featureGates) return [featureGatesCommand(value(), tables)];
     if (type === RECORD.intention) return [intentionCommand(membersOf(value(), 'Intention'), tables)];
     const command = READABLE.has(type) ? commandOf(type, value()) : unsupportedName(type);
     return type === RECORD.configEntry && typeof command === 'object' ? inAnyCase(command, tables) : [command];

@@ -4,6 +4,7 @@ import type { PackedValue } from '../message-pack/packed-value';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';
+import { featureGatesOf } from './consul-feature-gates';
 import { indexesOf, indexOf, membersOf, textOf } from './consul-json';
 import {
   autopilotOf,
@@ -34,6 +35,7 @@ export const RECORD = {
   /** Changes of the certificate authority in the log; in snapshots its roots. */
   certificates: 13,
   configEntry: 22,
+  featureGates: 45,
 } as const;
 
 const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress: 33 } as const;
@@ -91,6 +93,10 @@ function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta[] | st
     case RECORD.configEntry: {
       const request = configEntryRequestOf(value);
       return typeof request === 'string' ? request : [{ table: 'entries', op: 'put', row: request.row }];
+    }
+    case RECORD.featureGates: {
+      const row = featureGatesOf(value);
+      return row ? [{ table: 'settings', op: 'put', row }] : [];
     }
     case SNAPSHOT_ONLY.index: {
       const row = bootstrapOf(value);
