@@ -9,9 +9,9 @@ export function isServerName(name: string, ownName: string): boolean {
   return [domain, 'consul'].some((one) => bare.endsWith(`.${one}`) && SERVER.test(bare.slice(0, -one.length - 1)));
 }
 
-/** Of ingress gateways. With the name of a server in the place of the asterisk, it would be one in the datacenter `ingress`. */
-const INGRESS = /^\*\.ingress\./;
+/** Of gateways. With the name of a server in the place of the asterisk, it would be one in a datacenter called `ingress` or `api-gateway`. */
+const GATEWAY = /^\*\.(ingress|api-gateway)\./;
 
 /** The same for names of gateways, which may begin with an asterisk. */
 export const coversServerName = (name: string, ownName: string): boolean =>
-  !INGRESS.test(name) && isServerName(name.replace(/^\*\./, 'server.'), ownName);
+  !GATEWAY.test(name) && isServerName(name.replace(/^\*\./, 'server.'), ownName);

@@ -140,7 +140,9 @@ describe('authority.v1', () => {
     expect(await refusal({ publicKey: 'x' })).toMatchObject({ detail: { field: 'public_key' } });
     for (const name of ['server.dc1.consul', '*.dc2.consul', 'server.dc1.peering.1.consul.'])
       expect(await refusal({ dnsNames: [name] })).toMatchObject({ detail: { field: 'dns_names' } });
-    await expect(remote.signLeaf({ ...web, dnsNames: ['*.ingress.consul'] }, TOKEN)).resolves.toBeDefined();
+    await expect(
+      remote.signLeaf({ ...web, dnsNames: ['*.ingress.consul', '*.api-gateway.consul'] }, TOKEN),
+    ).resolves.toBeDefined();
   });
 
   it('shows its configuration without the key, and takes it back', async () => {
