@@ -6,6 +6,7 @@
  */
 export { createReplica } from './create-replica';
 export type { FeedView } from './feed-view';
+export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
 export { ReplicaError } from './topic-leases';

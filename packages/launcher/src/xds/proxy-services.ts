@@ -8,10 +8,9 @@ import {
   type GrpcServer,
   type StateApi,
 } from '@tribune/protocol';
-import { LeafCertificates } from '@tribune/replica';
+import { LeafCertificates, leafMetrics } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { dataplaneService, discoveryService, loginService, meshAuthority, serverDiscovery } from '@tribune/xds';
-import { leafMetrics } from './leaf-metrics';
 
 export interface ProxyServicesOptions {
   readonly datacenter: string;
@@ -50,7 +49,7 @@ export function addProxyServices(
 ): void {
   const { answering } = collaborators;
   const leaves = new LeafCertificates(collaborators);
-  leafMetrics(collaborators.metrics, leaves);
+  leafMetrics(collaborators.metrics, 'proxies', leaves);
   const discovery = discoveryService(
     { ...options, compileFilter: instanceFilter },
     {

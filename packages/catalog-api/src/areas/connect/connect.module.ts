@@ -1,9 +1,9 @@
 import type { ModuleMetadata } from '@nestjs/common';
-import type { Clock, Random } from '@tribune/platform';
+import type { Clock, Metrics, Random } from '@tribune/platform';
 import type { AuthorityApi } from '@tribune/protocol';
-import { LeafCertificates } from '@tribune/replica';
+import { LeafCertificates, leafMetrics } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { AUTHORITY, CLOCK, RANDOM, VIEW } from '../../http/tokens';
+import { AUTHORITY, CLOCK, METRICS, RANDOM, VIEW } from '../../http/tokens';
 import { AuthorizeController } from './authorize.controller';
 import { CertificateRootsController } from './certificate-roots.controller';
 import { ChosenAddressesController } from './chosen-addresses.controller';
@@ -25,9 +25,12 @@ export const connectArea: ModuleMetadata = {
   providers: [
     {
       provide: LeafCertificates,
-      inject: [AUTHORITY, VIEW, CLOCK, RANDOM],
-      useFactory: (authority: AuthorityApi, view: View, clock: Clock, random: Random) =>
-        new LeafCertificates({ authority, view, clock, random }),
+      inject: [AUTHORITY, VIEW, CLOCK, RANDOM, METRICS],
+      useFactory: (authority: AuthorityApi, view: View, clock: Clock, random: Random, metrics: Metrics) => {
+        const leaves = new LeafCertificates({ authority, view, clock, random });
+        leafMetrics(metrics, 'programs', leaves);
+        return leaves;
+      },
     },
   ],
 };

@@ -1,5 +1,5 @@
 import { bool, choice, duration, objects, opaque, secret, text } from './kinds';
-import { group, ignored, inert, retired } from './field';
+import { group, ignored, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
 
@@ -32,7 +32,11 @@ export const accessControlFields = {
     disabled_ttl: ignored(opaque(), GONE),
   }),
   /** As in Consul Enterprise. */
-  audit: group({ enabled: bool(false), sink: opaque(), rpc_enabled: inert(bool(false)) }),
+  audit: group({
+    enabled: bool(false),
+    sink: opaque(),
+    rpc_enabled: ignored(bool(false), 'calls between agents are not in the audit log'),
+  }),
   acl_datacenter: retired(text(''), 'primary_datacenter'),
   acl_default_policy: retired(choice('allow', ['allow', 'deny']), 'acl.default_policy'),
   acl_down_policy: retired(choice('extend-cache', ['allow', 'deny', 'extend-cache', 'async-cache']), 'acl.down_policy'),
