@@ -1,4 +1,5 @@
 import { bool, int, list, omitEmpty, record, safeUint64, text, unselected, type ValueOf } from '@tribune/http-api';
+import { namedPort } from '@tribune/model';
 import type { Entries } from './entries';
 import { boundRoutes, servicesOfRoute } from './api-gateway/services-of-route';
 import { WILDCARD, type Stored } from './kind';
@@ -75,6 +76,10 @@ function rowsOf(
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
+/** Whether this is one of the services, or a named port of one. */
+const isAmong = (services: ReadonlySet<string>, name: string): boolean =>
+  services.has(nameKey(name)) || services.has(nameKey(namedPort(name)?.service ?? name));
+
 const rowOf = ({ entry, modifyIndex }: Stored, given: Partial<GatewayService>): GatewayService => ({
   ...gatewayServiceRecord.zero,
   Gateway: { Name: entry.Name },
@@ -115,7 +120,7 @@ function apiRows(
         hostsOf.set(service, [...new Set([...(hostsOf.get(service) ?? []), ...hosts])]);
     }
     return [...hostsOf]
-      .filter(([Name]) => registered.has(nameKey(Name)))
+      .filter(([Name]) => isAmong(registered, Name))
       .map(([Name, Hosts]) => rowOf(gateway, { Service: { Name }, Port, Protocol, Hosts }));
   });
 }
@@ -134,7 +139,7 @@ function terminatingRows(
 ): readonly GatewayService[] {
   const registered = new Set(services.map(({ name }) => nameKey(name)));
   const kindOf = (name: string): string => {
-    if (registered.has(nameKey(name))) return 'service';
+    if (isAmong(registered, name)) return 'service';
     return entries.get(serviceDefaults, name)?.Destination ? 'destination' : '';
   };
   const rows = (gateway.entry.Services ?? []).map(({ Name, DisableAutoHostRewrite, ...tls }) =>

@@ -22,7 +22,7 @@ export {
 export { isNearestFirstFor } from './chain/nearest-first';
 export { fixedChain, type FixedTarget } from './chain/fixed-chain';
 export { targetName, type Target } from './chain/target';
-export { defaultsOf } from './named-ports';
+export { defaultsOf, resolverOf } from './named-ports';
 export { isHttpLike } from './settings/protocol';
 export { isHashBased } from './kinds/load-balancer';
 export { compileChain, type ChainOverrides, type ChainRequest } from './chain/compile';

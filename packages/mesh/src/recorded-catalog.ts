@@ -19,6 +19,8 @@ export interface PartialResult {
   readonly reads: readonly Read[];
 }
 
+export type KnownServices = Pick<RecordedCatalog, 'instances' | 'registeredService'>;
+
 const MESH_GATEWAY = 'mesh-gateway';
 /** Keys of results that are the same for all proxies. */
 const GATEWAY_NAMES = {};
@@ -128,6 +130,17 @@ export class RecordedCatalog {
     return this.ask({ datacenter, service });
   }
 
+  /** The services of another datacenter themselves. They have no instances until it has answered. */
+  servicesIn(datacenter: string): KnownServices {
+    const instances = (service: string) => this.ask({ datacenter, service, isDirect: true }) ?? [];
+    const registeredService = (name: string) =>
+      registeredServices(
+        instances(name).map(({ service }) => service),
+        this.tables,
+      );
+    return { instances, registeredService };
+  }
+
   remoteGateways(datacenter: string): readonly CheckServiceNode[] | undefined {
     return this.ask({ datacenter, service: GATEWAYS });
   }
@@ -160,5 +173,5 @@ const isCurrent = ({ version, current }: Read): boolean => current() === version
 
 const nameOf = ({ watch, question }: Read): string => watch ?? questionName(question!);
 
-const questionName = ({ datacenter, service, isQuery }: RemoteQuestion): string =>
-  `${isQuery ? 'query ' : ''}${datacenter}/${String(service)}`;
+const questionName = ({ datacenter, service, isQuery, isDirect }: RemoteQuestion): string =>
+  `${isQuery ? 'query ' : ''}${isDirect ? 'direct ' : ''}${datacenter}/${String(service)}`;

@@ -1,22 +1,26 @@
-import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
+import { createServer, type IncomingHttpHeaders } from 'node:http';
+import { createServer as createHttp2Server } from 'node:http2';
 import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Server, Socket } from 'node:net';
 
 /** A service that answers every request with its name. */
 export class AnsweringService {
   private readonly server: Server;
+  private readonly sockets = new Set<Socket>();
   /** Of the last request. */
   headers: IncomingHttpHeaders = {};
 
-  private constructor(name: string) {
-    this.server = createServer(({ headers }, response) => {
+  private constructor(name: string, speaksHttp2: boolean) {
+    const answer = ({ headers }: { headers: IncomingHttpHeaders }, response: { end(text: string): void }): void => {
       this.headers = headers;
       response.end(name);
-    });
+    };
+    this.server = speaksHttp2 ? createHttp2Server(answer) : createServer(answer);
+    this.server.on('connection', (socket) => this.sockets.add(socket.once('close', () => this.sockets.delete(socket))));
   }
 
-  static async start(name: string): Promise<AnsweringService> {
-    const service = new AnsweringService(name);
+  static async start(name: string, speaksHttp2 = false): Promise<AnsweringService> {
+    const service = new AnsweringService(name, speaksHttp2);
     await once(service.server.listen(0, '127.0.0.1'), 'listening');
     return service;
   }
@@ -27,6 +31,6 @@ export class AnsweringService {
 
   stop(): void {
     this.server.close();
-    this.server.closeAllConnections();
+    for (const socket of this.sockets) socket.destroy();
   }
 }

@@ -20,6 +20,8 @@ export interface MeshService {
   readonly peer?: string;
   /** `Port` and `Proxy.Config` of its sidecar. */
   readonly sidecar?: { readonly Port?: number; readonly Config?: Readonly<Record<string, string>> };
+  /** Instead of HTTP/1.1. @default false */
+  readonly speaksHttp2?: boolean;
   /** The small proxy of the command line instead of Envoy. @default false */
   readonly hasBuiltInProxy?: boolean;
 }
@@ -70,6 +72,7 @@ export class Mesh {
       name,
       { ID: id, Meta: meta, Locality, Connect: { SidecarService } },
       ports,
+      added.speaksHttp2,
     );
     const sidecar = ['-sidecar-for', id];
     if (added.hasBuiltInProxy) this.start(`sidecar of ${id}`, [TRIBUNE, 'connect', 'proxy', ...sidecar]);
@@ -82,9 +85,10 @@ export class Mesh {
     name: string,
     registration: Readonly<Record<string, unknown>> = {},
     ports?: MeshService['ports'],
+    speaksHttp2 = false,
   ): Promise<AnsweringService> {
     const { ID: id = name } = registration;
-    const service = await AnsweringService.start(String(id));
+    const service = await AnsweringService.start(String(id), speaksHttp2);
     this.services.push(service);
     const further = Object.entries(ports ?? {}).map(([Name, Port]) => ({ Name, Port }));
     const own = ports
@@ -131,10 +135,14 @@ export class Mesh {
     return child.output;
   }
 
+  /** What an Envoy tells about itself. `proxy`: `sidecar of <id>`, or `<kind> gateway` for the last one of a kind. */
+  async admin(proxy: string, path: string): Promise<string> {
+    return (await fetch(`http://127.0.0.1:${this.adminPorts.get(proxy)}${path}`)).text();
+  }
+
   /** The serial number of the certificate that the sidecar of a service presents to new connections. */
   async certificateOf(id: string): Promise<string> {
-    const answer = await fetch(`http://127.0.0.1:${this.adminPorts.get(`sidecar of ${id}`)}/certs`);
-    const { certificates } = (await answer.json()) as {
+    const { certificates } = JSON.parse(await this.admin(`sidecar of ${id}`, '/certs')) as {
       readonly certificates: readonly { readonly cert_chain: readonly { readonly serial_number: string }[] }[];
     };
     return certificates.find(({ cert_chain: chain }) => chain.length > 0)?.cert_chain[0]!.serial_number ?? '';
@@ -152,10 +160,12 @@ export class Mesh {
     return this.proxies.flatMap(({ output }) => output.split('\n').filter((line) => /deprecated/i.test(line)));
   }
 
+  /** Rejects if an Envoy has got a deprecated setting. */
   async stop(): Promise<void> {
     await Promise.all(this.proxies.map((proxy) => proxy.stop()));
     for (const service of this.services) service.stop();
     await this.agent.dispose();
+    if (this.deprecations.length > 0) throw new Error(this.deprecations.join('\n'));
   }
 
   private async startEnvoy(name: string, proxy: readonly string[]): Promise<void> {

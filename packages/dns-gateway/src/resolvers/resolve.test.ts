@@ -288,6 +288,20 @@ test.each(['ingress', 'api-gateway'])('web.%s is at the gateways that lead to th
   );
 });
 
+test('a named port is at the gateways that lead to it, and any other label in its place means nothing', () => {
+  const at = (nodeAddress: string) => [instance('gate', { node: 'a', nodeAddress })];
+  const gateways = new Map([
+    ['ingress/web', at('10.0.0.1')],
+    ['ingress/web:admin', at('10.0.0.2')],
+  ]);
+  const context: ResolverContext = {
+    ...contextOf([]),
+    gatewayInstances: (key) => ({ kind: 'known', value: gateways.get(key) ?? [] }),
+  };
+  expectCase({ qname: 'admin.web.ingress.consul', answer: ['admin.web.ingress.consul. 0 A 10.0.0.2'] }, context);
+  expectCase({ qname: 'other.web.ingress.consul', answer: ['other.web.ingress.consul. 0 A 10.0.0.1'] }, context);
+});
+
 describe('a name that has names below it exists', () => {
   const context = contextOf([instance('web', { tags: ['v1.master'], node: 'db.rack1.eu' })]);
   const reason = 'only names below this one';

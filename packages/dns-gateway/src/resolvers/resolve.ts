@@ -121,7 +121,13 @@ function resolveWanted(
       return resolveQuery(question, queryName(front), context, resolveName, depth);
     case 'ingress':
     case 'api-gateway':
-      return resolveGateways(question, { kind, service: front.at(-1)! }, context, resolveName, depth);
+      return resolveGateways(
+        question,
+        { kind, service: front.at(-1)!, port: front.at(-2) ?? '' },
+        context,
+        resolveName,
+        depth,
+      );
     case 'connect':
       return resolveConnect(question, front.at(-1)!, context, resolveName, depth);
     default:

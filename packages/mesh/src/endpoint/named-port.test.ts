@@ -48,3 +48,19 @@ test('the sidecar trusts a peer that may only use one port', () => {
   const mesh = new TestMesh().sidecar('api', { LocalServicePorts: PORTS }).peer('east').entry(exported);
   expect(mesh.sidecarState('api-sidecar-proxy').callingPeers).toMatchObject([{ name: 'east' }]);
 });
+
+test.each([
+  ['api', 'admin', [{ port: 8443 }]],
+  ['*', 'admin', [{ port: 8443 }]],
+  ['api:admin', 'admin', [{ port: 8443 }]],
+  ['api:main', 'admin', []],
+  ['api', 'unknown', []],
+])('a terminating gateway that leads to %s, and the port %s', (Name, DestinationPort, endpoints) => {
+  const ports = PORTS.map(({ Name, Port, Default = false }) => ({ name: Name, port: Port, isDefault: Default }));
+  const mesh = new TestMesh()
+    .sidecar('web', upstream({ DestinationPort }))
+    .entry({ Kind: 'terminating-gateway', Name: 'exit', Services: [{ Name }] })
+    .register({ service: 'api', port: 8080, ports })
+    .register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
+  expect(targetOf(mesh)).toMatchObject({ port: DestinationPort, endpoints });
+});

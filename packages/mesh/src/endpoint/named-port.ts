@@ -11,10 +11,14 @@ export interface Accepting {
   readonly port: string;
 }
 
-/** A service that is registered with the very name of a port comes first. */
-export function acceptingAt(name: string, instancesOf: (service: string) => Accepting['instances']): Accepting {
+/** A service that is registered with the very name of a port comes first. `isService`: there is one, outside of the mesh. */
+export function acceptingAt(
+  name: string,
+  instancesOf: (service: string) => Accepting['instances'],
+  { isService = false } = {},
+): Accepting {
   const own = instancesOf(name);
-  const found = own?.length ? undefined : namedPort(name);
+  const found = isService || own?.length ? undefined : namedPort(name);
   if (!found) return { instances: own, service: name, port: '' };
   const port = found.port.toLowerCase();
   return { instances: instancesOf(found.service)?.filter((one) => hasPort(one, port)), service: found.service, port };

@@ -1,8 +1,7 @@
 import { serviceDefaults, serviceResolver, terminatingGateway, type ServiceResolver } from '@tribune/config-entry';
 import { VIRTUAL_ADDRESS, type ServiceInstance } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
-import { acceptingService } from '../endpoint/gateways';
-import { acceptingAt } from '../endpoint/named-port';
+import { acceptingHere } from '../endpoint/gateways';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
@@ -74,7 +73,7 @@ function linkedServices(surroundings: Surroundings): readonly { readonly name: s
 /** Undefined for a service without instances in the mesh, and for named ports: gateways pass on which one is meant. */
 function gatewayedService(service: string, surroundings: Surroundings): GatewayedService | undefined {
   const { configuration } = surroundings;
-  const { instances = [], port } = acceptingAt(service, (name) => acceptingService(name, surroundings));
+  const { instances = [], port } = acceptingHere(service, surroundings);
   const resolver = configuration.entries.get(serviceResolver, service) ?? serviceResolver.type.zero;
   if (instances.length === 0 || port !== '') return undefined;
   return { service, resolver, subsets: instanceSubsets(instances, resolver, surroundings) };

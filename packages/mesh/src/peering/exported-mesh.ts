@@ -10,8 +10,7 @@ import type { PeerMesh, PeerService } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
 import { Configuration, configurationIn } from '../configuration';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
-import { acceptingInstances, acceptingService, isInMesh } from '../endpoint/gateways';
-import { acceptingAt } from '../endpoint/named-port';
+import { acceptingHere, acceptingInstances, isInMesh } from '../endpoint/gateways';
 import { RecordedCatalog } from '../recorded-catalog';
 import type { Sources } from '../sources';
 import { trustIn, type Trust } from '../trust';
@@ -90,7 +89,7 @@ export class ExportedMesh {
 
   private otherTargets({ targets, service }: DiscoveryChain): readonly string[] {
     const own = [...targets.values()].filter(({ datacenter }) => datacenter === this.sources.datacenter);
-    const answering = own.map((target) => acceptingAt(target.service, (name) => acceptingService(name, this)).service);
+    const answering = own.map((target) => acceptingHere(target.service, this).service);
     return [...new Set(answering)].filter((name) => name !== service);
   }
 }

@@ -1,8 +1,10 @@
 import {
+  defaultsOf,
+  isSameName,
   jwtProvider,
   oneNamed,
   protocolOf,
-  serviceDefaults,
+  resolverOf,
   serviceResolver,
   terminatingGateway,
   type GatewayService,
@@ -10,7 +12,7 @@ import {
   type JwtProvider,
   type ServiceResolver,
 } from '@tribune/config-entry';
-import type { ServiceInstance } from '@tribune/model';
+import { portNameOf, type NamedPort, type ServiceInstance } from '@tribune/model';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
@@ -19,10 +21,16 @@ import { callingPeers } from '../peering/calling-peers';
 import type { Peer } from '../peering/peers';
 import type { Surroundings } from '../surroundings';
 import { functionOf, type LambdaFunction } from '../upstream/function';
+import { defaultPortName, instancesAt, linkedPort, portNames } from './outside-ports';
 
-/** A service outside of the mesh. The gateway is its proxy, and has its certificate. */
+/** A service outside of the mesh, or a named port of one. The gateway is its proxy, and has its certificate. */
 export interface TerminatedService {
+  /** `<service>:<port>` for a named port. */
   readonly service: string;
+  /** The service in the certificate. */
+  readonly identity: string;
+  /** In lower case; '' for the service as a whole. */
+  readonly port: string;
   readonly protocol: string;
   /** Files with the certificates for TLS to the service, and its name. */
   readonly link: GatewayService;
@@ -56,28 +64,49 @@ export function terminatingGatewayState(
   return {
     kind: 'terminating-gateway',
     ...gatewayState(instance, surroundings),
-    services: links.map((link) => catalog.once(link, () => terminatedService(link, surroundings))),
+    services: links.flatMap((link) => catalog.once(link, () => linkedBy(link, links, surroundings))),
     jwtProviders: configuration.entries.ofKind(jwtProvider),
   };
 }
 
-function terminatedService(link: GatewayService, surroundings: Surroundings): TerminatedService {
+/** A link to a service leads to all its ports, but for those that the entry names itself. */
+function linkedBy(
+  link: GatewayService,
+  links: readonly GatewayService[],
+  surroundings: Surroundings,
+): readonly TerminatedService[] {
+  const service = link.Service.Name;
+  const named = linkedPort(service, surroundings);
+  const linkTo = (name: string) => links.find(({ Service }) => isSameName(Service.Name, name));
+  // Of several spellings the first one counts: Envoy refuses a listener that has a port twice.
+  if (named) return linkTo(service) === link ? [terminatedService(link, named, surroundings)] : [];
+  const ports = link.ServiceKind === 'destination' ? [] : portNames(surroundings.catalog.instances(service));
+  return ['', ...ports.filter((port) => !linkTo(portNameOf(service, port)))].map((port) =>
+    terminatedService(link, { service, port }, surroundings),
+  );
+}
+
+function terminatedService(
+  link: GatewayService,
+  { service: identity, port }: NamedPort,
+  surroundings: Surroundings,
+): TerminatedService {
   const { configuration, catalog } = surroundings;
   const { entries } = configuration;
-  const service = link.Service.Name;
-  const resolver = entries.get(serviceResolver, service) ?? serviceResolver.type.zero;
-  const outside = link.ServiceKind === 'destination' ? entries.get(serviceDefaults, service)?.Destination : undefined;
+  const service = portNameOf(identity, port);
+  const resolver = resolverOf(entries, service) ?? serviceResolver.type.zero;
+  const defaults = defaultsOf(entries, service);
+  const outside = link.ServiceKind === 'destination' ? defaults?.Destination : undefined;
+  // Not those of its proxies: the gateway takes their place.
+  const all = outside ? [] : catalog.instances(identity);
   return {
-    service,
+    ...{ service, identity, port, link, resolver },
     protocol: protocolOf(entries, service),
-    link,
-    intentions: intentionsFor(service, configuration),
+    intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), configuration),
     callingPeers: callingPeers(service, surroundings),
     function: functionOf(service, surroundings),
-    resolver,
-    maxRequestHeadersKb: entries.get(serviceDefaults, service)?.MaxRequestHeadersKB ?? null,
-    // Not those of its proxies: the gateway takes their place.
-    subsets: outside ? [] : instanceSubsets(catalog.instances(service), resolver, surroundings),
+    maxRequestHeadersKb: defaults?.MaxRequestHeadersKB ?? null,
+    subsets: outside ? [] : instanceSubsets(port === '' ? all : instancesAt(port, all), resolver, surroundings),
     destination: outside ? { addresses: outside.Addresses ?? [], port: outside.Port } : undefined,
   };
 }

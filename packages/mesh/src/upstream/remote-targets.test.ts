@@ -48,3 +48,25 @@ test('a gateway counts as unhealthy when all that is behind it is', () => {
 test('nothing is known of the instances until the datacenter has answered', () => {
   expect(endpoints('local', () => undefined).found).toBeUndefined();
 });
+
+test('a service of another datacenter is reached through the terminating gateways there', () => {
+  const there = new TestMesh()
+    .register({ service: 'api', port: 80 })
+    .register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
+  const answer = ({ service, isDirect }: RemoteQuestion) => (isDirect ? there.instances(String(service)) : []);
+  const reach = (Name: string) => {
+    const mesh = new TestMesh({ remote: { names: ['dc2'], answer } })
+      .sidecar('web', { Upstreams: [{ DestinationName: 'api', Datacenter: 'dc2', LocalBindPort: 9191 }] })
+      .entry({ Kind: 'terminating-gateway', Name: 'exit', Services: [{ Name }] });
+    const [target] = mesh.sidecarState('web-sidecar-proxy').upstreams[0]!.targets.values();
+    return {
+      ports: target!.endpoints!.map(({ port }) => port),
+      questions: mesh.result('web-sidecar-proxy').asked.length,
+    };
+  };
+  expect(['api', '*', 'other'].map(reach)).toEqual([
+    { ports: [8443], questions: 3 },
+    { ports: [8443], questions: 3 },
+    { ports: [], questions: 1 },
+  ]);
+});

@@ -1,8 +1,8 @@
 import { isNearestFirst, targetName, type DiscoveryChain, type Target } from '@tribune/config-entry';
 import { serviceIdentity, type CheckServiceNode } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
-import { acceptingService } from '../endpoint/gateways';
-import { acceptingAt, type Accepting } from '../endpoint/named-port';
+import { acceptingHere, acceptingThere } from '../endpoint/gateways';
+import type { Accepting } from '../endpoint/named-port';
 import { peerTarget } from '../peering/peer-target';
 import type { Sources } from '../sources';
 import type { Surroundings } from '../surroundings';
@@ -69,12 +69,11 @@ function throughGateways(
 
 /** The proxies of a target's instances, and gateways to those without one. */
 export function acceptingFor({ service, datacenter, filter }: Target, surroundings: Surroundings): Accepting {
-  const { catalog, sources } = surroundings;
-  const accepting = acceptingAt(service, (name) =>
+  const { sources } = surroundings;
+  const accepting =
     datacenter === sources.datacenter
-      ? acceptingService(name, surroundings)
-      : catalog.remoteInstances(datacenter, name),
-  );
+      ? acceptingHere(service, surroundings)
+      : acceptingThere(service, datacenter, surroundings);
   return { ...accepting, instances: accepting.instances && subsetOf(accepting.instances, filter.Filter, sources) };
 }
 

@@ -24,7 +24,7 @@ export function certificatesNeeded(state: ProxyState): readonly CertificateOwner
     case 'mesh-gateway':
       return state.exported.some(isRouted) ? [{ service: GATEWAY_CERTIFICATE }] : [];
     case 'terminating-gateway':
-      return state.services.map(({ service }) => ({ service }));
+      return [...new Set(state.services.map(({ identity }) => identity))].map((service) => ({ service }));
     case 'ingress-gateway':
     case 'api-gateway':
       return [{ service: state.identity, dnsNames: state.dnsNames }];
@@ -36,7 +36,7 @@ export function certificatesNeeded(state: ProxyState): readonly CertificateOwner
 /** Without the services whose certificate is missing: the token of a gateway may be valid for some of them only. */
 export function withCertificates(state: ProxyState, certificates: Certificates): ProxyState {
   if (state.kind === 'terminating-gateway')
-    return { ...state, services: state.services.filter(({ service }) => certificates.has(service)) };
+    return { ...state, services: state.services.filter(({ identity }) => certificates.has(identity)) };
   if (state.kind !== 'mesh-gateway' || certificates.has(GATEWAY_CERTIFICATE)) return state;
   return { ...state, exported: state.exported.filter((one) => !isRouted(one)) };
 }

@@ -11,6 +11,7 @@ import {
   type Stored,
 } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
+import { namedPort } from '@tribune/model';
 import { frozenTables, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import type { QueryRun } from '../../http/queries/query-run';
@@ -61,7 +62,8 @@ export function gatewaysTo(
   kind: 'api-gateway' | 'ingress-gateway',
 ): readonly string[] {
   const entries = new StoredEntries(tables);
-  const services = meshServicesNamed(tables, service);
+  const port = namedPort(service);
+  const services = [service, ...(port ? [port.service] : [])].flatMap((name) => meshServicesNamed(tables, name));
   const gateways: readonly Stored<LinkedGateway>[] =
     kind === 'api-gateway' ? entries.stored(apiGateway) : entries.stored(ingressGateway);
   return gateways

@@ -1,19 +1,24 @@
-import { healthy } from '@tribune/model';
+import { healthy, portNameOf } from '@tribune/model';
 import { serviceTtl } from '../../options';
 import { soaRecord, type ResolveName, type ResolverContext } from '../context';
 import type { DomainQuestion } from '../question';
 import { nameError, type Resolution } from '../resolution';
 import { answerOf } from './instance-records';
 
-/** `<service>.ingress` and `<service>.api-gateway`: the gateways through which requests from outside the mesh reach the service. */
+/**
+ * `[<port>.]<service>.ingress` and `[<port>.]<service>.api-gateway`: the gateways through which requests from outside the mesh reach the
+ * service. Where none leads to such a port, the label means nothing.
+ */
 export function resolveGateways(
   question: DomainQuestion,
-  { kind, service }: { readonly kind: string; readonly service: string },
+  { kind, service, port }: { readonly kind: string; readonly service: string; readonly port: string },
   context: ResolverContext,
   resolveName: ResolveName,
   depth: number,
 ): Resolution {
-  const lookup = context.gatewayInstances(`${kind}/${service}`);
+  const named = context.gatewayInstances(`${kind}/${portNameOf(service, port)}`);
+  const isNoPort = port !== '' && named.kind === 'known' && named.value.length === 0;
+  const lookup = isNoPort ? context.gatewayInstances(`${kind}/${service}`) : named;
   if (lookup.kind !== 'known') return lookup;
   const soa = soaRecord(context, question.domain);
   const well = healthy(lookup.value, context.settings.onlyPassing);

@@ -7,6 +7,7 @@ import {
   type TerminatingGatewayState,
 } from '@tribune/mesh';
 import { functionCalls } from '../extensions/aws-lambda';
+import { serviceCluster } from '../gateway/names';
 import { byServerName } from '../gateway/server-name';
 import { connectionAuthorization, requestAuthorization, type Authorization } from '../intentions/rules';
 import { tellingCallers } from '../listener/forwarded-certificate';
@@ -16,7 +17,7 @@ import { TLS_INSPECTOR } from '../listener/listener-filters';
 import { requestNormalization } from '../listener/request-normalization';
 import { tcpProxy } from '../listener/tcp-proxy';
 import type { Message } from '../message';
-import { meshContext, serverTls } from '../tls';
+import { meshContext, portProtocol, serverTls } from '../tls';
 import { clusterNames } from './cluster-names';
 
 /** Accepts connections for all services behind the gateway, with the certificate of each. */
@@ -49,11 +50,26 @@ function filterChain(one: TerminatedService, cluster: string, state: Terminating
   // Peers know no subsets, and each name belongs to one filter chain.
   const isWhole = cluster === clusterNames(one, state)[0];
   const peeredNames = isWhole ? peers.map(({ name }) => peeredServerName(one.service, name, state.trustDomain)) : [];
-  const context = meshContext({ leaf: one.service }, state, state.mesh?.TLS?.Incoming);
+  const context = meshContext({ leaf: one.identity, callers: one.service }, state, state.mesh?.TLS?.Incoming);
   return {
-    filterChainMatch: { serverNames: [cluster, ...peeredNames] },
+    filterChainMatch:
+      one.port === '' ? { serverNames: [cluster, ...peeredNames] } : portMatch(one, cluster, peeredNames, state),
     filters: filters(one, cluster, state),
     transportSocket: serverTls(context, { needsClientCertificate: true }),
+  };
+}
+
+/** Callers ask for the service, and name the port in the handshake. The name of the cluster must not be left to the last filter chain. */
+function portMatch(
+  one: TerminatedService,
+  cluster: string,
+  peeredNames: readonly string[],
+  state: TerminatingGatewayState,
+): Message {
+  const subset = one.subsets.find((subset) => serviceCluster(one.service, subset, state) === cluster)!;
+  return {
+    serverNames: [serviceCluster(one.identity, subset, state), cluster, ...peeredNames],
+    applicationProtocols: [portProtocol(one.port)],
   };
 }
 

@@ -40,3 +40,55 @@ test('the gateway verifies the tokens that the rules of a service ask for', () =
     letsPass(listener, { identity, path: '/admin', tokens: { p: { iss: 'me', role } } });
   expect([lets('admin'), lets('guest')]).toEqual([true, false]);
 });
+
+describe('named ports of a service outside of the mesh', () => {
+  const ports = [
+    { name: 'main', port: 80, isDefault: true },
+    { name: 'Admin', port: 81, isDefault: false },
+  ];
+  const nameOf = (service: string): string => `${service}.default.dc1.internal.${TestMesh.trustDomain}`;
+  const linking = (...Services: object[]): TestMesh =>
+    new TestMesh()
+      .entry({ Kind: 'terminating-gateway', Name: 'exit', Services })
+      .register({ service: 'api', port: 80, ports })
+      .register({ service: 'api', id: 'without', port: 90 })
+      .register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
+  const chainsOf = (mesh: TestMesh) =>
+    testResources(mesh, 'exit').listeners.get('default:0.0.0.0:8443')!['filterChains'] as Record<string, unknown>[];
+  const matchOf = (port: string) => ({
+    // The last chain passes on what names a cluster, and asks for no certificate.
+    serverNames: [nameOf('api'), nameOf(`api:${port}`)],
+    applicationProtocols: [`port~${port}`],
+  });
+
+  it('each leads to the instances that have it, with the certificate of the service', () => {
+    const mesh = linking({ Name: 'api' });
+    const chains = chainsOf(mesh);
+    expect(chains.map((chain) => chain['filterChainMatch'])).toEqual([
+      { serverNames: [nameOf('api')] },
+      matchOf('admin'),
+      matchOf('main'),
+      undefined,
+    ]);
+    expect(JSON.stringify(chains[1])).toContain('"leaf~api"');
+    expect(testResources(mesh, 'exit').endpoints.get(nameOf('api:admin'))).toMatchObject({
+      endpoints: [{ lbEndpoints: [{ endpoint: { address: { socketAddress: { portValue: 81 } } } }] }],
+    });
+  });
+
+  it('one of them can be linked alone, in any spelling', () => {
+    const chains = chainsOf(linking({ Name: 'api:admin' }, { Name: 'api:ADMIN' }));
+    expect(chains.map((chain) => chain['filterChainMatch'])).toEqual([matchOf('admin'), undefined]);
+  });
+
+  it('the link of a port comes before that of its service', () => {
+    const { clusters } = testResources(linking({ Name: 'api' }, { Name: 'api:admin', CAFile: '/ca.pem' }), 'exit');
+    const hasTls = (name: string): boolean => clusters.get(nameOf(name))!['transportSocket'] !== undefined;
+    expect(['api', 'api:main', 'api:admin'].map(hasTls)).toEqual([false, false, true]);
+  });
+
+  it('a service with a colon in its name is no port', () => {
+    const mesh = linking({ Name: 'api:admin' }).register({ service: 'api:admin', port: 70 });
+    expect(chainsOf(mesh)[0]!['filterChainMatch']).toEqual({ serverNames: [nameOf('api:admin')] });
+  });
+});
