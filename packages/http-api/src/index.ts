@@ -9,6 +9,7 @@ export type {
   BodyOf,
   Content,
   Method,
+  Need,
   Operation,
   Operations,
   PathOf,

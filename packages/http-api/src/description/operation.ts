@@ -44,9 +44,32 @@ export interface Reach {
   readonly hasHistory?: boolean;
 }
 
+type Resource =
+  | 'acl'
+  | 'agent'
+  | 'event'
+  | 'intention'
+  | 'key'
+  | 'keyring'
+  | 'mesh'
+  | 'node'
+  | 'operator'
+  | 'peering'
+  | 'query'
+  | 'service'
+  | 'session';
+/** As in Consul's error texts. */
+export type Need = `${Resource}:${'read' | 'write'}`;
+
 /** An operation of the HTTP API. */
 export interface Operation extends Reach {
   readonly summary: string;
+  /**
+   * What a token must be allowed for the things that a request names; lists leave out the others. `varies`: the request says which kinds of
+   * things these are. Checks count as their service, or else as their node. It is enforced where rows are read and commands are applied;
+   * `launcher/test/permissions.int.test.ts` asks each operation with and without it. @default nothing
+   */
+  readonly needs?: readonly Need[] | 'varies';
   readonly query?: readonly (SharedName | Parameter)[];
   readonly body?: Content;
   /** The body of a 200. Without it, the answer is empty. */

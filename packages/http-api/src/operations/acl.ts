@@ -49,8 +49,9 @@ const template = schema.titled(
   }),
 );
 
-const one = <T>(summary: string, of: JsonSchema<T>) => ({ summary, query: READ, answer: json(of) });
-const deletion = (summary: string) => ({ summary, answer: json(schema.boolean) });
+const one = <T>(summary: string, of: JsonSchema<T>) =>
+  ({ summary, needs: ['acl:read'], query: READ, answer: json(of) }) as const;
+const deletion = (summary: string) => ({ summary, needs: ['acl:write'], answer: json(schema.boolean) }) as const;
 
 export const acl = operations({
   'GET /v1/acl/bootstrap': {
@@ -84,6 +85,7 @@ export const acl = operations({
   },
   'GET /v1/acl/tokens': {
     summary: 'All tokens, or those with one of the properties in the parameters',
+    needs: ['acl:read'],
     query: [
       ...READ,
       parameter('policy', 'Only tokens with the policy that has this id'),
@@ -95,7 +97,12 @@ export const acl = operations({
     ],
     answer: json(schema.list(usedToken)),
   },
-  'PUT /v1/acl/token': { summary: 'Creates a token', body: json(givenToken.schema()), answer: json(token) },
+  'PUT /v1/acl/token': {
+    summary: 'Creates a token',
+    needs: ['acl:write'],
+    body: json(givenToken.schema()),
+    answer: json(token),
+  },
   'GET /v1/acl/token/self': {
     summary: 'The token of the request',
     query: [...READ, parameter('expanded', 'With all roles and policies that apply to it')],
@@ -103,16 +110,19 @@ export const acl = operations({
   },
   'GET /v1/acl/token/{accessor}': {
     summary: 'A token',
+    needs: ['acl:read'],
     query: [...READ, parameter('expanded', 'With all roles and policies that apply to it'), LAST_USE],
     answer: json(expandedToken),
   },
   'PUT /v1/acl/token/{accessor}': {
     summary: 'Changes a token. Its secret stays',
+    needs: ['acl:write'],
     body: json(givenToken.schema()),
     answer: json(token),
   },
   'PUT /v1/acl/token/{accessor}/clone': {
     summary: 'Creates a token with the privileges of another one',
+    needs: ['acl:write'],
     body: json(givenToken.schema()),
     answer: json(token),
   },
@@ -121,6 +131,7 @@ export const acl = operations({
   'PUT /v1/acl/policy': {
     shared: 'access',
     summary: 'Creates a policy',
+    needs: ['acl:write'],
     body: json(givenPolicy.schema()),
     answer: json(policy),
   },
@@ -129,18 +140,21 @@ export const acl = operations({
   'PUT /v1/acl/policy/{id}': {
     shared: 'access',
     summary: 'Changes a policy',
+    needs: ['acl:write'],
     body: json(givenPolicy.schema()),
     answer: json(policy),
   },
   'DELETE /v1/acl/policy/{id}': { ...deletion('Deletes a policy. Tokens and roles lose it'), shared: 'access' },
   'GET /v1/acl/roles': {
     summary: 'All roles',
+    needs: ['acl:read'],
     query: [...READ, parameter('policy', 'Only roles with the policy that has this id')],
     answer: json(schema.list(role)),
   },
   'PUT /v1/acl/role': {
     shared: 'access',
     summary: 'Creates a role',
+    needs: ['acl:write'],
     body: json(givenRole.schema()),
     answer: json(role),
   },
@@ -149,18 +163,25 @@ export const acl = operations({
   'PUT /v1/acl/role/{id}': {
     shared: 'access',
     summary: 'Changes a role',
+    needs: ['acl:write'],
     body: json(givenRole.schema()),
     answer: json(role),
   },
   'DELETE /v1/acl/role/{id}': { ...deletion('Deletes a role. Tokens lose it'), shared: 'access' },
   'GET /v1/acl/templated-policies': {
     summary: 'All templates for policies, by name',
+    needs: ['acl:read'],
     answer: json(schema.map(template)),
   },
-  'GET /v1/acl/templated-policy/name/{name}': { summary: 'A template for policies', answer: json(template) },
+  'GET /v1/acl/templated-policy/name/{name}': {
+    summary: 'A template for policies',
+    needs: ['acl:read'],
+    answer: json(template),
+  },
   'POST /v1/acl/templated-policy/preview/{name}': {
     hasHistory: false,
     summary: 'The policy that a template becomes with these variables',
+    needs: ['acl:read'],
     body: json(templateVariables.schema()),
     answer: json(policy),
   },

@@ -21,24 +21,32 @@ const WAN = parameter('wan', 'In the WAN pool', flag);
 const services = operations(OWN, {
   'GET /v1/agent/services': {
     summary: 'The service instances of this agent, by their ids',
+    needs: ['service:read'],
     query: ['filter'],
     answer: json(map(agentServiceRecord.printedSchema())),
   },
   'GET /v1/agent/service/{id}': {
     summary: 'A service instance of this agent',
+    needs: ['service:read'],
     query: ['wait', parameter('hash', 'Waits until `ContentHash` is another than this')],
     answer: json(agentServiceRecord.printedSchema()),
   },
   'PUT /v1/agent/service/register': {
     hasHistory: true,
     summary: 'Registers a service instance and its checks',
+    needs: ['service:write'],
     query: [parameter('replace-existing-checks', 'Removes checks that the definition does not have', flag)],
     body: json(schema.record('ServiceDefinition')),
   },
-  'PUT /v1/agent/service/deregister/{id}': { hasHistory: true, summary: 'Removes a service instance and its checks' },
+  'PUT /v1/agent/service/deregister/{id}': {
+    hasHistory: true,
+    summary: 'Removes a service instance and its checks',
+    needs: ['service:write'],
+  },
   'PUT /v1/agent/service/maintenance/{id}': {
     hasHistory: true,
     summary: 'Takes a service instance out of service, or back',
+    needs: ['service:write'],
     query: MAINTENANCE,
   },
 });
@@ -46,20 +54,23 @@ const services = operations(OWN, {
 const checks = operations(OWN, {
   'GET /v1/agent/checks': {
     summary: 'The checks of this agent, by their ids',
+    needs: ['service:read'],
     query: ['filter'],
     answer: json(map(checkRecord.printedSchema())),
   },
   'PUT /v1/agent/check/register': {
     hasHistory: true,
     summary: 'Registers a check',
+    needs: ['service:write'],
     body: json(schema.record('CheckDefinition')),
   },
-  'PUT /v1/agent/check/deregister/{id}': { hasHistory: true, summary: 'Removes a check' },
-  'PUT /v1/agent/check/pass/{id}': { summary: 'Reports that a TTL check passes', ...NOTE },
-  'PUT /v1/agent/check/warn/{id}': { summary: 'Reports a warning of a TTL check', ...NOTE },
-  'PUT /v1/agent/check/fail/{id}': { summary: 'Reports that a TTL check fails', ...NOTE },
+  'PUT /v1/agent/check/deregister/{id}': { hasHistory: true, summary: 'Removes a check', needs: ['service:write'] },
+  'PUT /v1/agent/check/pass/{id}': { summary: 'Reports that a TTL check passes', needs: ['service:write'], ...NOTE },
+  'PUT /v1/agent/check/warn/{id}': { summary: 'Reports a warning of a TTL check', needs: ['service:write'], ...NOTE },
+  'PUT /v1/agent/check/fail/{id}': { summary: 'Reports that a TTL check fails', needs: ['service:write'], ...NOTE },
   'PUT /v1/agent/check/update/{id}': {
     summary: 'Sets status and output of a TTL check',
+    needs: ['service:write'],
     body: json(checkUpdate.schema()),
   },
 });
@@ -85,10 +96,12 @@ const healthOf = <T>(of: JsonSchema<T>) => {
 const ownHealth = operations(OWN, {
   'GET /v1/agent/health/service/id/{id}': {
     summary: 'The health of a service instance of this agent, also as a status code',
+    needs: ['service:read'],
     ...healthOf(health),
   },
   'GET /v1/agent/health/service/name/{service}': {
     summary: 'The health of the instances of a service on this agent; the status code is that of the worst',
+    needs: ['service:read'],
     ...healthOf(list(health)),
   },
 });
@@ -96,13 +109,19 @@ const ownHealth = operations(OWN, {
 const members = operations(GOSSIP, {
   'GET /v1/agent/members': {
     summary: 'The agents that this one knows by gossip',
+    needs: ['node:read'],
     query: ['filter', WAN, parameter('segment', 'The network segment; `_all` for all. Default: that of the agent')],
     answer: json(list(memberRecord.printedSchema())),
   },
-  'PUT /v1/agent/join/{address}': { summary: 'Joins the cluster of another agent', query: [WAN] },
-  'PUT /v1/agent/leave': { tenancy: 'none', summary: 'Leaves the cluster and ends the agent' },
+  'PUT /v1/agent/join/{address}': {
+    summary: 'Joins the cluster of another agent',
+    needs: ['agent:write'],
+    query: [WAN],
+  },
+  'PUT /v1/agent/leave': { tenancy: 'none', summary: 'Leaves the cluster and ends the agent', needs: ['agent:write'] },
   'PUT /v1/agent/force-leave/{node}': {
     summary: 'Marks a failed agent as gone',
+    needs: ['operator:write'],
     query: [WAN, parameter('prune', 'Removes it from the list of members', flag)],
   },
 });
@@ -133,6 +152,7 @@ const metrics = schema.titled(
 const process = operations(PROCESS, {
   'GET /v1/agent/self': {
     summary: 'Configuration, member, coordinate and statistics of this agent',
+    needs: ['agent:read'],
     answer: json(
       object({
         Config: object({
@@ -161,6 +181,7 @@ const process = operations(PROCESS, {
   },
   'GET /v1/agent/host': {
     summary: 'Memory, processors, disk and operating system',
+    needs: ['operator:read'],
     answer: json(
       object({
         Memory: map(number),
@@ -178,27 +199,32 @@ const process = operations(PROCESS, {
   },
   'GET /v1/agent/metrics': {
     summary: 'Metrics of this agent',
+    needs: ['agent:read'],
     query: [parameter('format', '`prometheus`, if its retention time is set')],
     answer: { ...json(metrics), ...text },
   },
   'GET /v1/agent/metrics/stream': {
     summary: 'The metrics every ten seconds, until the client disconnects',
+    needs: ['agent:read'],
     answer: json(metrics),
   },
   'GET /v1/agent/monitor': {
     summary: 'The log of the agent from now on, until the client disconnects',
+    needs: ['agent:read'],
     query: [parameter('loglevel', 'Default: `info`'), parameter('logjson', 'A JSON object in each line', flag)],
     answer: text,
   },
-  'PUT /v1/agent/reload': { summary: 'Reads the configuration files again' },
+  'PUT /v1/agent/reload': { summary: 'Reads the configuration files again', needs: ['agent:write'] },
   'PUT /v1/agent/maintenance': {
     hasHistory: true,
     summary: 'Takes all services of the node out of service, or back',
+    needs: ['node:write'],
     query: MAINTENANCE,
   },
   'PUT /v1/agent/token/{type}': {
     tenancy: 'namespace',
     summary: 'Changes a token that the agent uses for its own requests',
+    needs: ['agent:write'],
     body: json(agentToken.schema()),
   },
 });

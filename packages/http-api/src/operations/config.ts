@@ -24,6 +24,7 @@ const entries = operations({
   'PUT /v1/config': {
     shared: 'configuration',
     summary: 'Writes a configuration entry; false if the condition does not hold',
+    needs: 'varies',
     query: ['dc', 'cas'],
     body: json<object>(entry),
     answer: json(schema.boolean),
@@ -32,6 +33,7 @@ const entries = operations({
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
     summary: 'All configuration entries of a kind',
+    needs: 'varies',
     query: [...READ, 'filter'],
     answer: json(schema.list(entry)),
   },
@@ -39,6 +41,7 @@ const entries = operations({
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
     summary: 'A configuration entry',
+    needs: 'varies',
     query: [...READ, ...PAST],
     answer: jsonByParameter(entry, { history: historySchema('ConfigEntry', { Entry: entry }) }),
     others: {
@@ -49,6 +52,7 @@ const entries = operations({
   'PUT /v1/config/{kind}/{name}': {
     shared: 'configuration',
     summary: 'Brings a configuration entry back to an earlier version; false if the condition does not hold',
+    needs: 'varies',
     query: [
       'dc',
       'cas',
@@ -63,25 +67,33 @@ const entries = operations({
   'DELETE /v1/config/{kind}/{name}': {
     shared: 'configuration',
     summary: 'Deletes a configuration entry; with `cas`, tells whether the condition held',
+    needs: 'varies',
     query: ['dc', 'cas'],
     answer: jsonByParameter(schema.object({}), { cas: schema.boolean }),
   },
-  'GET /v1/discovery-chain/{service}': { summary: 'How requests for a service find its instances', ...chain },
+  'GET /v1/discovery-chain/{service}': {
+    summary: 'How requests for a service find its instances',
+    needs: ['service:read'],
+    ...chain,
+  },
   'POST /v1/discovery-chain/{service}': {
     hasHistory: false,
     summary: 'The same with other settings than those stored',
+    needs: ['service:read'],
     body: json(schema.record('ChainOverrides')),
     ...chain,
   },
   'GET /v1/exported-services': {
     dc: false,
     summary: 'Services that other clusters can use',
+    needs: ['mesh:read'],
     query: READ,
     answer: json(schema.list(exported)),
   },
   'GET /v1/imported-services': {
     dc: false,
     summary: 'Services that other clusters let this one use',
+    needs: ['mesh:read'],
     query: READ,
     answer: json(schema.list(schema.object({ Service: schema.string, SourcePeer: schema.string }))),
   },
@@ -90,11 +102,13 @@ const entries = operations({
 const intentions = operations({
   'GET /v1/connect/intentions': {
     summary: 'All intentions: which services may connect to which',
+    needs: ['intention:read'],
     query: [...READ, 'filter'],
     answer: json(schema.list(intention)),
   },
   'GET /v1/connect/intentions/match': {
     summary: 'The intentions that apply to services, by their names',
+    needs: ['intention:read'],
     query: [
       ...READ,
       required(parameter('by', 'Which side the names are', schema.oneOf('source', 'destination'))),
@@ -104,17 +118,20 @@ const intentions = operations({
   },
   'GET /v1/connect/intentions/check': {
     summary: 'Whether a service may connect to another',
+    needs: ['service:read'],
     query: [...READ, SOURCE, DESTINATION, parameter('source-type', 'Default: `consul`')],
     answer: json(schema.object({ Allowed: schema.boolean })),
   },
   'GET /v1/connect/intentions/exact': {
     summary: 'The intention for a source and a destination',
+    needs: ['intention:read'],
     query: [...READ, SOURCE, DESTINATION],
     answer: json(intention),
   },
   'PUT /v1/connect/intentions/exact': {
     shared: 'configuration',
     summary: 'Writes the intention for a source and a destination',
+    needs: ['intention:write'],
     query: PAIR,
     body: given,
     answer: json(schema.boolean),
@@ -122,20 +139,28 @@ const intentions = operations({
   'DELETE /v1/connect/intentions/exact': {
     shared: 'configuration',
     summary: 'Deletes the intention for a source and a destination',
+    needs: ['intention:write'],
     query: PAIR,
     answer: json(schema.boolean),
   },
   'POST /v1/connect/intentions': {
     shared: 'configuration',
     summary: 'Creates an intention with an id (an old form)',
+    needs: ['intention:write'],
     query: ['dc'],
     body: given,
     answer: id,
   },
-  'GET /v1/connect/intentions/{id}': { summary: 'The intention with an id', query: READ, answer: json(intention) },
+  'GET /v1/connect/intentions/{id}': {
+    summary: 'The intention with an id',
+    needs: ['intention:read'],
+    query: READ,
+    answer: json(intention),
+  },
   'PUT /v1/connect/intentions/{id}': {
     shared: 'configuration',
     summary: 'Replaces the intention with an id',
+    needs: ['intention:write'],
     query: ['dc'],
     body: given,
     answer: id,
@@ -143,6 +168,7 @@ const intentions = operations({
   'DELETE /v1/connect/intentions/{id}': {
     shared: 'configuration',
     summary: 'Deletes the intention with an id',
+    needs: ['intention:write'],
     query: ['dc'],
     answer: json(schema.boolean),
   },

@@ -70,27 +70,32 @@ export const connect = operations({
     answeredBy: 'agent',
     dc: true,
     summary: 'The certificate of a service',
+    needs: ['service:write'],
     query: READ,
     answer: leaf,
   },
   'GET /v1/connect/ca/configuration': {
     tenancy: 'none',
     summary: 'How certificates are made',
+    needs: ['operator:write'],
     answer: json(configuration),
   },
   'PUT /v1/connect/ca/configuration': {
     tenancy: 'none',
     summary: 'Sets how certificates are made',
+    needs: ['operator:write'],
     body: json(configuration),
   },
   'PUT /v1/internal/connect/intermediate': {
     summary: 'Signs the certificate authority of another datacenter',
+    needs: ['acl:write'],
     query: ['dc'],
     body: json(intermediateRequest.schema()),
     answer: json(schema.object({ ClusterID: schema.string, Certificate: schema.string })),
   },
   'PUT /v1/internal/service-virtual-ip': {
     summary: 'Gives a service virtual addresses of your choice, beside its own',
+    needs: ['mesh:write'],
     body: json(chosenAddressesRequest.schema()),
     answer: json(
       schema.object({
@@ -103,6 +108,7 @@ export const connect = operations({
   },
   'GET /v1/connect/rejections': {
     summary: 'What Envoy proxies have rejected of their configuration, and why',
+    needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(
       schema.list(
@@ -120,6 +126,7 @@ export const connect = operations({
   'POST /v1/agent/connect/authorize': {
     hasHistory: false,
     summary: 'Whether a client with this certificate may connect to a service',
+    needs: ['service:write'],
     body: json(authorizeRequest.schema()),
     answer: json(schema.object({ Authorized: schema.boolean, Reason: schema.string })),
   },

@@ -28,15 +28,22 @@ export const coordinate = operations({
       schema.list(schema.object({ Datacenter: schema.string, AreaID: schema.string, Coordinates: schema.list(row) })),
     ),
   },
-  'GET /v1/coordinate/nodes': { tenancy: 'partition', summary: 'Network coordinates of all nodes', ...ROWS },
+  'GET /v1/coordinate/nodes': {
+    tenancy: 'partition',
+    summary: 'Network coordinates of all nodes',
+    needs: ['node:read'],
+    ...ROWS,
+  },
   'GET /v1/coordinate/node/{node}': {
     tenancy: 'partition',
     summary: 'Network coordinates of a node',
+    needs: ['node:read'],
     ...ROWS,
     others: { 404: { description: 'The node has none' } },
   },
   'PUT /v1/coordinate/update': {
     summary: 'Sets the network coordinate of a node',
+    needs: ['node:write'],
     query: ['dc'],
     body: json(coordinateRequest.schema()),
   },

@@ -22,6 +22,7 @@ export const event = operations(COMMON, {
   'PUT /v1/event/fire/{name}': {
     dc: true,
     summary: 'Sends an event to all agents',
+    needs: ['event:write'],
     query: [
       'dc',
       parameter('node', 'Only agents whose names match this regular expression'),
@@ -33,6 +34,7 @@ export const event = operations(COMMON, {
   },
   'GET /v1/event/list': {
     summary: 'The last events that this agent received',
+    needs: ['event:read'],
     query: ['index', 'wait', parameter('name', 'Only events with this name')],
     answer: json(schema.list(userEvent)),
   },

@@ -12,6 +12,7 @@ const COMMON = { answeredBy: 'servers' } as const;
 export const events = operations(COMMON, {
   'GET /v1/events': {
     summary: 'What has changed and who did it, the newest first. With `index`, waits for a change that fits',
+    needs: 'varies',
     query: [
       ...(['dc', 'stale', 'index', 'wait'] as const),
       parameter(

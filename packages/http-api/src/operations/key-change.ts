@@ -40,11 +40,13 @@ const state = json(
 export const keyChange = operations({
   'GET /v1/key-changes': {
     summary: 'Changes of keys that wait for approval, or that only some clients have',
+    needs: ['key:read'],
     query: [...READ, parameter('prefix', 'Only keys that begin like this')],
     answer: json(schema.list(change)),
   },
   'GET /v1/key-rules/{key}': {
     summary: 'What must hold for a key',
+    needs: ['key:read'],
     query: READ,
     answer: json(
       schema.object({
@@ -57,6 +59,7 @@ export const keyChange = operations({
   },
   'PUT /v1/key-change/propose/{key}': {
     summary: 'Proposes a value. Without a rule that asks for approval, it is for the first clients at once',
+    needs: ['key:write'],
     query: [
       'dc',
       'cas',
@@ -75,16 +78,19 @@ export const keyChange = operations({
   },
   'PUT /v1/key-change/approve/{key}': {
     summary: 'Approves the proposed change of a key. Not possible for its author',
+    needs: ['key:write'],
     query: ['dc'],
     answer: state,
   },
   'PUT /v1/key-change/release/{key}': {
     summary: 'Gives a value to everybody that only some clients have',
+    needs: ['key:write'],
     query: ['dc'],
     answer: state,
   },
   'PUT /v1/key-change/withdraw/{key}': {
     summary: 'Ends a proposal, or gives the clients that have another value the one of everybody back',
+    needs: ['key:write'],
     query: ['dc'],
     answer: json(schema.boolean),
   },

@@ -12,6 +12,7 @@ export const kv = operations({
   'GET /v1/kv/{key}': {
     hasWatchers: true,
     summary: 'The entry of a key, or what is below it',
+    needs: ['key:read'],
     query: [
       ...READ,
       parameter('raw', 'Returns the value alone', flag),
@@ -38,6 +39,7 @@ export const kv = operations({
   },
   'PUT /v1/kv/{key}': {
     summary: 'Writes a value; false if a condition does not hold',
+    needs: ['key:write'],
     query: [
       'dc',
       'cas',
@@ -67,6 +69,7 @@ export const kv = operations({
   },
   'DELETE /v1/kv/{key}': {
     summary: 'Deletes a key, or all that begin with it',
+    needs: ['key:write'],
     query: ['dc', 'cas', parameter('recurse', 'Deletes all keys that begin with this key', flag)],
     answer: json(schema.boolean),
   },

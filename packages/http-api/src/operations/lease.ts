@@ -35,6 +35,7 @@ const COMMON = { answeredBy: 'servers' } as const;
 export const lease = operations(COMMON, {
   'PUT /v1/lease/register': {
     summary: 'Registers an instance without an agent; it is removed when its lease is not renewed',
+    needs: ['service:write'],
     query: ['dc'],
     body: json(schema.record('LeaseRegistration')),
     answer,
@@ -56,6 +57,7 @@ export const lease = operations(COMMON, {
   },
   'GET /v1/lease/list': {
     summary: 'Instances that belong to leases',
+    needs: ['node:read', 'service:read'],
     query: [...READ, parameter('service', 'Only its instances')],
     answer: json(schema.list(leaseRowSchema)),
   },

@@ -8,38 +8,49 @@ import { callbackRequest, loginRequest, pageRequest } from '../requests/login';
 const method = authMethodRecord.printedSchema();
 const rule = bindingRuleRecord.printedSchema();
 const token = tokenRecord.printedSchema();
-const one = <T>(text: string, of: JsonSchema<T>) => ({ summary: text, query: READ, answer: json(of) });
+const one = <T>(text: string, of: JsonSchema<T>) =>
+  ({ summary: text, needs: ['acl:read'], query: READ, answer: json(of) }) as const;
 const change = <Given, T>(text: string, body: JsonSchema<Given>, of: JsonSchema<T>) => ({
   summary: text,
   body: json(body),
   answer: json(of),
 });
 
+const WRITE = { needs: ['acl:write'] } as const;
+
 export const login = operations({
   'GET /v1/acl/auth-methods': one(
     'All auth methods, without their configuration',
     schema.list(authMethodSummaryRecord.printedSchema()),
   ),
-  'PUT /v1/acl/auth-method': change(
-    'Creates an auth method, or changes the one with this name',
-    authMethodRecord.schema(),
-    method,
-  ),
+  'PUT /v1/acl/auth-method': {
+    ...WRITE,
+    ...change('Creates an auth method, or changes the one with this name', authMethodRecord.schema(), method),
+  },
   'GET /v1/acl/auth-method/{name}': one('An auth method', method),
-  'PUT /v1/acl/auth-method/{name}': change('Changes an auth method', authMethodRecord.schema(), method),
+  'PUT /v1/acl/auth-method/{name}': {
+    ...WRITE,
+    ...change('Changes an auth method', authMethodRecord.schema(), method),
+  },
   'DELETE /v1/acl/auth-method/{name}': {
     summary: 'Deletes an auth method with its binding rules and the tokens of its logins',
+    needs: ['acl:write'],
     answer: json(schema.boolean),
   },
   'GET /v1/acl/binding-rules': {
     summary: 'All binding rules',
+    needs: ['acl:read'],
     query: [...READ, parameter('authmethod', 'Only rules of this auth method')],
     answer: json(schema.list(rule)),
   },
-  'PUT /v1/acl/binding-rule': change('Creates a binding rule', bindingRuleRecord.schema(), rule),
+  'PUT /v1/acl/binding-rule': { ...WRITE, ...change('Creates a binding rule', bindingRuleRecord.schema(), rule) },
   'GET /v1/acl/binding-rule/{id}': one('A binding rule', rule),
-  'PUT /v1/acl/binding-rule/{id}': change('Changes a binding rule', bindingRuleRecord.schema(), rule),
-  'DELETE /v1/acl/binding-rule/{id}': { summary: 'Deletes a binding rule', answer: json(schema.boolean) },
+  'PUT /v1/acl/binding-rule/{id}': { ...WRITE, ...change('Changes a binding rule', bindingRuleRecord.schema(), rule) },
+  'DELETE /v1/acl/binding-rule/{id}': {
+    summary: 'Deletes a binding rule',
+    needs: ['acl:write'],
+    answer: json(schema.boolean),
+  },
   'POST /v1/acl/login': change(
     'Exchanges the token of another system for one of this cluster',
     loginRequest.schema(),

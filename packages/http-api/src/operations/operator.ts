@@ -24,6 +24,7 @@ const health = json(
 const raft = operations(COMMON, {
   'GET /v1/operator/raft/configuration': {
     summary: 'The Raft servers',
+    needs: ['operator:read'],
     query: CONSISTENCY,
     answer: json(
       object({
@@ -44,6 +45,7 @@ const raft = operations(COMMON, {
   },
   'GET /v1/operator/raft/terms': {
     summary: 'Who has led since when and why, the newest term first, as far as the servers know since their start',
+    needs: ['operator:read'],
     query: ['dc'],
     answer: json(
       list(
@@ -66,6 +68,7 @@ const raft = operations(COMMON, {
   'GET /v1/operator/raft/servers': {
     answeredBy: 'servers',
     summary: 'The log and the disk of each Raft server and how long writes take, as the server itself tells it',
+    needs: ['operator:read'],
     query: ['dc'],
     answer: json(
       list(
@@ -98,11 +101,13 @@ const raft = operations(COMMON, {
   'DELETE /v1/operator/raft/peer': {
     hasHistory: false,
     summary: 'Removes a Raft server',
+    needs: ['operator:write'],
     query: ['dc', parameter('id', 'The id of the server, or'), parameter('address', 'its address and port')],
   },
   'POST /v1/operator/raft/transfer-leader': {
     hasHistory: false,
     summary: 'Makes another server the leader',
+    needs: ['operator:write'],
     query: ['dc', parameter('id', 'The id of the next leader. Default: the most current server')],
     answer: json(object({ Success: boolean })),
   },
@@ -151,23 +156,27 @@ const upgrade = object(
 const autopilot = operations(COMMON, {
   'GET /v1/operator/autopilot/configuration': {
     summary: 'How dead servers are replaced, and which servers vote',
+    needs: ['operator:read'],
     query: CONSISTENCY,
     answer: json(autopilotSetting),
   },
   'PUT /v1/operator/autopilot/configuration': {
     summary: 'Sets how dead servers are replaced, and which servers vote',
+    needs: ['operator:write'],
     query: ['dc', 'cas'],
     body: json(autopilotRequest.schema()),
     answer: json(boolean),
   },
   'GET /v1/operator/autopilot/health': {
     summary: 'Whether all servers are healthy',
+    needs: ['operator:read'],
     query: CONSISTENCY,
     answer: health,
     others: { 429: { description: 'A server is not healthy', content: health } },
   },
   'GET /v1/operator/autopilot/state': {
     summary: 'The servers as autopilot sees them',
+    needs: ['operator:read'],
     query: CONSISTENCY,
     answer: json(
       object(
@@ -207,6 +216,7 @@ const KEY = { query: [RELAYS], body: json(keyringRequest.schema()) };
 const keyring = operations(KEYRING, {
   'GET /v1/operator/keyring': {
     summary: 'The gossip keys of each pool',
+    needs: ['keyring:read'],
     query: [RELAYS, parameter('local-only', 'The LAN pool only', boolean)],
     answer: json(
       list(
@@ -224,12 +234,13 @@ const keyring = operations(KEYRING, {
       ),
     ),
   },
-  'POST /v1/operator/keyring': { summary: 'Installs a gossip key', ...KEY },
+  'POST /v1/operator/keyring': { summary: 'Installs a gossip key', needs: ['keyring:write'], ...KEY },
   'PUT /v1/operator/keyring': {
     summary: 'Encrypts with a gossip key from now on',
+    needs: ['keyring:write'],
     ...KEY,
   },
-  'DELETE /v1/operator/keyring': { summary: 'Removes a gossip key', ...KEY },
+  'DELETE /v1/operator/keyring': { summary: 'Removes a gossip key', needs: ['keyring:write'], ...KEY },
 });
 
 const featureGate = object({
@@ -252,12 +263,19 @@ const featureGate = object({
 const features = operations(COMMON, {
   'GET /v1/operator/features': {
     summary: 'Switches for features that change what existing configuration does',
+    needs: ['operator:read'],
     query: READ,
     answer: json(list(featureGate)),
   },
-  'GET /v1/operator/feature/{name}': { summary: 'One of them', query: READ, answer: json(featureGate) },
+  'GET /v1/operator/feature/{name}': {
+    summary: 'One of them',
+    needs: ['operator:read'],
+    query: READ,
+    answer: json(featureGate),
+  },
   'PUT /v1/operator/feature/{name}': {
     summary: 'Switches a feature on or off',
+    needs: ['operator:write'],
     query: ['dc', parameter('cas', 'Only if the gates have this `PolicyIndex`. 0: always', integer)],
     body: json(featureGateRequest.schema()),
     answer: json(object({ Applied: boolean, Feature: featureGate })),
@@ -277,6 +295,7 @@ const others = operations(COMMON, {
     answeredBy: 'agent',
     summary:
       'Failed probes, suspicions, failures, joins and leaves that this agent knows since its start, the newest first',
+    needs: ['operator:read'],
     query: [
       parameter('wan', 'Of the servers of all datacenters', flag),
       parameter('node', 'Only what is about this member'),
@@ -294,6 +313,7 @@ const others = operations(COMMON, {
   'GET /v1/operator/limits': {
     answeredBy: 'servers',
     summary: 'How many requests were above each limit of clients, at all servers since their start',
+    needs: ['operator:read'],
     query: ['dc', parameter('local', 'Only at the server that answers', flag)],
     answer: json(
       object({
@@ -310,6 +330,7 @@ const others = operations(COMMON, {
   },
   'GET /v1/operator/segment': {
     summary: 'The network segments; the default one has an empty name',
+    needs: ['operator:read'],
     query: ['dc'],
     answer: json(list(string)),
   },
@@ -317,12 +338,14 @@ const others = operations(COMMON, {
     dc: false,
     tenancy: 'namespace',
     summary: 'Numbers of nodes, services and instances, by datacenter',
+    needs: ['operator:read'],
     query: CONSISTENCY,
     answer: json(object({ Usage: map(usage), ...queryMeta })),
   },
   'GET /v1/internal/rpc/methods': {
     answeredBy: 'agent',
     summary: 'Names of the calls with which agents of Consul ask servers: for the exceptions of rate limits',
+    needs: ['operator:read'],
     answer: json(list(string)),
   },
   'GET /v1/operator/utilization': { summary: 'Consul Enterprise only: 404' },

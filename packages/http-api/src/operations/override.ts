@@ -24,24 +24,29 @@ const COMMON = { isDiscovery: true } as const;
 export const override = operations(COMMON, {
   'PUT /v1/catalog/instance/{node}/{service}': {
     summary: 'Sets maintenance, drain or weight of a service instance, whatever its agent says',
+    needs: ['service:write'],
     body,
     answer,
   },
   'DELETE /v1/catalog/instance/{node}/{service}': {
     summary: 'Returns a service instance to what its agent says, also after a removal',
+    needs: ['service:write'],
     answer,
   },
   'PUT /v1/catalog/node/{node}': {
     summary: 'Sets maintenance, drain or weight of a node and everything on it',
+    needs: ['node:write'],
     body,
     answer,
   },
   'DELETE /v1/catalog/node/{node}': {
     summary: 'Returns a node to what its agent says, also after a removal',
+    needs: ['node:write'],
     answer,
   },
   'GET /v1/catalog/overrides/{node}': {
     summary: 'What is set for a node and the service instances on it',
+    needs: ['node:read'],
     query: READ,
     answer: json(schema.list(overrideSchema)),
   },

@@ -11,18 +11,26 @@ const COMMON = { answeredBy: 'servers', tenancy: 'partition' } as const;
 export const peering = operations(COMMON, {
   'GET /v1/peerings': {
     summary: 'All peered clusters',
+    needs: ['peering:read'],
     query: [...READ, parameter('filter', 'An expression that selects peerings')],
     answer: json(schema.list(peeringRecord.printedSchema())),
   },
-  'GET /v1/peering/{name}': { summary: 'A peered cluster', query: READ, answer: json(peeringRecord.printedSchema()) },
-  'DELETE /v1/peering/{name}': { summary: 'Ends a peering on both sides' },
+  'GET /v1/peering/{name}': {
+    summary: 'A peered cluster',
+    needs: ['peering:read'],
+    query: READ,
+    answer: json(peeringRecord.printedSchema()),
+  },
+  'DELETE /v1/peering/{name}': { summary: 'Ends a peering on both sides', needs: ['peering:write'] },
   'POST /v1/peering/token': {
     summary: 'Creates the token with which another cluster establishes a peering',
+    needs: ['peering:write'],
     body: json(tokenRequest.schema()),
     answer: json(schema.object({ PeeringToken: schema.string })),
   },
   'POST /v1/peering/establish': {
     summary: 'Establishes a peering with the cluster that has created the token',
+    needs: ['peering:write'],
     body: json(establishRequest.schema()),
     answer: done,
   },

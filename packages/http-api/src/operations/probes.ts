@@ -9,5 +9,5 @@ export const probes = operations(COMMON, {
     answer: text,
     others: { 503: { description: 'Not ready; the text has the reason', content: text } },
   },
-  'GET /metrics': { summary: 'Metrics for Prometheus', answer: text },
+  'GET /metrics': { summary: 'Metrics for Prometheus', needs: ['agent:read'], answer: text },
 });

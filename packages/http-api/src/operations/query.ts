@@ -10,9 +10,15 @@ const queryRecord = schema.titled('PreparedQuery', preparedQuery.schema());
 const COMMON = { tenancy: 'none' } as const;
 
 export const query = operations(COMMON, {
-  'GET /v1/query': { summary: 'All prepared queries', query: READ, answer: json(schema.list(queryRecord)) },
+  'GET /v1/query': {
+    summary: 'All prepared queries',
+    needs: ['query:read'],
+    query: READ,
+    answer: json(schema.list(queryRecord)),
+  },
   'POST /v1/query': {
     summary: 'Creates a prepared query',
+    needs: ['query:write'],
     query: ['dc'],
     body: json(queryRecord),
     answer: json(schema.object({ ID: schema.string })),
@@ -20,12 +26,14 @@ export const query = operations(COMMON, {
   'GET /v1/query/{id}': {
     hasAddresses: true,
     summary: 'A prepared query',
+    needs: ['query:read'],
     query: READ,
     answer: json(schema.list(queryRecord)),
   },
   'GET /v1/query/{name}/execute': {
     hasAddresses: true,
     summary: 'The instances that a prepared query finds, by its name or id',
+    needs: ['node:read', 'service:read'],
     query: [
       ...CONSISTENCY,
       'near',
@@ -47,10 +55,16 @@ export const query = operations(COMMON, {
   'GET /v1/query/{name}/explain': {
     hasAddresses: true,
     summary: 'The query that a name leads to, with templates filled in',
+    needs: ['query:read'],
     query: CONSISTENCY,
     answer: json(schema.object({ Query: queryRecord, ...queryMeta })),
   },
-  'PUT /v1/query/{id}': { summary: 'Replaces a prepared query', query: ['dc'], body: json(queryRecord) },
-  'DELETE /v1/query/{id}': { summary: 'Deletes a prepared query', query: ['dc'] },
+  'PUT /v1/query/{id}': {
+    summary: 'Replaces a prepared query',
+    needs: ['query:write'],
+    query: ['dc'],
+    body: json(queryRecord),
+  },
+  'DELETE /v1/query/{id}': { summary: 'Deletes a prepared query', needs: ['query:write'], query: ['dc'] },
   'OPTIONS /v1/query/{id}': { summary: 'The methods for a prepared query', answer: json(schema.object({})) },
 });

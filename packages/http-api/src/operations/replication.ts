@@ -15,6 +15,7 @@ const federationState = schema.object({
 export const replication = operations({
   'GET /v1/internal/replication': {
     summary: 'How far this datacenter is behind each datacenter from which it copies something',
+    needs: ['operator:read'],
     query: ['dc'],
     answer: json(
       schema.list(
@@ -30,21 +31,25 @@ export const replication = operations({
   },
   'GET /v1/internal/federation-states': {
     summary: 'Where the mesh gateways of all datacenters are, and since when that is known',
+    needs: ['operator:read'],
     query: ['dc', 'index', 'wait'],
     answer: json(schema.list(federationState)),
   },
   'GET /v1/internal/federation-state/{datacenter}': {
     summary: 'The same for one datacenter',
+    needs: ['operator:read'],
     query: ['dc', 'index', 'wait'],
     answer: json(schema.object({ State: federationState })),
   },
   'GET /v1/internal/federation-states/mesh-gateways': {
     summary: 'The mesh gateways by datacenter',
+    needs: ['operator:read'],
     query: ['dc', 'index', 'wait'],
     answer: json(schema.map(schema.list(serviceHealthRecord.printedSchema()))),
   },
   'PUT /v1/internal/replication/kv': {
     summary: 'Copies keys from another datacenter once, or lists what would be written',
+    needs: 'varies',
     query: ['dc'],
     body: json(keyRuleRequest.schema()),
     answer: json(

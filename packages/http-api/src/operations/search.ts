@@ -29,6 +29,7 @@ const COMMON = { answeredBy: 'servers' } as const;
 export const search = operations(COMMON, {
   'GET /v1/search': {
     summary: 'Finds a text in keys, values, services, tags, nodes, addresses and metadata, in any letter case',
+    needs: 'varies',
     query: [
       required(parameter('q', `The text: one line of at most ${SEARCH_LENGTH_MAX} characters`)),
       parameter('in', `Where to search, with commas: ${SEARCHED.join(', ')}. Default: everywhere`),

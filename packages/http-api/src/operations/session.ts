@@ -15,22 +15,34 @@ const locks = json(
 export const session = operations({
   'PUT /v1/session/create': {
     summary: 'Creates a session',
+    needs: ['session:write'],
     query: ['dc'],
     body: json(sessionRequest.schema()),
     answer: json(schema.object({ ID: schema.string })),
   },
-  'PUT /v1/session/destroy/{id}': { summary: 'Ends a session', query: ['dc'], answer: json(schema.boolean) },
+  'PUT /v1/session/destroy/{id}': {
+    summary: 'Ends a session',
+    needs: ['session:write'],
+    query: ['dc'],
+    answer: json(schema.boolean),
+  },
   'PUT /v1/session/renew/{id}': {
     hasHistory: false,
     summary: 'Extends a session by its TTL',
+    needs: ['session:write'],
     query: ['dc'],
     answer: json(schema.list(sessionRecord.printedSchema())),
   },
-  'GET /v1/session/info/{id}': { summary: 'A session; an empty list if there is none', ...SESSIONS },
-  'GET /v1/session/node/{node}': { summary: 'The sessions of a node', ...SESSIONS },
+  'GET /v1/session/info/{id}': {
+    summary: 'A session; an empty list if there is none',
+    needs: ['session:read'],
+    ...SESSIONS,
+  },
+  'GET /v1/session/node/{node}': { summary: 'The sessions of a node', needs: ['session:read'], ...SESSIONS },
   'GET /v1/session/locks': {
     answeredBy: 'servers',
     summary: 'The keys that sessions have locked',
+    needs: ['key:read'],
     query: [
       ...CONSISTENCY,
       parameter('prefix', 'Only keys that begin with this'),
@@ -41,8 +53,9 @@ export const session = operations({
   'GET /v1/session/locks/{node}': {
     answeredBy: 'servers',
     summary: 'The keys that the sessions of a node have locked',
+    needs: ['session:read', 'key:read'],
     query: CONSISTENCY,
     answer: locks,
   },
-  'GET /v1/session/list': { summary: 'All sessions', ...SESSIONS },
+  'GET /v1/session/list': { summary: 'All sessions', needs: ['session:read'], ...SESSIONS },
 });

@@ -6,11 +6,13 @@ const COMMON = { tenancy: 'none' } as const;
 export const snapshot = operations(COMMON, {
   'GET /v1/snapshot': {
     summary: 'Saves the whole state',
+    needs: ['acl:write'],
     query: CONSISTENCY,
     answer: binary('application/x-gzip'),
   },
   'PUT /v1/snapshot': {
     summary: 'Replaces the whole state',
+    needs: ['acl:write'],
     query: ['dc', parameter('partial', 'Leaves out objects of a Consul snapshot that are not supported yet', flag)],
     body: binary('application/x-gzip'),
   },

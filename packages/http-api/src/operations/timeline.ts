@@ -50,14 +50,17 @@ const COMMON = { answeredBy: 'servers', isDiscovery: true } as const;
 export const timeline = operations(COMMON, {
   'GET /v1/health/timeline/service/{service}': {
     summary: 'What happened to the instances of a service, their checks and their nodes',
+    needs: ['node:read', 'service:read'],
     ...TIMELINE,
   },
   'GET /v1/health/timeline/node/{node}': {
     summary: 'What happened to a node, its instances and their checks',
+    needs: ['node:read', 'service:read'],
     ...TIMELINE,
   },
   'GET /v1/health/timeline/instances': {
     summary: 'How many instances of all services were not passing',
+    needs: ['node:read', 'service:read'],
     query: [
       ...(['dc', 'stale'] as const),
       span('3h'),
@@ -80,11 +83,13 @@ export const timeline = operations(COMMON, {
   },
   'GET /v1/health/timeline/services': {
     summary: 'The last hour of all services whose health has changed',
+    needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(object({ Start: time, Services: pulses, CalmFor: calmFor })),
   },
   'GET /v1/health/timeline/nodes': {
     summary: 'The last hour of all nodes whose health has changed',
+    needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(object({ Start: time, Nodes: pulses, CalmFor: calmFor })),
   },

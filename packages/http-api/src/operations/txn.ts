@@ -31,6 +31,7 @@ const COMMON = { tenancy: 'none' } as const;
 export const txn = operations(COMMON, {
   'PUT /v1/txn': {
     summary: 'Applies operations on keys and the catalog: all, or none',
+    needs: 'varies',
     query: CONSISTENCY,
     body: json(schema.record('Transaction')),
     answer: json(outcome),

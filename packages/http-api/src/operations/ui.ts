@@ -61,6 +61,7 @@ export const ui = operations({
     hasPeers: true,
     isForPeers: true,
     summary: 'Summaries of all services',
+    needs: ['node:read', 'service:read'],
     query: [...READ, 'filter', parameter('health', 'Adds how many instances are in each state, and why', flag)],
     answer: json(
       list(
@@ -73,11 +74,13 @@ export const ui = operations({
   },
   'GET /v1/internal/ui/nodes': {
     summary: 'All nodes with their service instances and checks',
+    needs: ['node:read', 'service:read'],
     query: [...READ, 'filter'],
     answer: json(list(nodeInfoRecord.printedSchema())),
   },
   'GET /v1/internal/ui/node/{node}': {
     summary: 'A node with its service instances and checks',
+    needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(nodeInfoRecord.printedSchema()),
     others: { 404: { description: 'No such node' } },
@@ -85,11 +88,13 @@ export const ui = operations({
   'GET /v1/internal/ui/catalog-overview': {
     tenancy: 'none',
     summary: 'Numbers of healthy nodes, instances and checks',
+    needs: ['operator:read'],
     query: READ,
     answer: json(object({ Nodes: counts, Services: counts, Checks: counts })),
   },
   'GET /v1/internal/ui/service-topology/{service}': {
     summary: 'The services that a service connects to, and those that connect to it',
+    needs: ['node:read', 'service:read'],
     query: [...READ, required(parameter('kind', 'The kind of the service; empty for a plain one'))],
     answer: json(
       object({
@@ -103,11 +108,13 @@ export const ui = operations({
   },
   'GET /v1/internal/ui/gateway-services-nodes/{gateway}': {
     summary: 'Summaries of the services behind a gateway',
+    needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(list(object(summary, KIND))),
   },
   'GET /v1/internal/ui/gateway-intentions/{gateway}': {
     summary: 'The intentions for the services behind a gateway',
+    needs: ['service:read'],
     query: READ,
     answer: json(list(schema.titled('Intention', schema.record('Intention')))),
   },
@@ -120,5 +127,6 @@ export const ui = operations({
     answeredBy: 'agent',
     tenancy: 'none',
     summary: 'Answer of the metrics server in `ui_config.metrics_proxy`',
+    needs: ['node:read', 'service:read'],
   },
 });

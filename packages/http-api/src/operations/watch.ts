@@ -7,6 +7,7 @@ const COMMON = { answeredBy: 'servers' } as const;
 export const watch = operations(COMMON, {
   'GET /v1/watch': {
     summary: 'Server-Sent Events: what the topics contain (`snapshot`), then each `change` with its revision as the id',
+    needs: 'varies',
     query: [
       'dc',
       required(

@@ -12,14 +12,15 @@ import { parseFlags } from '../config/load/flags';
 
 const PORTS = 'ports { serf_wan = -1 }\n';
 
-/** The configuration with ports of the system's choice, except for an HTTP port that was given. */
+/** The configuration with ports of the system's choice, except for an HTTP or gRPC port that was given. */
 function withAnyPorts(config: AgentConfig): AgentConfig {
   const any = { host: '127.0.0.1', port: 0 };
   const isDefault = config.http.some((address) => 'port' in address && address.port === 8500);
   return {
     ...config,
     ...(isDefault && { http: [any] }),
-    ...{ dns: [any], grpc: [any], serfLan: any, serverRpc: any },
+    ...(config.grpc.every((address) => 'port' in address && address.port === 8502) && { grpc: [any] }),
+    ...{ dns: [any], serfLan: any, serverRpc: any },
   };
 }
 
