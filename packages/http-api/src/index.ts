@@ -145,6 +145,7 @@ export {
   time,
   uint32,
   uint64,
+  unprinted,
   unselected,
   type FromField,
   type GivenRecord,

@@ -34,6 +34,11 @@ test.each([
     'Rule[0], Match[0], Query[0], match type should be one of present, exact, or regex',
   ],
   [matching({ Headers: [{ Match: 'exact' }] }), 'Rule[0], Match[0], Headers[0], missing required Name field'],
+  [route({ Rules: [{ Filters: { ExtAuthz: { Enabled: true } } }] }), 'Rule[0], Filters.ExtAuthz is not supported'],
+  [
+    route({ Rules: [{ Services: [{ Name: 'web', Filters: { ExtProc: [{ Mode: 'disabled' }] } }] }] }),
+    'Rule[0], Service[0], Filters.ExtProc is not supported',
+  ],
   [{ Kind: 'sameness-group', Name: 'all' }, 'sameness-groups are an enterprise-only feature'],
   [
     { Kind: 'exported-services', Name: 'default', Services: [{ Name: 'web', Consumers: [{ peer_name: '*' }] }] },
@@ -44,6 +49,16 @@ test.each([
     'Services[0]: must have at least one consumer',
   ],
 ])('%j: %s', (entry, problem) => expect(problemOf(entry)).toBe(problem));
+
+test('the empty filters that the Go client of Consul 2.0 sends in each route are accepted, and not stored', () => {
+  const stored = (Filters: object): string => {
+    const result = accepted(route({ Rules: [{ Filters, Services: [{ Name: 'web', Filters }] }] }));
+    return typeof result === 'string' ? result : JSON.stringify(result.kind.type.print(result.entry));
+  };
+  expect(stored({ ExtAuthz: null, ExtProc: null })).toBe(stored({}));
+  expect(stored({ ExtProc: [] })).toBe(stored({}));
+  expect(stored({})).toMatch(/^\{.*"JWT":null\}/);
+});
 
 test('a client cannot change the status of a gateway', () => {
   const claimed = { Conditions: [{ Type: 'Accepted', Status: 'True' }] };

@@ -1,4 +1,5 @@
 import {
+  anything,
   bool,
   duration,
   int,
@@ -11,6 +12,7 @@ import {
   record,
   text,
   uint32,
+  unprinted,
   type ValueOf,
 } from '@tribune/http-api';
 import { quoteGo } from '@tribune/platform';
@@ -38,7 +40,11 @@ const filters = record('HTTPFilters', {
   TimeoutFilter: nullable(record('TimeoutFilter', { RequestTimeout: duration, IdleTimeout: duration })),
   /** Tokens that requests must carry. */
   JWT: nullable(jwtRequirement),
+  /** Both are not supported. Consul's Go client sends them in each route, also when they are empty. */
+  ExtAuthz: unprinted(anything),
+  ExtProc: unprinted(list(anything)),
 });
+type Filters = ValueOf<typeof filters>;
 const responseFilters = record('HTTPResponseFilters', { Headers: headerFilters });
 
 const named = { Match: text, Name: text, Value: text };
@@ -124,6 +130,7 @@ function indexedProblem<T>(
 
 const ruleProblem = ({ Matches, Services, Filters }: Rule, hosts: readonly string[] | null): string | undefined =>
   jwtProblem(Filters.JWT) ??
+  externalProblem(Filters) ??
   indexedProblem('Match', Matches, matchProblem) ??
   indexedProblem('Service', Services, (service) => serviceProblem(service, hosts));
 
@@ -133,7 +140,14 @@ const serviceProblem = (
 ): string | undefined =>
   secretProblem(TLS, hosts) ??
   gatewayLimitsProblem(Limits) ??
+  externalProblem(Filters) ??
   (Filters.JWT?.Providers?.length ? 'JWT belongs into the filters of the rule' : undefined);
+
+/** To ignore them would let requests pass that another process was to judge. */
+function externalProblem({ ExtAuthz, ExtProc }: Filters): string | undefined {
+  if ((ExtAuthz ?? null) !== null) return 'Filters.ExtAuthz is not supported';
+  return ExtProc?.length ? 'Filters.ExtProc is not supported' : undefined;
+}
 
 /** A certificate for one service is chosen by the name of the host. */
 function secretProblem(tls: ValueOf<typeof serviceTls> | null, hosts: readonly string[] | null): string | undefined {

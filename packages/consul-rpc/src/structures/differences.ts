@@ -44,5 +44,5 @@ export const DIFFERENCES: Readonly<Record<string, Readonly<Record<string, Form<u
 
   // Their members are those of Consul Enterprise.
   'structs.APIGatewayPolicy': { JWT: optional(structure({})) },
-  'structs.HTTPFilters': { JWT: optional(structure({})) },
+  'structs.HTTPFilters': { JWT: optional(structure({})), ExtAuthz: null, ExtProc: null },
 };
