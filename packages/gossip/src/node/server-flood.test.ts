@@ -75,3 +75,17 @@ test('tells about another cluster that has the name of this datacenter', async (
   expect(warnings).toEqual([{ datacenter: 'dc1', servers: ['x.dc1'] }]);
   flood.stop();
 });
+
+test('a server that waits for others does not take itself for another cluster', async () => {
+  const clock = new SimClock();
+  const warnings: unknown[] = [];
+  const logger = { ...silentLogger, warn: (message: string) => warnings.push(message) } as unknown as Logger;
+  const flood = new ServerFlood(wanPool('dc1'), {
+    ...{ clock, logger, join: async () => ({ joined: 0, errors: [] }) },
+    ...{ local: () => [], known: () => [member('a.dc1')] },
+  });
+  flood.compare();
+  await clock.elapse(130_000);
+  expect(warnings).toEqual([]);
+  flood.stop();
+});

@@ -91,6 +91,8 @@ export class ServerFlood {
 
   /** Another cluster with the name of this datacenter gets a part of the requests to it. */
   private warnOfStrangers(servers: readonly Member[], known: readonly Member[], datacenter: string): void {
+    // A server that waits for those of Consul is given no LAN pool to compare with.
+    if (servers.length === 0) return;
     const own = new Set(servers.map(({ name }) => this.target.nameOf(name)));
     const names = known
       .filter(({ name, status, tags }) => status === 'alive' && tags.dc === datacenter && !own.has(name))
