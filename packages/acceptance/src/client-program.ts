@@ -104,7 +104,11 @@ export async function debianProgram(program: string, name = program): Promise<En
 
 /** The environment in which a program runs: the installed one, or that of a package of conda-forge (`name=version`). */
 export async function condaProgram(program: string, packageName: string): Promise<Environment> {
-  if (isInstalled(program)) return {};
+  return isInstalled(program) ? {} : condaPackage(packageName);
+}
+
+/** The environment in which the programs of a package of conda-forge come first. */
+export async function condaPackage(packageName: string): Promise<Environment> {
   const folder = await installed(`conda-${packageName}`, (target) =>
     run('micromamba', ['create', '--yes', '--prefix', target, '--channel', 'conda-forge', packageName]),
   );

@@ -2,6 +2,7 @@
 // `npm run test:kubernetes`: HashiCorp's Helm chart with Tribune's servers (packages/acceptance/test/kubernetes), on an API server of
 // Kubernetes. Needs root, iproute2 and micromamba. CONSUL_BINARY is a server of Consul that is replaced; HASHICORP_CHART a folder with
 // the chart, and HASHICORP_PROGRAMS one with consul-k8s-control-plane and consul-dataplane, which are otherwise downloaded and compiled.
+// HASHICORP_VERSION chooses the chart that is downloaded.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { envoyBinary } from './envoy.mjs';

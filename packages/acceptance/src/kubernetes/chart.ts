@@ -1,10 +1,17 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { condaProgram, installed, run } from '../client-program';
+import { condaPackage, condaProgram, installed, run } from '../client-program';
 
-const VERSION = '1.9.11';
+const VERSION = process.env['HASHICORP_VERSION'] ?? '2.0.3';
 const REPOSITORY = 'https://helm.releases.hashicorp.com';
+
+/** ACLs, TLS and encrypted gossip. */
+export const SECURE_VALUES: readonly string[] = [
+  ...['global.acls.manageSystemACLs=true', 'global.tls.enabled=true', 'global.gossipEncryption.autoGenerate=true'],
+  // There is no proxy for the addresses of services, to which it leads.
+  'connectInject.transparentProxy.defaultEnabled=false',
+];
 
 interface Container {
   readonly name: string;
@@ -44,7 +51,8 @@ export async function consulChart(): Promise<string> {
 
 export async function renderServers(values: readonly string[]): Promise<ServerRelease> {
   const helm = await condaProgram('helm', 'kubernetes-helm');
-  const yq = await condaProgram('yq', 'go-yq');
+  // Never the installed one: Debian and PyPI have another program of this name.
+  const yq = await condaPackage('go-yq');
   const chart = await consulChart();
   const settings = values.flatMap((value) => ['--set', value]);
   const rendered = ['template', 'consul', chart, '--namespace', 'consul', ...settings];

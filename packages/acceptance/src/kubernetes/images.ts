@@ -24,25 +24,25 @@ export class Images {
   private readonly folder = mkdtempSync(join(tmpdir(), 'images-'));
   private readonly found = new Map<string, Promise<Image>>();
 
-  /** Tags do not count. */
-  of(name: string): Promise<Image> {
-    const known = name.replace(/:[^/]*$/, '');
-    if (!this.found.has(known)) this.found.set(known, this.find(known));
-    return this.found.get(known)!;
+  of(image: string): Promise<Image> {
+    const [name, tag = ''] = image.split(':');
+    if (!this.found.has(image)) this.found.set(image, this.find(name!, tag));
+    return this.found.get(image)!;
   }
 
   remove(): void {
     rmSync(this.folder, { recursive: true });
   }
 
-  private async find(name: string): Promise<Image> {
+  /** Only the programs of consul-k8s are of the version that the tag names. */
+  private async find(name: string, tag: string): Promise<Image> {
     switch (name) {
       case 'tribune/agent': {
         const scripts = readdirSync(SCRIPTS).map((script) => [`${BIN}/${script}`, join(SCRIPTS, script)]);
         const tribune = this.script('tribune', `${process.execPath} ${LIBRARY}/tribune.js`);
-        const files = { ...Object.fromEntries(scripts), [`${BIN}/tribune`]: tribune, [`${BIN}/consul`]: tribune };
+        const names = [`${BIN}/tribune`, `${BIN}/consul`, '/usr/bin/consul'].map((path) => [path, tribune]);
         const programs = {
-          ...files,
+          ...Object.fromEntries([...scripts, ...names]),
           [LIBRARY]: BUNDLE,
           '/consul/config': this.emptyFolder(),
           '/tribune/config': this.emptyFolder(),
@@ -50,15 +50,16 @@ export class Images {
         return { programs, entrypoint: [ENTRYPOINT] };
       }
       case 'hashicorp/consul': {
-        const programs = { [`${BIN}/consul`]: this.script('consul', CONSUL), [ENTRYPOINT]: this.script('entrypoint') };
+        const program = (await run('sh', ['-c', 'command -v "$0"', CONSUL])).trim();
+        const programs = { [`${BIN}/consul`]: program, [ENTRYPOINT]: this.script('entrypoint') };
         return { programs, entrypoint: [ENTRYPOINT] };
       }
       case 'hashicorp/consul-k8s-control-plane': {
-        const program = await compiled('consul-k8s-control-plane', 'consul-k8s@1.9.11/control-plane');
+        const program = await compiled('consul-k8s-control-plane', `consul-k8s@${tag}/control-plane`);
         return { programs: { [`${BIN}/consul-k8s-control-plane`]: program }, entrypoint: [] };
       }
       case 'hashicorp/consul-dataplane': {
-        const program = await compiled('consul-dataplane', 'consul-dataplane@1.9.9/cmd/consul-dataplane');
+        const program = await compiled('consul-dataplane', `consul-dataplane@${tag}/cmd/consul-dataplane`);
         const path = `${BIN}/consul-dataplane`;
         return { programs: { [path]: program, [`${BIN}/envoy`]: ENVOY }, entrypoint: [path] };
       }

@@ -1,22 +1,16 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Links } from '../links/links';
 import type { KubernetesCluster } from './cluster';
 import type { Image } from './images';
-import type { Pod } from './manifests';
+import { assignLoadBalancers } from './load-balancers';
+import type { Endpoints, Pod } from './manifests';
+import type { Network } from './network';
 import { PodVolumes } from './pod-volumes';
 import { RunningPod, type Phase } from './running-pod';
 
 const NODE = 'node1';
 const LOOK_MS = 500;
-
-interface Endpoints {
-  readonly metadata: { readonly name: string; readonly namespace: string };
-  readonly subsets?: readonly {
-    readonly addresses?: readonly { readonly ip: string; readonly hostname?: string }[];
-  }[];
-}
 
 /**
  * Runs all pods of a cluster on this machine, without a container engine. Names of services lead to their pods, as there is no proxy for the
@@ -30,13 +24,11 @@ export class Kubelet {
   private readonly working: Promise<void>;
   private isStopping = false;
   private names = '';
-  private placesUsed = 0;
   private problem = '';
 
-  /** Places from the second on are for pods. */
   constructor(
     private readonly cluster: KubernetesCluster,
-    private readonly links: Links,
+    private readonly network: Network,
     private readonly imageOf: (name: string) => Promise<Image>,
   ) {
     writeFileSync(this.hosts, '');
@@ -81,6 +73,7 @@ export class Kubelet {
       api.get<{ readonly items: readonly Endpoints[] }>('/api/v1/endpoints'),
     ]);
     this.publish(endpoints);
+    await assignLoadBalancers(api, endpoints);
     const known = new Set(items.map(({ metadata }) => metadata.uid));
     for (const [uid, pod] of this.pods) if (!known.has(uid)) await this.remove(uid, pod);
     for (const pod of items) {
@@ -95,8 +88,7 @@ export class Kubelet {
   private async begin(pod: Pod): Promise<void> {
     const { metadata, spec } = pod;
     const { api, address } = this.cluster;
-    // Never a place that another pod had: a new pod has a new address.
-    const place = this.links.place(++this.placesUsed);
+    const place = this.network.newPlace();
     const target = { apiVersion: 'v1', kind: 'Node', name: NODE };
     if (spec.nodeName === undefined)
       await api.create(`${pathOf(pod)}/binding`, { metadata: { name: metadata.name }, target });

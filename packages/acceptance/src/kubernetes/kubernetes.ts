@@ -1,35 +1,54 @@
-import { NamespaceLinks } from '../links/namespace-links';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
 import type { KubernetesApi } from './api';
 import { KubernetesCluster } from './cluster';
 import { Images } from './images';
 import { Kubelet } from './kubelet';
+import type { Secret } from './manifests';
+import type { Network } from './network';
 import type { RunningPod } from './running-pod';
 
-/** For the API server, and each pod that is ever started. */
-const PLACES = 60;
+/** Between two looks that each start a program. */
+const PAUSE_MS = 500;
 
 /** A Kubernetes whose pods run on this machine. */
 export class Kubernetes {
   private constructor(
-    private readonly links: NamespaceLinks,
     private readonly images: Images,
     private readonly cluster: KubernetesCluster,
     private readonly kubelet: Kubelet,
   ) {}
 
-  static async start(): Promise<Kubernetes> {
+  static async start(network: Network): Promise<Kubernetes> {
     const images = new Images();
-    const links = new NamespaceLinks(PLACES);
-    const cluster = await KubernetesCluster.start(links.place(0));
-    return new Kubernetes(links, images, cluster, new Kubelet(cluster, links, (name) => images.of(name)));
+    const cluster = await KubernetesCluster.start(network.newPlace());
+    return new Kubernetes(images, cluster, new Kubelet(cluster, network, (name) => images.of(name)));
   }
 
   get api(): KubernetesApi {
     return this.cluster.api;
   }
 
+  get apiUrl(): string {
+    return `https://${this.cluster.address}`;
+  }
+
   pod(name: string): RunningPod {
     return this.kubelet.pod(name);
+  }
+
+  /** Its values as texts. */
+  async secret(namespace: string, name: string): Promise<Readonly<Record<string, string>>> {
+    const { data } = await this.api.get<Secret>(`/api/v1/namespaces/${namespace}/secrets/${name}`);
+    return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, atob(value)]));
+  }
+
+  /** With its namespace, unless that is there. */
+  async addSecret(namespace: string, name: string, stringData: Readonly<Record<string, string>>): Promise<void> {
+    await this.api
+      .get(`/api/v1/namespaces/${namespace}`)
+      .catch(() => this.api.create('/api/v1/namespaces', { metadata: { name: namespace } }));
+    await this.api.create(`/api/v1/namespaces/${namespace}/secrets`, { metadata: { name }, stringData });
   }
 
   /** Installs or upgrades a release, and waits until it is ready. */
@@ -44,17 +63,22 @@ export class Kubernetes {
     await this.logged(this.cluster.helm(command, release, chart, ...options, ...created, ...settings));
   }
 
-  /** With what all pods have printed, if it fails. */
-  async logged<T>(result: Promise<T>): Promise<T> {
-    return result.catch((error: unknown) => {
-      throw new Error(`${String(error)}\n${this.kubelet.log}`, { cause: error });
-    });
+  async until(what: string, holds: () => Promise<boolean>): Promise<void> {
+    await this.logged(eventually(what, () => sleep(PAUSE_MS).then(holds)));
   }
 
   async stop(): Promise<void> {
     await this.kubelet.stop();
     await this.cluster.stop();
-    await this.links.close();
     this.images.remove();
+  }
+
+  /** With what all pods have printed, if it fails. */
+  private async logged<T>(result: Promise<T>): Promise<T> {
+    return result.catch((error: unknown) => {
+      throw new Error(`${String(error)}\n${String((error as Error).cause ?? '')}\n${this.kubelet.log}`, {
+        cause: error,
+      });
+    });
   }
 }

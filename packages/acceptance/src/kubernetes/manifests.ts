@@ -75,3 +75,26 @@ export interface Pod {
   };
   readonly status?: object;
 }
+
+export interface Service {
+  readonly metadata: Metadata;
+  readonly status: { readonly loadBalancer: { readonly ingress?: readonly { readonly ip: string }[] } };
+}
+
+interface EndpointAddress {
+  readonly ip: string;
+  readonly hostname?: string;
+}
+
+export interface Endpoints {
+  readonly metadata: Metadata;
+  readonly subsets?: readonly {
+    readonly addresses?: readonly EndpointAddress[];
+    readonly notReadyAddresses?: readonly EndpointAddress[];
+  }[];
+}
+
+export interface Secret {
+  /** In base64. */
+  readonly data: Readonly<Record<string, string>>;
+}

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { run } from '../client-program';
 import type { Place } from '../links/links';
 import type { KubernetesApi } from './api';
 import type { Image } from './images';
@@ -68,6 +69,12 @@ export class RunningPod {
     if (containers.some(({ name }) => !this.processes.has(name))) return false;
     const answers = await Promise.all(containers.map((container) => this.passes(container)));
     return answers.every(Boolean);
+  }
+
+  /** What curl prints in its network. */
+  curl(...args: readonly string[]): Promise<string> {
+    const [command, ...rest] = this.place.prefix;
+    return run(command!, [...rest, 'curl', '--silent', '--max-time', '5', ...args]);
   }
 
   /** `SIGKILL`: as in a crash. */
