@@ -157,7 +157,7 @@ export class PeeringController {
   @Serves('GET /v1/internal/ui/exported-services')
   exportedServices(call: Call): Answering | Promise<Answering> {
     const peer = call.query.get('peer');
-    const evaluate: ReadSpec['evaluate'] = (tables) => {
+    const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
       if (peer === '') throw serverError('must provide PeerName');
       const peering = peeringNamed(tables, peer);
       const exported = async (run: QueryRun): Promise<readonly string[]> =>
@@ -168,7 +168,9 @@ export class PeeringController {
         content: {
           kind: 'deferred',
           make: async (run) => {
-            const names = await exported(run);
+            const isShown = (name: string): boolean =>
+              authorizer.allows('mesh', 'write') || authorizer.allows('service', 'read', name);
+            const names = (await exported(run)).filter(isShown);
             return { kind: 'json', value: names.map((name) => summaryJson(new ServiceSummary(name))) };
           },
         },
