@@ -72,7 +72,7 @@ export { isSameName, nameKey, oneNamed } from './name';
 export { KIND_NAMES, kindNamed, relatedServices } from './kinds';
 export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits/client-limits';
 export { LIMIT_KINDS } from './client-limits/limit-rules';
-export type { RequestCategory } from './kinds/control-plane-request-limit';
+export type { RequestCategory } from '@tribune/http-api';
 export { apiGateway, type ApiGateway } from './kinds/api-gateway';
 export { fileSystemCertificate } from './kinds/file-system-certificate';
 export { httpRoute, type HttpRoute } from './kinds/http-route';

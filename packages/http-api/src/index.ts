@@ -34,6 +34,7 @@ export {
   GOSSIP_EVENTS,
   JOURNAL_KINDS,
   REASON_KINDS,
+  REQUEST_CATEGORIES,
   ROWS,
   ROWS_MAX,
   SEARCHED,
@@ -45,6 +46,7 @@ export {
   WATCHERS_MAX,
   type AnswerName,
   type JournalKind,
+  type RequestCategory,
   type Searched,
 } from './description/choices';
 export { authorizationRequests, bootstrapRequest } from './requests/acl';

@@ -1,6 +1,6 @@
 import { isLocalClient, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
-import type { RequestCategory } from '../kinds/control-plane-request-limit';
+import type { RequestCategory } from '@tribune/http-api';
 import { limitRules, LIMIT_KINDS, type LimitRule } from './limit-rules';
 
 /** A request of a client. */

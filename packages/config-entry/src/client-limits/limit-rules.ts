@@ -1,10 +1,6 @@
+import { REQUEST_CATEGORIES, type RequestCategory } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
-import {
-  controlPlaneRequestLimit,
-  REQUEST_CATEGORIES,
-  type ControlPlaneRequestLimit,
-  type RequestCategory,
-} from '../kinds/control-plane-request-limit';
+import { controlPlaneRequestLimit, type ControlPlaneRequestLimit } from '../kinds/control-plane-request-limit';
 import { rateLimit, type GlobalRateLimit } from '../kinds/rate-limit';
 import { StoredEntries } from '../stored-entries';
 

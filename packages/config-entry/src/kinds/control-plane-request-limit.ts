@@ -1,16 +1,17 @@
-import { float64, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
+import {
+  float64,
+  omitEmpty,
+  optional,
+  record,
+  text,
+  type ValueOf,
+  REQUEST_CATEGORIES,
+  type RequestCategory,
+} from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 
 const rates = { ReadRate: float64, WriteRate: float64 };
 const ofCategory = optional(record('ReadWriteRatesConfig', rates));
-
-/** Kinds of requests. The names are Consul's. */
-export const REQUEST_CATEGORIES = [
-  ...(['ACL', 'Catalog', 'ConfigEntry', 'ConnectCA', 'Coordinate', 'DiscoveryChain', 'ServerDiscovery'] as const),
-  ...(['Health', 'Intention', 'KV', 'Tenancy', 'PreparedQuery', 'Session', 'Txn', 'AutoConfig'] as const),
-  ...(['FederationState', 'Internal', 'PeerStream', 'Peering', 'DataPlane', 'DNS', 'Subscribe', 'Resource'] as const),
-] as const;
-export type RequestCategory = (typeof REQUEST_CATEGORIES)[number];
 
 const categories = Object.fromEntries(REQUEST_CATEGORIES.map((name) => [name, ofCategory])) as {
   readonly [Name in RequestCategory]: typeof ofCategory;

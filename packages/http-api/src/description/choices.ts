@@ -61,3 +61,11 @@ export const SEARCH_LIMIT_MAX = 1_000;
 /** What can be searched. */
 export const SEARCHED = ['keys', 'values', 'services', 'nodes', 'metadata'] as const;
 export type Searched = (typeof SEARCHED)[number];
+
+/** Kinds of requests. The names are Consul's. */
+export const REQUEST_CATEGORIES = [
+  ...(['ACL', 'Catalog', 'ConfigEntry', 'ConnectCA', 'Coordinate', 'DiscoveryChain', 'ServerDiscovery'] as const),
+  ...(['Health', 'Intention', 'KV', 'Tenancy', 'PreparedQuery', 'Session', 'Txn', 'AutoConfig'] as const),
+  ...(['FederationState', 'Internal', 'PeerStream', 'Peering', 'DataPlane', 'DNS', 'Subscribe', 'Resource'] as const),
+] as const;
+export type RequestCategory = (typeof REQUEST_CATEGORIES)[number];

@@ -1,3 +1,4 @@
+import type { RequestCategory } from './choices';
 import { schema, type JsonOf, type JsonSchema } from './json-schema';
 import type { Parameter, SharedName, SharedParameters } from './parameters';
 
@@ -42,6 +43,11 @@ export interface Reach {
   readonly refusesWithoutIndex?: boolean;
   /** Whether `?message=` gives the reason for the change. @default for all but reads */
   readonly hasHistory?: boolean;
+  /**
+   * The kind of request that a read counts as, for the limits of a client. `none`: it has no limit, so that operators see what happens.
+   * @default it counts only for the limit of all reads
+   */
+  readonly limitedAs?: RequestCategory | 'none';
 }
 
 type Resource =

@@ -1,9 +1,10 @@
 import type { Method, Operation, Reach } from './operation';
 
 /** Who answers, with all defaults. */
-export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast'>> {
+export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast' | 'limitedAs'>> {
   readonly shared: Reach['shared'];
   readonly sharedPast: Reach['sharedPast'];
+  readonly limitedAs: Reach['limitedAs'];
   /** Parameters that only servers can answer. */
   readonly askedOfServers: readonly string[];
 }
@@ -15,6 +16,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     dc: operation.dc ?? answeredBy !== 'agent',
     shared: operation.shared,
     sharedPast: operation.sharedPast,
+    limitedAs: operation.limitedAs,
     tenancy: operation.tenancy ?? 'namespace',
     hasPeers: operation.hasPeers ?? false,
     hasSamenessGroups: operation.hasSamenessGroups ?? false,

@@ -53,7 +53,9 @@ const one = <T>(summary: string, of: JsonSchema<T>) =>
   ({ summary, needs: ['acl:read'], query: READ, answer: json(of) }) as const;
 const deletion = (summary: string) => ({ summary, needs: ['acl:write'], answer: json(schema.boolean) }) as const;
 
-export const acl = operations({
+const COMMON = { limitedAs: 'ACL' } as const;
+
+export const acl = operations(COMMON, {
   'GET /v1/acl/bootstrap': {
     shared: 'access',
     summary: 'Whether the first token can be created',

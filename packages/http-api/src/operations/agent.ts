@@ -9,7 +9,7 @@ import { agentToken, checkUpdate } from '../requests/agent';
 
 const { string, boolean, integer, number, object, list, map, nullable, any } = schema;
 
-const OWN = { answeredBy: 'agent', hasHistory: false } as const;
+const OWN = { limitedAs: 'none', answeredBy: 'agent', hasHistory: false } as const;
 const GOSSIP = { ...OWN, tenancy: 'partition' } as const;
 const PROCESS = { ...OWN, tenancy: 'none' } as const;
 

@@ -10,7 +10,7 @@ const ofNode = <T>(services: JsonSchema<T>) =>
   );
 const INSTANCES = [...READ, 'tag', 'node-meta', 'near', 'locality', 'filter', 'merge-central-config'] as const;
 
-const COMMON = { isDiscovery: true } as const;
+const COMMON = { limitedAs: 'Catalog', isDiscovery: true } as const;
 
 export const catalog = operations(COMMON, {
   'PUT /v1/catalog/register': {

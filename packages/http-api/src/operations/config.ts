@@ -30,6 +30,7 @@ const entries = operations({
     answer: json(schema.boolean),
   },
   'GET /v1/config/{kind}': {
+    limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
     summary: 'All configuration entries of a kind',
@@ -38,6 +39,7 @@ const entries = operations({
     answer: json(schema.list(entry)),
   },
   'GET /v1/config/{kind}/{name}': {
+    limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
     summary: 'A configuration entry',
@@ -72,6 +74,7 @@ const entries = operations({
     answer: jsonByParameter(schema.object({}), { cas: schema.boolean }),
   },
   'GET /v1/discovery-chain/{service}': {
+    limitedAs: 'DiscoveryChain',
     summary: 'How requests for a service find its instances',
     needs: ['service:read'],
     ...chain,
@@ -101,12 +104,14 @@ const entries = operations({
 
 const intentions = operations({
   'GET /v1/connect/intentions': {
+    limitedAs: 'Intention',
     summary: 'All intentions: which services may connect to which',
     needs: ['intention:read'],
     query: [...READ, 'filter'],
     answer: json(schema.list(intention)),
   },
   'GET /v1/connect/intentions/match': {
+    limitedAs: 'Intention',
     summary: 'The intentions that apply to services, by their names',
     needs: ['intention:read'],
     query: [
@@ -117,12 +122,14 @@ const intentions = operations({
     answer: json(schema.map(schema.nullable(schema.list(intention)))),
   },
   'GET /v1/connect/intentions/check': {
+    limitedAs: 'Intention',
     summary: 'Whether a service may connect to another',
     needs: ['service:read'],
     query: [...READ, SOURCE, DESTINATION, parameter('source-type', 'Default: `consul`')],
     answer: json(schema.object({ Allowed: schema.boolean })),
   },
   'GET /v1/connect/intentions/exact': {
+    limitedAs: 'Intention',
     summary: 'The intention for a source and a destination',
     needs: ['intention:read'],
     query: [...READ, SOURCE, DESTINATION],
@@ -152,6 +159,7 @@ const intentions = operations({
     answer: id,
   },
   'GET /v1/connect/intentions/{id}': {
+    limitedAs: 'Intention',
     summary: 'The intention with an id',
     needs: ['intention:read'],
     query: READ,

@@ -55,18 +55,21 @@ const configuration = schema.object(
 
 export const connect = operations({
   'GET /v1/connect/ca/roots': {
+    limitedAs: 'ConnectCA',
     tenancy: 'none',
     summary: 'The certificates that services of the mesh trust',
     query: [...READ, parameter('pem', 'Returns the certificates alone', schema.boolean)],
     answer: { ...roots, 'application/pem-certificate-chain': schema.string },
   },
   'GET /v1/agent/connect/ca/roots': {
+    limitedAs: 'none',
     tenancy: 'none',
     summary: 'The same, from the cache of the agent',
     query: READ,
     answer: roots,
   },
   'GET /v1/agent/connect/ca/leaf/{service}': {
+    limitedAs: 'none',
     answeredBy: 'agent',
     dc: true,
     summary: 'The certificate of a service',
@@ -75,6 +78,7 @@ export const connect = operations({
     answer: leaf,
   },
   'GET /v1/connect/ca/configuration': {
+    limitedAs: 'ConnectCA',
     tenancy: 'none',
     summary: 'How certificates are made',
     needs: ['operator:write'],

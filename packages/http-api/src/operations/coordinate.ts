@@ -18,7 +18,9 @@ const ROWS = {
   answer: json(schema.list(row)),
 };
 
-export const coordinate = operations({
+const COMMON = { limitedAs: 'Coordinate' } as const;
+
+export const coordinate = operations(COMMON, {
   'GET /v1/coordinate/datacenters': {
     answeredBy: 'servers',
     dc: false,

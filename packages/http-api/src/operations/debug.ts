@@ -2,7 +2,7 @@ import { binary, text, operations } from '../description/operation';
 import { parameter } from '../description/parameters';
 import { schema } from '../description/json-schema';
 
-const COMMON = { answeredBy: 'agent', tenancy: 'none' } as const;
+const COMMON = { limitedAs: 'none', answeredBy: 'agent', tenancy: 'none' } as const;
 
 export const debug = operations(COMMON, {
   'GET /debug/pprof/{profile}': {

@@ -58,7 +58,7 @@ const explanation = schema.titled(
   }),
 );
 
-const COMMON = { isDiscovery: true } as const;
+const COMMON = { limitedAs: 'Health', isDiscovery: true } as const;
 
 export const health = operations(COMMON, {
   'GET /v1/health/service/{service}': {

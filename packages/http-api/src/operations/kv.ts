@@ -7,8 +7,10 @@ import { historySchema, PAST } from './past';
 
 const kvEntrySchema = keyRecord.printedSchema();
 
+const COMMON = { limitedAs: 'KV' } as const;
+
 /** Slashes in keys need no escape, though OpenAPI clients send one. */
-export const kv = operations({
+export const kv = operations(COMMON, {
   'GET /v1/kv/{key}': {
     hasWatchers: true,
     summary: 'The entry of a key, or what is below it',

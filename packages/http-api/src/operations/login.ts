@@ -18,7 +18,9 @@ const change = <Given, T>(text: string, body: JsonSchema<Given>, of: JsonSchema<
 
 const WRITE = { needs: ['acl:write'] } as const;
 
-export const login = operations({
+const COMMON = { limitedAs: 'ACL' } as const;
+
+export const login = operations(COMMON, {
   'GET /v1/acl/auth-methods': one(
     'All auth methods, without their configuration',
     schema.list(authMethodSummaryRecord.printedSchema()),

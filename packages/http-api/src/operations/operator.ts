@@ -7,7 +7,7 @@ import { autopilotRequest, featureGateRequest, keyringRequest } from '../request
 
 const { string, boolean, integer, uint64, number, time, object, list, map, nullable, oneOf, described } = schema;
 
-const COMMON = { tenancy: 'none' } as const;
+const COMMON = { limitedAs: 'none', tenancy: 'none' } as const;
 /** Servers have the keys of both pools. */
 const KEYRING = { ...COMMON, answeredBy: 'servers', dc: false, hasHistory: false } as const;
 
@@ -343,6 +343,7 @@ const others = operations(COMMON, {
     answer: json(object({ Usage: map(usage), ...queryMeta })),
   },
   'GET /v1/internal/rpc/methods': {
+    limitedAs: 'Internal',
     answeredBy: 'agent',
     summary: 'Names of the calls with which agents of Consul ask servers: for the exceptions of rate limits',
     needs: ['operator:read'],

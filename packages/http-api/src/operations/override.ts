@@ -19,7 +19,7 @@ const overrideSchema = schema.titled(
 const body = json(overrideRequest.schema());
 const answer = json(schema.boolean);
 
-const COMMON = { isDiscovery: true } as const;
+const COMMON = { limitedAs: 'Catalog', isDiscovery: true } as const;
 
 export const override = operations(COMMON, {
   'PUT /v1/catalog/instance/{node}/{service}': {

@@ -6,7 +6,7 @@ import { establishRequest, introduction, tokenRequest } from '../requests/peerin
 
 const done = json(schema.object({}));
 
-const COMMON = { answeredBy: 'servers', tenancy: 'partition' } as const;
+const COMMON = { limitedAs: 'Peering', answeredBy: 'servers', tenancy: 'partition' } as const;
 
 export const peering = operations(COMMON, {
   'GET /v1/peerings': {
@@ -35,6 +35,7 @@ export const peering = operations(COMMON, {
     answer: done,
   },
   'GET /v1/internal/peering/exports': {
+    limitedAs: 'Internal',
     answeredBy: 'datacenter',
     tenancy: 'namespace',
     isForPeers: true,

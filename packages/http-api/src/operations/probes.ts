@@ -1,6 +1,6 @@
 import { text, operations } from '../description/operation';
 
-const COMMON = { answeredBy: 'agent', tenancy: 'none' } as const;
+const COMMON = { limitedAs: 'none', answeredBy: 'agent', tenancy: 'none' } as const;
 
 export const probes = operations(COMMON, {
   'GET /healthz': { summary: 'Whether the process is alive', answer: text },

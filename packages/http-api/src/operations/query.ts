@@ -7,7 +7,7 @@ import { preparedQuery } from '../requests/query';
 
 const queryRecord = schema.titled('PreparedQuery', preparedQuery.schema());
 
-const COMMON = { tenancy: 'none' } as const;
+const COMMON = { limitedAs: 'PreparedQuery', tenancy: 'none' } as const;
 
 export const query = operations(COMMON, {
   'GET /v1/query': {

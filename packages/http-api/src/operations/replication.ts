@@ -12,7 +12,9 @@ const federationState = schema.object({
   ModifyIndex: schema.integer,
 });
 
-export const replication = operations({
+const COMMON = { limitedAs: 'Internal' } as const;
+
+export const replication = operations(COMMON, {
   'GET /v1/internal/replication': {
     summary: 'How far this datacenter is behind each datacenter from which it copies something',
     needs: ['operator:read'],

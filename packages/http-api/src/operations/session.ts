@@ -12,7 +12,9 @@ const locks = json(
   }),
 );
 
-export const session = operations({
+const COMMON = { limitedAs: 'Session' } as const;
+
+export const session = operations(COMMON, {
   'PUT /v1/session/create': {
     summary: 'Creates a session',
     needs: ['session:write'],

@@ -1,7 +1,7 @@
 import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
 
-const COMMON = { tenancy: 'none' } as const;
+const COMMON = { limitedAs: 'none', tenancy: 'none' } as const;
 
 export const status = operations(COMMON, {
   'GET /v1/status/leader': {

@@ -45,7 +45,7 @@ const calmFor = schema.map(
   ),
 );
 
-const COMMON = { answeredBy: 'servers', isDiscovery: true } as const;
+const COMMON = { limitedAs: 'Health', answeredBy: 'servers', isDiscovery: true } as const;
 
 export const timeline = operations(COMMON, {
   'GET /v1/health/timeline/service/{service}': {

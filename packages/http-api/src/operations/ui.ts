@@ -55,8 +55,10 @@ const counts = nullable(
   list(object({ Total: integer, Passing: integer, Warning: integer, Critical: integer }, { Name: string })),
 );
 
+const COMMON = { limitedAs: 'Internal' } as const;
+
 /** What Consul's web UI reads. It may change with each release of Consul. */
-export const ui = operations({
+export const ui = operations(COMMON, {
   'GET /v1/internal/ui/services': {
     hasPeers: true,
     isForPeers: true,
@@ -120,6 +122,7 @@ export const ui = operations({
   },
   'GET /v1/internal/ui/exported-services': {
     summary: 'The services that a peer can use',
+    needs: ['service:read'],
     query: [...READ, required(parameter('peer', 'The name of the peer'))],
     answer: json(list(object(summary, KIND))),
   },
