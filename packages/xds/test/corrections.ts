@@ -100,6 +100,18 @@ const withoutCallers = (manager: Message): Message =>
       : value,
   ) as Message;
 
+const parametersOf = ({ commonTlsContext }: Message): Message | undefined =>
+  (commonTlsContext as Message | undefined)?.tlsParams as Message | undefined;
+
+/** Envoy would offer TLS 1.2 at most, which is less than its minimum. */
+const isClientOfNewestTls = (context: Message): boolean =>
+  'sni' in context && parametersOf(context)?.tlsMinimumProtocolVersion === 'TLSv1_3';
+
+function offeringNewestTls(context: Message): Message {
+  const tlsParams = { tlsMaximumProtocolVersion: 'TLSv1_3', ...parametersOf(context) };
+  return { ...context, commonTlsContext: { ...(context.commonTlsContext as Message), tlsParams } };
+}
+
 /** What is corrected wherever it occurs. */
 function everywhere(_: string, value: unknown): unknown {
   if (typeof value === 'string') return value.startsWith('^spiffe://') ? callers(value) : value;
@@ -108,6 +120,7 @@ function everywhere(_: string, value: unknown): unknown {
   if ('dnsRefreshRate' in value) return { ...value, dnsRefreshRate: undefined };
   if ('metadata' in value && 'filter' in (value.metadata as object))
     return { sourcedMetadata: { metadataMatcher: value.metadata } };
+  if (isClientOfNewestTls(value as Message)) return offeringNewestTls(value as Message);
   if (isOfGrpcService(value as Message)) return withoutCallers(knowingCallers(value as Message));
   if (isGateway(value)) return { ...value, normalizePath: true };
   return 'tlsMinimumProtocolVersion' in value && value.tlsMinimumProtocolVersion === 'TLSv1_3'

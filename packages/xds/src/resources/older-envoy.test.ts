@@ -47,3 +47,20 @@ test.each([
     [],
   );
 });
+
+test('before Envoy 1.37, the collector of a log is named in another place', () => {
+  const type = 'type.googleapis.com/envoy.extensions.access_loggers.open_telemetry.v3.OpenTelemetryAccessLogConfig';
+  const loggingTo = (collector: object) => ({
+    name: 'l',
+    accessLog: [{ typedConfig: { '@type': type, ...collector } }],
+  });
+  const [envoyGrpc, retryPolicy] = [{ clusterName: 'c' }, { numRetries: 3 }];
+  const newest = loggingTo({ logName: 'n', bufferSizeBytes: 9, grpcService: { envoyGrpc, retryPolicy } });
+  const sentTo = (version: string) => forVersion({ ...NO_RESOURCES, listeners: [newest] }, version).listeners[0];
+  expect(sentTo('1.37.0')).toEqual(newest);
+  const commonConfig = {
+    ...{ logName: 'n', bufferSizeBytes: 9, transportApiVersion: 'V3' },
+    ...{ grpcService: { envoyGrpc }, grpcStreamRetryPolicy: retryPolicy },
+  };
+  expect(sentTo('1.36.2')).toEqual(loggingTo({ commonConfig }));
+});

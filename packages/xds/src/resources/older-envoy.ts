@@ -24,7 +24,7 @@ function rewrite(message: Message, version: string): Message {
   const before = rewritten.get(message);
   if (before?.version === version) return before.message;
   const text = JSON.stringify(message);
-  const isAffected = /"(?:sourcedMetadata|failurePolicy|capabilityRestrictionConfig)":/.test(text);
+  const isAffected = /"(?:sourcedMetadata|failurePolicy|capabilityRestrictionConfig|logName)":/.test(text);
   const result = isAffected ? (JSON.parse(text, earlierNames(version)) as Message) : message;
   rewritten.set(message, { message: result, version });
   return result;
@@ -33,12 +33,25 @@ function rewrite(message: Message, version: string): Message {
 /** Inner messages come first. */
 function earlierNames(version: string): (name: string, value: unknown) => unknown {
   const isBefore35 = fitsConstraints(version, '< 1.35');
+  const isBefore37 = fitsConstraints(version, '< 1.37');
   return (_, value) => {
     if (typeof value !== 'object' || value === null) return value;
     if (isBefore35 && 'sourcedMetadata' in value)
       return { metadata: (value.sourcedMetadata as Message).metadataMatcher };
+    if (isBefore37 && isCollectedLog(value as Message)) return earlierLog(value as Message);
     return 'vmConfig' in value ? earlierPlugin(value as Message, isBefore35) : value;
   };
+}
+
+const isCollectedLog = (message: Message): boolean =>
+  String(message['@type']).endsWith('.OpenTelemetryAccessLogConfig') && 'grpcService' in message;
+
+function earlierLog(log: Message): Message {
+  const { logName, grpcService, bufferFlushInterval, bufferSizeBytes, filterStateObjectsToLog, ...others } = log;
+  const { retryPolicy: grpcStreamRetryPolicy, ...service } = grpcService as Message;
+  const buffers = { bufferFlushInterval, bufferSizeBytes };
+  const collector = { logName, grpcService: service, transportApiVersion: 'V3', grpcStreamRetryPolicy };
+  return { ...others, commonConfig: { ...collector, ...buffers, filterStateObjectsToLog } };
 }
 
 function earlierPlugin({ vmConfig, ...plugin }: Message, isBefore35: boolean): Message {

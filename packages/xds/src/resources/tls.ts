@@ -59,6 +59,16 @@ export const meshContext = (
  */
 export const portProtocol = (port: string): string => `port~${port}`;
 
+/** By itself, Envoy offers TLS 1.2 at most: where either side asks for 1.3, no connection would come about. */
+function outgoingParameters({ mesh }: CommonState): Message {
+  const { Incoming, Outgoing } = mesh?.TLS ?? {};
+  const parameters = tlsParameters(Outgoing ?? {});
+  const needsNewest = [Incoming, Outgoing].some((one) => one?.TLSMinVersion === 'TLSv1_3');
+  return needsNewest && !parameters['tlsMaximumProtocolVersion']
+    ? { ...parameters, tlsMaximumProtocolVersion: 'TLSv1_3' }
+    : parameters;
+}
+
 /** TLS to an instance of another service, which must prove that it is one. */
 export function upstreamTls(
   target: Pick<UpstreamTarget, 'sni' | 'spiffeIds' | 'peer' | 'trustDomain' | 'port'>,
@@ -67,7 +77,7 @@ export function upstreamTls(
 ): Message {
   const matchTypedSubjectAltNames = target.spiffeIds.map((exact) => ({ sanType: 'URI', matcher: { exact } }));
   const common = {
-    tlsParams: tlsParameters(state.mesh?.TLS?.Outgoing ?? {}),
+    tlsParams: outgoingParameters(state),
     tlsCertificateSdsSecretConfigs: [secretNamed(leafName(state.identity), state)],
     combinedValidationContext: {
       defaultValidationContext: { matchTypedSubjectAltNames },

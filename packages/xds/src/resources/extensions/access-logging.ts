@@ -27,7 +27,7 @@ const accessLog = (config: Config, state: ProxyState): Message =>
     'envoy.access_loggers.open_telemetry',
     'envoy.extensions.access_loggers.open_telemetry.v3.OpenTelemetryAccessLogConfig',
     {
-      commonConfig: collector(config, state),
+      ...collector(config, state),
       body: config.Body === null ? undefined : anyValue(config.Body),
       attributes: keyValues(config.Attributes),
       resourceAttributes: keyValues(config.ResourceAttributes),
@@ -36,12 +36,13 @@ const accessLog = (config: Config, state: ProxyState): Message =>
 
 const collector = (config: Config, state: ProxyState): Message => ({
   logName: config.LogName,
-  grpcService: grpcService(targetCluster(OWN_CLUSTER, config.GrpcService!.Target!, state), config.GrpcService!),
-  transportApiVersion: 'V3',
+  grpcService: {
+    ...grpcService(targetCluster(OWN_CLUSTER, config.GrpcService!.Target!, state), config.GrpcService!),
+    retryPolicy: config.RetryPolicy ? retryPolicy(config.RetryPolicy) : undefined,
+  },
   bufferFlushInterval: config.BufferFlushInterval === null ? undefined : seconds(config.BufferFlushInterval),
   bufferSizeBytes: config.BufferSizeBytes,
   filterStateObjectsToLog: config.FilterStateObjectsToLog ?? undefined,
-  grpcStreamRetryPolicy: config.RetryPolicy ? retryPolicy(config.RetryPolicy) : undefined,
 });
 
 const retryPolicy = ({ RetryBackOff, NumRetries }: NonNullable<Config['RetryPolicy']>): Message => ({

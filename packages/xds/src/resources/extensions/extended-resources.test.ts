@@ -66,7 +66,7 @@ test('a process beside the proxy authorizes requests over HTTP', () => {
   const filter = (manager(resources, PUBLIC).httpFilters as readonly Message[]).at(-2);
   expect(filter!.typedConfig).toMatchObject({
     httpService: {
-      serverUri: { cluster: 'local_ext_authz' },
+      serverUri: { cluster: 'local_ext_authz', timeout: '0.2s' },
       authorizationRequest: { headersToAdd: [{ key: 'a', value: 'b' }] },
       authorizationResponse: { allowedClientHeaders: { patterns: [{ safeRegex: { regex: '^x' } }] } },
     },
@@ -95,7 +95,8 @@ test('a collector gets logs with attributes', () => {
   const resources = extended('otel-access-logging', { ListenerType: 'outbound', Config: config });
   const [log] = manager(resources, OUTBOUND).accessLog as readonly Message[];
   expect(log!.typedConfig).toMatchObject({
-    commonConfig: { logName: 'outbound', grpcService: { envoyGrpc: { clusterName: 'local_access_log' } } },
+    logName: 'outbound',
+    grpcService: { envoyGrpc: { clusterName: 'local_access_log' }, retryPolicy: { numRetries: 3 } },
     body: { stringValue: '%REQ(:path)%' },
     attributes: {
       values: [

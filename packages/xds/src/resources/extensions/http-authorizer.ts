@@ -6,10 +6,13 @@ import { headers, timeoutOf } from './target';
 type HttpService = NonNullable<ExtensionNamed<'builtin/ext-authz'>['given']['Config']['HttpService']>;
 type Matchers = NonNullable<HttpService['AuthorizationResponse']>['AllowedClientHeaders'];
 
+/** Envoy's own for authorizers by gRPC. For those by HTTP, it refuses a listener that names none. */
+const TIMEOUT = '0.2s';
+
 /** An authorizer that is asked with HTTP requests instead of gRPC. */
 export const httpAuthorizer = (cluster: string, service: HttpService): Message => ({
   // Envoy needs an address, but asks the cluster.
-  serverUri: { uri: cluster, cluster, timeout: timeoutOf(service.Target!) },
+  serverUri: { uri: cluster, cluster, timeout: timeoutOf(service.Target!) ?? TIMEOUT },
   pathPrefix: service.PathPrefix || undefined,
   authorizationRequest: service.AuthorizationRequest ? request(service.AuthorizationRequest) : undefined,
   authorizationResponse: service.AuthorizationResponse ? response(service.AuthorizationResponse) : undefined,
