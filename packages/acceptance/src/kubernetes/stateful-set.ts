@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
@@ -61,15 +61,23 @@ export class StatefulSet {
     await Promise.all(this.pods.map((pod) => this.untilReady(pod)));
   }
 
-  /** A rolling update: the last pod first, and the next one when it is ready. */
-  async update(program: string): Promise<void> {
-    for (const pod of this.pods.toReversed()) {
+  /** A rolling update: the last pod first, and the next one when it is ready. It ends after `count` pods. */
+  async update(program: string, count = this.pods.length): Promise<void> {
+    for (const pod of this.pods.toReversed().slice(0, count)) {
       await this.end(pod, 'SIGTERM');
       pod.place = this.placesUsed++;
       this.publish();
       this.start(pod, program);
       await this.untilReady(pod);
     }
+  }
+
+  async scaleToZero(): Promise<void> {
+    await Promise.all(this.pods.map((pod) => this.end(pod, 'SIGTERM')));
+  }
+
+  renameInVolumes(from: string, to: string): void {
+    for (const { folder } of this.pods) renameSync(join(folder, 'data', from), join(folder, 'data', to));
   }
 
   async crash(): Promise<void> {

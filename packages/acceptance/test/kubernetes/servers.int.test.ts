@@ -8,8 +8,8 @@ import { NamespaceLinks } from '../../src/links/namespace-links';
 const CONSUL = process.env.CONSUL_BINARY ?? 'consul';
 const OURS = `${process.execPath} ${TRIBUNE}`;
 const VALUES = ['server.replicas=3', 'global.acls.manageSystemACLs=true'];
-/** Three pods start twice. */
-const PLACES = 6;
+/** Three pods start up to three times. */
+const PLACES = 9;
 
 let release: ServerRelease;
 let links: NamespaceLinks;
@@ -57,6 +57,29 @@ describeClient('Consul', [CONSUL], () => {
     await servers.startAll(CONSUL);
     const token = await writeWithToken();
     await servers.update(OURS);
+    await expectSame(token);
+  });
+
+  test('goes on while its servers are left, and takes back those that wait', async () => {
+    await servers.startAll(CONSUL);
+    const token = await writeWithToken();
+    await servers.update(OURS, 2);
+    const { status, text } = await servers.http(2).send('GET', '/readyz');
+    expect([status, text]).toEqual([503, expect.stringContaining('replaced: consul-consul-server-0')]);
+    expect((await servers.http(0).send('GET', `/v1/kv/color?raw&token=${token}`)).text).toBe('blue');
+    await servers.update(CONSUL, 2);
+    await expectSame(token);
+  });
+
+  test('returns afterwards with the state that it had', async () => {
+    await servers.startAll(CONSUL);
+    const token = await writeWithToken();
+    await servers.update(OURS);
+    await expectSame(token);
+    await servers.scaleToZero();
+    servers.renameInVolumes('raft', 'raft.tribune');
+    servers.renameInVolumes('raft.consul', 'raft');
+    await servers.startAll(CONSUL);
     await expectSame(token);
   });
 });
