@@ -84,7 +84,7 @@ test('single sign-on gives this tab a token, which ends when the user signs out'
   await page.getByRole('button', { name: 'Token developers' }).click();
   const ended = page.waitForResponse(/\/v1\/acl\/logout/);
   await page.getByRole('button', { name: 'Sign out' }).click();
-  await page.getByRole('link', { name: 'Sign in' }).waitFor();
+  await page.getByRole('banner').getByRole('link', { name: 'Sign in' }).waitFor();
   await ended;
   expect(await tokensOfLogins()).toEqual([]);
 });
