@@ -4,7 +4,7 @@ import { Ticker } from './ticker';
 /** A clock that is advanced by the test. */
 class HandClock implements Clock {
   now = 0;
-  private timers: { at: number; callback: () => void }[] = [];
+  timers: { at: number; callback: () => void }[] = [];
   monotonicMs = (): number => this.now;
   wallMs = (): number => this.now;
 
@@ -42,6 +42,23 @@ it('ticks once per interval, and catches up after small delays', () => {
   clock.move(35);
   clock.move(10);
   expect(ticks).toEqual([0, 0, 0, 0, 0]);
+});
+
+it('has one timer, also when an input comes between the end of a timer and its turn', () => {
+  const clock = new HandClock();
+  const turns: (() => void)[] = [];
+  const ticker = new Ticker(
+    10,
+    clock,
+    (run) => turns.push(run),
+    () => undefined,
+    () => 10,
+  );
+  ticker.start();
+  clock.move(100);
+  ticker.inTime(() => undefined);
+  turns.shift()!();
+  expect(clock.timers).toHaveLength(1);
 });
 
 it('ticks once after a stall, and reports its duration', () => {

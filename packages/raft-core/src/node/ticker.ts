@@ -49,7 +49,6 @@ export class Ticker {
     if (!this.timer) return;
     const laterMs = this.nextDueMs() - this.dueMs;
     if (laterMs >= 0 && laterMs < POSTPONED_TICKS_MIN * this.tickMs) return;
-    this.timer.cancel();
     this.arm();
   }
 
@@ -62,6 +61,8 @@ export class Ticker {
   }
 
   private arm(): void {
+    // An input can set a timer between the end of the last one and its turn.
+    this.timer?.cancel();
     this.dueMs = this.nextDueMs();
     const delayMs = Math.max(0, this.dueMs - this.clock.monotonicMs());
     this.timer = this.clock.setTimer(delayMs, () => this.nextTurn(() => this.wake()));
