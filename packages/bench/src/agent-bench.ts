@@ -4,19 +4,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
+import { median, printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
+import { LoadTools } from './agents/load-tools';
 import { prepare, workloads } from './agents/workloads';
 
 const USAGE = `One server of each program on this machine, measured in turn. Prints a Markdown table of medians.
-  --bin COMMAND       Tribune; default: the build of this repository
+  --bin COMMAND       Tribune; default: the build of this repository. "bare": the floor of Node, for kv and watch
   --beside COMMAND    the other program; default: consul
   --turns 3           measurements of each workload and program
   --seconds 5         duration of one measurement
-  --only kv,dns       groups: kv, health, dns, watch, register
+  --only kv,dns       groups: kv, health, dns, watch, register, txn, snapshot
 Needs wrk and dnsperf.
 `;
 
 const PORTS = [21_500, 22_500] as const;
-const TRIBUNE = join(__dirname, '../../cli/bin/tribune.cjs');
 /** Memory is read after this time without load. */
 const IDLE_MS = 3_000;
 
@@ -24,7 +25,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
-      bin: { type: 'string', default: `${process.execPath} ${TRIBUNE}` },
+      bin: { type: 'string', default: TRIBUNE },
       beside: { type: 'string', default: 'consul' },
       turns: { type: 'string', default: '3' },
       seconds: { type: 'string', default: '5' },
@@ -36,9 +37,9 @@ export async function main(argv: readonly string[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-bench-'));
   const agents: AgentUnderTest[] = [];
   try {
-    console.log('| workload | Tribune | Consul | ratio |\n| --- | --- | --- | --- |');
+    printHead();
     const idleMiB: number[] = [];
-    for (const [i, binary] of [values.bin, values.beside].entries()) {
+    for (const [i, binary] of [programOf(values.bin), values.beside].entries()) {
       const agent = await AgentUnderTest.start(i === 0 ? 'tribune' : 'consul', binary, folder, PORTS[i]!);
       agents.push(agent);
       await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
@@ -52,7 +53,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     printRow('memory idle, MiB', idleMiB, true);
     for (const agent of agents) await prepare(agent);
     const groups = values.only.split(',').filter(Boolean);
-    for (const workload of workloads(Number(values.seconds), folder)) {
+    for (const workload of workloads(new LoadTools(Number(values.seconds), folder))) {
       if (groups.length > 0 && !groups.includes(workload.group)) continue;
       const results: number[][] = agents.map(() => []);
       for (let turn = 0; turn < Number(values.turns); turn++) {
@@ -69,12 +70,4 @@ export async function main(argv: readonly string[]): Promise<void> {
     await Promise.all(agents.map((agent) => agent.stop()));
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
-const text = (value: number): string => (value >= 100 ? value.toFixed(0) : value.toFixed(1));
-
-function printRow(name: string, [ours = NaN, theirs = NaN]: readonly number[], lowerIsBetter = false): void {
-  const note = lowerIsBetter ? ' (lower is better)' : '';
-  console.log(`| ${name}${note} | ${text(ours)} | ${text(theirs)} | ${(ours / theirs).toFixed(2)} |`);
 }

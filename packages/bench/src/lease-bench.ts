@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
+import { TRIBUNE } from './agents/comparison';
 import { LeaseHolders } from './load/lease-holders';
 import { cpuSeconds, Latencies } from './measure';
 
@@ -16,7 +17,6 @@ const USAGE = `Leases on three servers: what renewals cost, whether a change of 
 `;
 
 const PORTS = [24_500, 24_510, 24_520];
-const TRIBUNE = join(__dirname, '../../cli/bin/tribune.cjs');
 const REQUESTS_IN_FLIGHT = 192;
 /** After their start, servers reserve disk space and write their first snapshots. */
 const SETTLE_MS = 15_000;
@@ -29,7 +29,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
-      bin: { type: 'string', default: `${process.execPath} ${TRIBUNE}` },
+      bin: { type: 'string', default: TRIBUNE },
       leases: { type: 'string', default: '50000' },
       ttl: { type: 'string', default: '60' },
       rounds: { type: 'string', default: '6' },

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
+import { TRIBUNE } from './agents/comparison';
 import { ProxyClient } from './load/proxy-client';
 
 const USAGE = `One server of each program with one sidecar. Both get the same changes of instances at the same time.
@@ -17,7 +18,6 @@ const USAGE = `One server of each program with one sidecar. Both get the same ch
 `;
 
 const PORTS = [21_600, 22_600] as const;
-const TRIBUNE = join(__dirname, '../../cli/bin/tribune.cjs');
 const NODES = 4;
 /** The proxy has its whole configuration then. */
 const SETTLE_MS = 15_000;
@@ -33,7 +33,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
-      bin: { type: 'string', default: `${process.execPath} ${TRIBUNE}` },
+      bin: { type: 'string', default: TRIBUNE },
       beside: { type: 'string', default: 'consul' },
       turns: { type: 'string', default: '3' },
       seconds: { type: 'string', default: '60' },

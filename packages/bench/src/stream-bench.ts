@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
+import { TRIBUNE } from './agents/comparison';
 import { StreamClients } from './load/stream-clients';
 import { Latencies } from './measure';
 
@@ -15,7 +16,6 @@ const USAGE = `Event streams on one server: memory for each, what unrelated writ
 `;
 
 const PORT = 23_500;
-const TRIBUNE = join(__dirname, '../../cli/bin/tribune.cjs');
 /** Memory is read after this time without load. */
 const IDLE_MS = 10_000;
 /** Between two measured writes. */
@@ -28,7 +28,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
-      bin: { type: 'string', default: `${process.execPath} ${TRIBUNE}` },
+      bin: { type: 'string', default: TRIBUNE },
       streams: { type: 'string', default: '10000' },
       writes: { type: 'string', default: '1000' },
       help: { type: 'boolean', default: false },

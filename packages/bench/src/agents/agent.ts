@@ -46,8 +46,10 @@ export class AgentUnderTest {
     writeFileSync(file, JSON.stringify({ ...configuration(name, home, firstPort), ...settings }));
     const log = openSync(join(home, 'log'), 'w');
     const [program = '', ...words] = binary.split(' ');
+    // Consul would ask its maker for updates.
+    const env = { ...process.env, CHECKPOINT_DISABLE: '1' };
     const startMs = performance.now();
-    const child = spawn(program, [...words, 'agent', `-config-file=${file}`], { stdio: ['ignore', log, log] });
+    const child = spawn(program, [...words, 'agent', `-config-file=${file}`], { stdio: ['ignore', log, log], env });
     const agent = new AgentUnderTest(name, firstPort, child);
     await agent.firstWrite(startMs, join(home, 'log'));
     agent.startupMs = performance.now() - startMs;
@@ -68,6 +70,17 @@ export class AgentUnderTest {
         );
       });
       sent.on('error', reject).end(body);
+    });
+  }
+
+  /** Reads an answer to its end, and keeps nothing of it. */
+  download(path: string): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const sent = request(this.url + path, (response) => {
+        if (response.statusCode !== 200) reject(new Error(`${this.name}: ${path} answered ${response.statusCode}`));
+        response.on('error', reject).on('end', resolve).resume();
+      });
+      sent.on('error', reject).end();
     });
   }
 
@@ -138,7 +151,15 @@ function configuration(name: string, home: string, port: number): object {
     log_level: 'warn',
     limits: { http_max_conns_per_client: 10_000 },
     performance: { raft_multiplier: 1 },
-    ports: { http: port, dns: port + 1, grpc: -1, serf_lan: port + 2, serf_wan: port + 3, server: port + 4 },
+    ports: {
+      http: port,
+      dns: port + 1,
+      grpc: -1,
+      grpc_tls: -1,
+      serf_lan: port + 2,
+      serf_wan: port + 3,
+      server: port + 4,
+    },
   };
 }
 

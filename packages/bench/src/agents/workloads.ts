@@ -1,72 +1,53 @@
-import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { AgentUnderTest } from './agent';
+import type { Load, LoadTools } from './load-tools';
 
 export interface Workload {
-  readonly group: 'kv' | 'health' | 'dns' | 'watch' | 'register';
+  readonly group: 'kv' | 'health' | 'dns' | 'watch' | 'register' | 'txn' | 'snapshot';
   readonly name: string;
   readonly lowerIsBetter?: boolean;
   run(agent: AgentUnderTest): Promise<number>;
 }
 
-const run = promisify(execFile);
 const REGISTRATIONS = 3_000;
-const UNIT_MS: Readonly<Record<string, number>> = { us: 1e-3, ms: 1, s: 1e3 };
+const TXN_KEYS = 64;
 
-/** All workloads; `folder` is for the input files of wrk and dnsperf. */
-export function workloads(seconds: number, folder: string): readonly Workload[] {
-  const script = join(folder, 'put.lua');
-  writeFileSync(script, PUT_SCRIPT);
-  const wrk = async (agent: AgentUnderTest, path: string, clients: number, ...more: string[]) => {
-    const options = ['-t1', `-c${clients}`, `-d${seconds}s`, '--latency', ...more, agent.url + path];
-    const { stdout } = await run('wrk', options);
-    const errors = /Non-2xx or 3xx responses: (\d+)/.exec(stdout);
-    if (errors) throw new Error(`${agent.name} ${path}: ${errors[1]} failed requests`);
-    const [, value = '', unit = ''] = /99%\s+([\d.]+)(us|ms|s)/.exec(stdout)!;
-    return { rate: Number(/Requests\/sec:\s+([\d.]+)/.exec(stdout)![1]), p99Ms: Number(value) * UNIT_MS[unit]! };
-  };
-  const rate = (
-    group: Workload['group'],
-    name: string,
-    path: string,
-    clients: number,
-    ...more: string[]
-  ): Workload => ({
+export function workloads(tools: LoadTools): readonly Workload[] {
+  const rate = (group: Workload['group'], name: string, load: (agent: AgentUnderTest) => Promise<Load>): Workload => ({
     group,
-    name: `${name}, ${clients === 1 ? '1 client' : `${clients} clients`}, per s`,
-    run: async (agent) => (await wrk(agent, path, clients, ...more)).rate,
+    name: `${name}, per s`,
+    run: async (agent) => (await load(agent)).rate,
   });
-  const p99 = (name: string, path: string, clients: number, ...more: string[]): Workload => ({
-    group: 'kv',
-    name: `${name}, ${clients} clients, p99 ms`,
-    lowerIsBetter: true,
-    run: async (agent) => (await wrk(agent, path, clients, ...more)).p99Ms,
+  const p99 = (name: string, load: (agent: AgentUnderTest) => Promise<{ p99Ms: number }>): Workload => ({
+    ...{ group: 'kv', name: `${name}, p99 ms`, lowerIsBetter: true },
+    run: async (agent) => (await load(agent)).p99Ms,
   });
-  const dns = (question: string, name: string): Workload => ({
-    group: 'dns',
-    name: `DNS ${name}, per s`,
-    run: (agent) => dnsQueries(agent, question, seconds, folder),
-  });
+  const get = (path: string, clients: number) => (agent: AgentUnderTest) => tools.get(agent, path, clients);
+  const put = (clients: number) => (agent: AgentUnderTest) => tools.put(agent, clients);
+  const dns = (question: string) => (agent: AgentUnderTest) => tools.dns(agent, question);
   return [
-    rate('kv', 'KV get', '/v1/kv/foo', 64),
-    p99('KV get', '/v1/kv/foo', 64),
-    rate('kv', 'KV get `?stale`', '/v1/kv/foo?stale', 64),
-    rate('kv', 'KV get', '/v1/kv/foo', 1),
-    rate('kv', 'KV put', '/', 64, '-s', script),
-    p99('KV put', '/', 64, '-s', script),
-    rate('kv', 'KV put', '/', 1, '-s', script),
-    rate('health', 'health, 3 instances', '/v1/health/service/web?passing', 64),
-    rate('health', 'health, 100 instances', '/v1/health/service/api?passing', 32),
-    dns('web.service.consul A', 'A, 3 instances'),
-    dns('web.service.consul SRV', 'SRV, 3 instances'),
-    dns('api.service.consul A', 'A, 100 instances'),
+    rate('kv', 'KV get, 64 clients', get('/v1/kv/foo', 64)),
+    p99('KV get, 64 clients', get('/v1/kv/foo', 64)),
+    rate('kv', 'KV get `?stale`, 64 clients', get('/v1/kv/foo?stale', 64)),
+    rate('kv', 'KV get, 1 client', get('/v1/kv/foo', 1)),
+    rate('kv', 'KV put, 64 clients', put(64)),
+    p99('KV put, 64 clients', put(64)),
+    rate('kv', 'KV put, 1 client', put(1)),
+    rate('health', 'health, 3 instances, 64 clients', get('/v1/health/service/web?passing', 64)),
+    rate('health', 'health, 100 instances, 32 clients', get('/v1/health/service/api?passing', 32)),
+    rate('dns', 'DNS A, 3 instances', dns('web.service.consul A')),
+    rate('dns', 'DNS SRV, 3 instances', dns('web.service.consul SRV')),
+    rate('dns', 'DNS A, 100 instances', dns('api.service.consul A')),
     wakeUp(200),
     wakeUp(2_000),
     { group: 'register', name: `register ${REGISTRATIONS} instances, 32 clients, per s`, run: registerMany },
-    rate('register', 'list services', '/v1/catalog/services', 8),
-    rate('register', 'list thousands of nodes', '/v1/catalog/nodes', 4),
+    rate('register', 'list services, 8 clients', get('/v1/catalog/services', 8)),
+    rate('register', 'list thousands of nodes, 4 clients', get('/v1/catalog/nodes', 4)),
+    { group: 'txn', name: `keys by transactions of ${TXN_KEYS}, per s`, run: (agent) => writeKeys(agent, 64_000) },
+    {
+      ...{ group: 'snapshot', name: 'slowest read while a snapshot of a million keys is saved, ms' },
+      ...{ lowerIsBetter: true, run: slowestReadInSnapshot },
+    },
   ];
 }
 
@@ -76,37 +57,6 @@ export async function prepare(agent: AgentUnderTest): Promise<void> {
     for (const body of registrations(name, count)) await agent.put('/v1/catalog/register', body);
   }
   await agent.put('/v1/kv/foo', 'x'.repeat(128));
-}
-
-/** Each connection writes 5,000 keys of its own in turn. */
-const PUT_SCRIPT = `local i = 0
-local id = tostring({}):sub(8)
-local body = string.rep("x", 128)
-function request()
-  i = i + 1
-  return wrk.format("PUT", "/v1/kv/b/" .. id .. "-" .. (i % 5000), nil, body)
-end`;
-
-async function dnsQueries(agent: AgentUnderTest, question: string, seconds: number, folder: string): Promise<number> {
-  const file = join(folder, 'questions');
-  writeFileSync(file, `${question}\n`);
-  const options = [
-    '-s',
-    '127.0.0.1',
-    '-p',
-    String(agent.dnsPort),
-    '-d',
-    file,
-    '-l',
-    String(seconds),
-    '-c',
-    '16',
-    '-T1',
-  ];
-  const { stdout } = await run('dnsperf', options);
-  const codes = /Response codes:\s+(.*)/.exec(stdout)?.[1] ?? '';
-  if (!/^NOERROR \d+ \(100/.test(codes)) throw new Error(`${agent.name} ${question}: ${codes}`);
-  return Number(/Queries per second:\s+([\d.]+)/.exec(stdout)![1]);
 }
 
 /** Time from a write until 99 % of the blocking queries on its key have returned. */
@@ -124,7 +74,7 @@ const wakeUp = (count: number): Workload => ({
       timesMs.push(performance.now() - startMs);
     });
     // Time for all queries to arrive.
-    await new Promise((resolve) => setTimeout(resolve, 2_500));
+    await pause(2_500);
     startMs = performance.now();
     await agent.put('/v1/kv/watched', '1');
     await Promise.all(waiting);
@@ -135,13 +85,45 @@ const wakeUp = (count: number): Workload => ({
 let runs = 0;
 async function registerMany(agent: AgentUnderTest): Promise<number> {
   const bodies = registrations(`bulk${runs++}`, REGISTRATIONS);
+  return perSecond(REGISTRATIONS, 32, (i) => agent.put('/v1/catalog/register', bodies[i]!));
+}
+
+const VALUE = Buffer.alloc(128, 'x').toString('base64');
+
+/** New keys, by 16 clients. Returns how many a second. */
+async function writeKeys(agent: AgentUnderTest, count: number): Promise<number> {
+  const folder = `run${runs++}`;
+  const set = (i: number): object => ({ KV: { Verb: 'set', Key: `${folder}/${i % 1_000}/${i}`, Value: VALUE } });
+  const body = (n: number): string => JSON.stringify(Array.from({ length: TXN_KEYS }, (_, i) => set(n * TXN_KEYS + i)));
+  return TXN_KEYS * (await perSecond(count / TXN_KEYS, 16, (n) => agent.put('/v1/txn', body(n))));
+}
+
+async function perSecond(count: number, clients: number, request: (i: number) => Promise<void>): Promise<number> {
   const startMs = performance.now();
-  const worker = async (): Promise<void> => {
-    for (let body = bodies.pop(); body !== undefined; body = bodies.pop())
-      await agent.put('/v1/catalog/register', body);
+  let next = 0;
+  const client = async (): Promise<void> => {
+    while (next < count) await request(next++);
   };
-  await Promise.all(Array.from({ length: 32 }, worker));
-  return REGISTRATIONS / ((performance.now() - startMs) / 1_000);
+  await Promise.all(Array.from({ length: clients }, client));
+  return count / ((performance.now() - startMs) / 1_000);
+}
+
+const filled = new WeakSet<AgentUnderTest>();
+
+async function slowestReadInSnapshot(agent: AgentUnderTest): Promise<number> {
+  if (!filled.has(agent)) await writeKeys(agent, 1_000_000).then(() => pause(5_000));
+  filled.add(agent);
+  const progress = { isSaved: false };
+  const saving = agent.download('/v1/snapshot').finally(() => (progress.isSaved = true));
+  let slowestMs = 0;
+  while (!progress.isSaved) {
+    const startMs = performance.now();
+    await agent.send('GET', '/v1/kv/foo');
+    slowestMs = Math.max(slowestMs, performance.now() - startMs);
+    await pause(2);
+  }
+  await saving;
+  return slowestMs;
 }
 
 const registrations = (service: string, count: number): string[] =>
