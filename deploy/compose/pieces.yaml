@@ -14,6 +14,9 @@ x-piece: &piece
 x-dns-gateway: &dns-gateway
   <<: *piece
   image: tribune/dns-gateway
+  # Only for a gateway that takes its place and reads no files, such as that in deploy/examples.
+  environment:
+    TRIBUNE_CATALOG_ADDRESS: catalog-api:8502
 
 services:
   gossip:
