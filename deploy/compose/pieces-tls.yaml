@@ -19,5 +19,8 @@ services:
   catalog-api:
     <<: *server
     ports: ["8501:8501"]
+    # The image has its probes at 8503, which is `ports.grpc_tls` here.
+    environment:
+      TRIBUNE_ADMIN_ADDRESS: 0.0.0.0:8505
   dns-gateway-1: *dns-gateway
   dns-gateway-2: *dns-gateway
