@@ -9,7 +9,8 @@ const FULL = /^the memory of the server is nearly full: delete something/;
 describe('a server in a container with 256 MiB of memory', () => {
   let container: Container;
   let http: HttpClient;
-  let keys = 0;
+  const stored: string[] = [];
+  let tried = 0;
 
   beforeAll(async () => {
     container = await Container.run('tribune/agent', { command: SERVER, options: ['--memory=256m'] });
@@ -24,8 +25,9 @@ describe('a server in a container with 256 MiB of memory', () => {
   /** Writes until the server has refused ten times. */
   async function fill(): Promise<void> {
     for (let refused = 0; refused < 10;) {
-      const { status, text } = await http.send('PUT', `/v1/kv/fill/${keys}`, VALUE);
-      if (status === 200) keys++;
+      const key = `fill/${tried++}`;
+      const { status, text } = await http.send('PUT', `/v1/kv/${key}`, VALUE);
+      if (status === 200) stored.push(key);
       else refused++;
       if (status !== 200) expect([status, text]).toEqual([503, expect.stringMatching(FULL)]);
     }
@@ -39,7 +41,7 @@ describe('a server in a container with 256 MiB of memory', () => {
 
   it('refuses more data with a sentence before its memory is used up, and goes on answering', async () => {
     await Promise.all(Array.from({ length: 16 }, fill));
-    expect(keys).toBeGreaterThan(100);
+    expect(stored.length).toBeGreaterThan(100);
     expect((await http.send('GET', '/v1/kv/fill/0?raw')).text).toHaveLength(VALUE.length);
     const lists = Array.from({ length: 50 }, (_, i) => http.send('GET', `/v1/kv/fill/${i % 10}?recurse&pretty=${i}`));
     expect((await Promise.all(lists)).map(({ status }) => status).filter((status) => status === 0)).toEqual([]);
@@ -51,8 +53,11 @@ describe('a server in a container with 256 MiB of memory', () => {
     http.close();
     http = await container.http();
     await eventually('the server is ready', async () => (await http.send('GET', '/readyz')).status === 200);
-    expect(await http.json<string[]>('/v1/kv/?keys&separator=/')).toEqual(['fill/']);
-    expect((await http.send('PUT', '/v1/kv/new', VALUE)).text).toMatch(FULL);
+    expect((await http.json<string[]>('/v1/kv/?keys')).sort()).toEqual(stored.sort());
+    // The requests that waited have made room for a few more.
+    const before = stored.length;
+    await fill();
+    expect(stored.length - before).toBeLessThan(before / 4);
     await http.put('/v1/kv/fill/0', 'shorter');
     expect((await http.send('DELETE', '/v1/kv/fill/?recurse')).text).toMatch(/^true/);
     await eventually('a new key', async () => (await http.send('PUT', '/v1/kv/new', VALUE)).status === 200);
