@@ -64,6 +64,13 @@ describe('a server with the data_dir of a Consul server', () => {
     expect(existsSync(join(folder, 'raft.consul.1'))).toBe(true);
   });
 
+  it('leaves it alone and does not start if it may not import it', async () => {
+    unpack('consul-boltdb.tgz');
+    const start = async (): Promise<void> => (server = serverOn('import_consul_state = false')).agent.start();
+    await expect(start()).rejects.toThrow('holds the state of a Consul server');
+    expect(existsSync(join(folder, 'raft/raft.db'))).toBe(true);
+  });
+
   it('names what it cannot take over, and starts without it only if that is allowed', async () => {
     unpack('consul-boltdb.tgz');
     addNetworkArea(folder);

@@ -17,8 +17,8 @@ const hasState = (raft: string): boolean => CONSUL_FILES.some((name) => existsSy
 const LOCKED = ['raft.db', 'wal/wal-meta.db'];
 
 /** Whether this server can continue the state of Consul's. */
-export const continuesConsul = ({ mode, isDev }: Pick<AgentConfig, 'mode' | 'isDev'>): boolean =>
-  mode === 'server' && !isDev;
+export const continuesConsul = (config: Pick<AgentConfig, 'mode' | 'isDev' | 'importsConsulState'>): boolean =>
+  config.mode === 'server' && !config.isDev && config.importsConsulState;
 
 /** A server that will continue Consul's state waits for the others: until then it is no server for agents. */
 export const beginsBehindConsul = (config: Parameters<typeof continuesConsul>[0], dataPath: string): boolean =>
@@ -27,10 +27,11 @@ export const beginsBehindConsul = (config: Parameters<typeof continuesConsul>[0]
 /** Throws if there is such a state: to start beside it would look like the loss of all data. */
 export function refuseConsulState(dataPath: string): void {
   const raft = join(dataPath, 'raft');
-  if (!hasState(raft)) return;
+  const found = [raft, `${raft}.taking-over`].find(hasState);
+  if (found === undefined) return;
   const moved = `${raft}.consul`;
   throw refused(
-    `data_dir ${JSON.stringify(dataPath)} holds the state of a Consul server. To bring it along, rename ${raft} to ${moved}, ` +
+    `data_dir ${JSON.stringify(dataPath)} holds the state of a Consul server. To bring it along, rename ${found} to ${moved}, ` +
       `start the agent again, and run: tribune import ${moved}`,
   );
 }

@@ -52,6 +52,7 @@ const KEYS: Readonly<Record<Exclude<keyof AgentConfig, Derived>, string>> = {
   dataDir: 'data_dir',
   pidFile: 'pid_file',
   autoReload: 'auto_reload_config',
+  importsConsulState: 'import_consul_state',
   importsPartially: 'import_partial',
   bindHost: 'bind_addr',
   advertiseHost: 'advertise_addr',

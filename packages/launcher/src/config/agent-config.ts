@@ -95,6 +95,8 @@ export interface AgentConfig {
   readonly pidFile: string;
   /** Reload when a configuration file has changed. */
   readonly autoReload: boolean;
+  /** A server continues the state of Consul that it finds in its folder, in the place of refusing to start. */
+  readonly importsConsulState: boolean;
   /** A server that continues the state of Consul leaves out what is not supported, in the place of refusing to start. */
   readonly importsPartially: boolean;
 

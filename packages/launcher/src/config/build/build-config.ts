@@ -111,6 +111,7 @@ function buildIdentity(given: DecodedAgent, machine: Machine, report: Report) {
     dataDir: given.data_dir,
     pidFile: given.pid_file,
     autoReload: given.auto_reload_config,
+    importsConsulState: given.import_consul_state,
     importsPartially: given.import_partial,
   };
 }

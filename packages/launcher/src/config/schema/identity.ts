@@ -112,6 +112,7 @@ export const identityFields = {
   enable_debug: bool(false),
   experiments: ignored(texts(), 'there are no experiments'),
   snapshot_agent: opaque(),
+  import_consul_state: bool(true),
   import_partial: bool(false),
   auto_reload_config: bool(false, {
     flag: 'auto-reload-config',
