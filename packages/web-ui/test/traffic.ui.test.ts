@@ -18,7 +18,7 @@ function startMetrics(): Server {
     const isFromCallers = query.includes('consul_destination_service="payments"');
     const ofCallers = [row('source', 'checkout', '212.4'), row('source', 'reviews', '0')];
     const own = [{ metric: {}, value: [0, '250'] }];
-    const limited = query.includes('rate_limited{')
+    const limited = query.includes('(envoy_http_local_rate_limit_rate_limited{')
       ? [{ metric: { consul_source_service: 'tax' }, value: [0, '1204.2'] }]
       : [];
     const result = !isRate ? limited : isFromCallers ? ofCallers : query.includes('public_listener') ? own : [];

@@ -41,7 +41,7 @@ const SOURCES: Readonly<Record<Calls, Source>> = {
 const SPAN = '[5m]';
 
 /** Requests above the limit of a service, also in a dry run. */
-export const LIMITED_METRIC = 'envoy_inbound_rate_limit_http_local_rate_limit_rate_limited';
+export const LIMITED_METRIC = 'envoy_http_local_rate_limit_rate_limited';
 
 interface Question {
   readonly label: string;
