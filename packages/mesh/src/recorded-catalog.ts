@@ -92,7 +92,7 @@ export class RecordedCatalog {
 
   private health(service: string, connect: boolean): readonly CheckServiceNode[] {
     const { tables } = this;
-    const { value, watch } = serviceHealth(tables, service, { connect });
+    const { value, watch } = serviceHealth(tables, service, { connect, withoutGateways: true });
     for (const key of watch) this.read(key, () => serviceIndex(tables, service, { connect, checks: true }));
     return value;
   }
@@ -127,7 +127,7 @@ export class RecordedCatalog {
   }
 
   remoteInstances(datacenter: string, service: string): readonly CheckServiceNode[] | undefined {
-    return this.ask({ datacenter, service });
+    return withoutGateways(this.ask({ datacenter, service }));
   }
 
   /** The services of another datacenter themselves. They have no instances until it has answered. */
@@ -146,7 +146,7 @@ export class RecordedCatalog {
   }
 
   queriedInstances(datacenter: string, query: string): readonly CheckServiceNode[] | undefined {
-    return this.ask({ datacenter, service: query, isQuery: true });
+    return withoutGateways(this.ask({ datacenter, service: query, isQuery: true }));
   }
 
   private ask(question: RemoteQuestion): readonly CheckServiceNode[] | undefined {
@@ -168,6 +168,10 @@ export class RecordedCatalog {
     for (const read of reads) this.reads.set(nameOf(read), read);
   }
 }
+
+/** Proxies find terminating gateways by their entries, which also tell the ports behind them. None accepts the name of a query. */
+const withoutGateways = (instances: readonly CheckServiceNode[] | undefined): readonly CheckServiceNode[] | undefined =>
+  instances?.filter(({ service }) => service.kind !== 'terminating-gateway');
 
 const isCurrent = ({ version, current }: Read): boolean => current() === version;
 

@@ -71,7 +71,17 @@ export {
   type Meta,
   type NodeServices,
   type ServiceNode,
+  connectWatch,
 } from './queries/catalog';
+export {
+  changesEntry,
+  isDefaultsOf,
+  linkedGateways,
+  mayLeadTo,
+  SERVICE_DEFAULTS,
+  servicesBehind,
+  TERMINATING_GATEWAY,
+} from './queries/linked-gateways';
 export {
   checksInState,
   instanceHealth,
@@ -88,7 +98,7 @@ export { coordinates, entries, latestEntryIndex, nodeSessions, session, sessions
 
 export { frozenTables, Tables, TABLE_NAMES, type ReadTables } from './tables/tables';
 export { PastKeys } from './tables/past-keys';
-export { connectTarget } from './tables/services';
+export { connectTarget, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
 export type { ChangeListener, Indexed, View, WatchKey } from './view/view';

@@ -118,7 +118,10 @@ function visibleServices(all: Services, visibility: Visibility): Services {
     get: (node, id) => one(all.get(node, id)),
     onNode: (node) => all.onNode(node).filter(visibility.service),
     named: (service) => all.named(service).filter(visibility.service),
-    connectFor: (service) => (visibility.mesh(service) ? all.connectFor(service).filter(visibility.service) : []),
+    connectFor: (service, gateways) =>
+      visibility.mesh(service) ? all.connectFor(service, gateways).filter(visibility.service) : [],
+    // Which gateways lead to a service is the same for all tokens.
+    hasPlain: (service) => all.hasPlain(service),
     // These choose the index of an answer.
     hasNamed: (service) => all.hasNamed(service),
     hasSpelled: (service) => all.hasSpelled(service),

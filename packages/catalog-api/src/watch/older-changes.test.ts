@@ -43,7 +43,7 @@ describe('changes from the journal', () => {
     keyOf: (item: Item) => string,
     textOf: (key: Key) => string,
   ): Promise<readonly [ReadonlyMap<string, Item>, ReadonlyMap<string, Item>] | undefined> {
-    const { subject } = await watches.rows(projection.watch[0]!, UNLIMITED, () => projection);
+    const { subject } = await watches.rows(String(projection.watch), UNLIMITED, () => projection);
     await subject.recall(from);
     const itemsOf = (items: readonly Item[]): Map<string, Item> => new Map(items.map((item) => [keyOf(item), item]));
     const seen = itemsOf(projection.items(moments[from]!));

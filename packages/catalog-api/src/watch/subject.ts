@@ -124,7 +124,8 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
   /** Waits for the next change of the rows, which also keeps them in a partial view. */
   private listen(): void {
     const { view } = this.sources;
-    this.cancel = view.park(this.projection.watch, () => {
+    const { watch } = this.projection;
+    this.cancel = view.park(typeof watch === 'function' ? watch(view.tables) : watch, () => {
       this.changedFrom = view.revision;
       // Later: the caller is the state machine, which is applying a batch.
       setImmediate(() => {
@@ -141,8 +142,9 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
     this.items = undefined;
     this.listen();
     const { view, recent } = this.sources;
-    if (!recent.reaches(changedFrom - 1)) return this.log.restart(view.revision);
-    for (const change of this.changes(recent.after(changedFrom - 1))) this.log.append(change);
+    const changes = recent.reaches(changedFrom - 1) ? this.changes(recent.after(changedFrom - 1)) : undefined;
+    if (!changes) return this.log.restart(view.revision);
+    for (const change of changes) this.log.append(change);
   }
 
   /** From before this subject was watched here. */
@@ -152,11 +154,12 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
     if (view.isPartial) return undefined;
     if (!recent.reaches(revision)) return this.recalled.since(revision);
     const changes = this.changes(recent.after(revision));
-    this.log.restart(revision, changes);
+    if (changes) this.log.restart(revision, changes);
     return changes;
   }
 
-  private changes(revisions: readonly RevisionChanges[]): readonly Change<Item, Key>[] {
+  private changes(revisions: readonly RevisionChanges[]): readonly Change<Item, Key>[] | undefined {
+    if (this.projection.needsSnapshot?.(this.sources.view.tables, revisions)) return undefined;
     const changes = [...this.projection.changes(this.sources.view.tables, revisions)];
     if (revisions.every(({ after }) => after === undefined)) return changes;
     const afterOf = new Map(revisions.map(({ revision, after }) => [revision, after]));

@@ -46,8 +46,10 @@ export class AgentApi {
           { service: name, ...query, passing: '1' },
           { signal },
         );
-    if (!entries?.length) throw new Error('no healthy instances found');
-    return instance(entries[this.random.integer(entries.length)]!);
+    // A terminating gateway needs the name of the service in the handshake, which only Envoy sends.
+    const usable = (entries ?? []).filter(({ Service }) => Service.Kind !== 'terminating-gateway');
+    if (usable.length === 0) throw new Error('no healthy instances found');
+    return instance(usable[this.random.integer(usable.length)]!);
   }
 }
 

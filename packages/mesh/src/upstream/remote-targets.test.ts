@@ -49,11 +49,12 @@ test('nothing is known of the instances until the datacenter has answered', () =
   expect(endpoints('local', () => undefined).found).toBeUndefined();
 });
 
-test('a service of another datacenter is reached through the terminating gateways there', () => {
+test('a service of another datacenter is reached through the terminating gateways there, once each', () => {
   const there = new TestMesh()
     .register({ service: 'api', port: 80 })
     .register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
-  const answer = ({ service, isDirect }: RemoteQuestion) => (isDirect ? there.instances(String(service)) : []);
+  const answer = ({ service, isDirect }: RemoteQuestion) =>
+    isDirect ? there.instances(String(service)) : there.instances('exit');
   const reach = (Name: string) => {
     const mesh = new TestMesh({ remote: { names: ['dc2'], answer } })
       .sidecar('web', { Upstreams: [{ DestinationName: 'api', Datacenter: 'dc2', LocalBindPort: 9191 }] })

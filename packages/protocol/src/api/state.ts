@@ -35,6 +35,7 @@ export type Topic =
   | { readonly kind: 'all' }
   | { readonly kind: 'catalog' }
   | { readonly kind: 'node'; readonly node: string }
+  /** With its proxies, and the terminating gateways that may lead to it. */
   | { readonly kind: 'service'; readonly service: string }
   | { readonly kind: 'kvPrefix'; readonly prefix: string }
   | { readonly kind: 'sessions' }

@@ -1,9 +1,10 @@
 import type { Node, ServiceInstance } from '@tribune/model';
 import { isIdPrefix } from '../tables/nodes';
-import { indexed } from './indexed';
-import { maxIndex, serviceIndex } from './indexed';
+import { indexed, maxIndex, serviceIndex } from './indexed';
+import { linkedGateways, SERVICE_DEFAULTS, TERMINATING_GATEWAY, type LinkedGateways } from './linked-gateways';
+import { entryIndexName } from '../tables/indexes';
 import type { ReadTables } from '../tables/tables';
-import type { Indexed } from '../view/view';
+import type { Indexed, WatchKey } from '../view/view';
 
 /** An instance with its node, as in `/v1/catalog/service`. */
 export interface ServiceNode {
@@ -23,8 +24,10 @@ export interface InstanceFilter {
   readonly tags?: readonly string[];
   /** The metadata of its node must contain all of these pairs. */
   readonly nodeMeta?: Meta;
-  /** Find instances that accept Connect traffic for the name. */
+  /** Find instances that accept Connect traffic for the name, also those of its terminating gateways. */
   readonly connect?: boolean;
+  /** With `connect`: only proxies and native instances. */
+  readonly withoutGateways?: boolean;
 }
 
 export function listNodes(tables: ReadTables, filter: { readonly nodeMeta?: Meta } = {}): Indexed<readonly Node[]> {
@@ -91,17 +94,52 @@ export function serviceInstances(
   name: string,
   filter: InstanceFilter = {},
 ): Indexed<readonly ServiceNode[]> {
-  const rows = filter.connect ? tables.services.connectFor(name) : tables.services.named(name);
+  const { index, value: rows, watch } = instanceRows(tables, name, filter, false);
   const value: ServiceNode[] = [];
   const fits = instanceTest(filter);
   for (const service of rows) {
     const node = tables.nodes.get(service.node);
     if (node && fits(node, service)) value.push({ node, service });
   }
-  return indexed(serviceIndex(tables, name, { connect: filter.connect === true, checks: false }), value, [
-    serviceWatch(name, filter.connect === true),
-  ]);
+  return { index, value, watch };
 }
+
+/** The instances for a name, before tags and nodes are looked at. `checks`: the answer has their checks. */
+export function instanceRows(
+  tables: ReadTables,
+  name: string,
+  { connect = false, withoutGateways = false }: InstanceFilter,
+  checks: boolean,
+): Indexed<readonly ServiceInstance[]> {
+  const { services, indexes } = tables;
+  const own = serviceIndex(tables, name, { connect, checks });
+  if (!connect || withoutGateways)
+    return indexed(own, connect ? services.connectFor(name) : services.named(name), [serviceWatch(name, connect)]);
+  const gateways = linkedGateways(tables, name);
+  const read = gatewaySources(name, gateways);
+  const index = Math.max(
+    own,
+    ...read.kinds.map((kind) => indexes.get(entryIndexName(kind))),
+    ...read.services.map((service) => serviceIndex(tables, service, { connect: false, checks })),
+  );
+  return indexed(index, services.connectFor(name, gateways.names), connectWatch(name, gateways));
+}
+
+/** Who accepts Connect traffic for a service can only change when one of these does. */
+export function connectWatch(name: string, gateways: LinkedGateways): readonly WatchKey[] {
+  const { kinds, services } = gatewaySources(name, gateways);
+  return [
+    serviceWatch(name, true),
+    ...kinds.map((kind) => `entries/${kind}`),
+    ...services.map((service) => serviceWatch(service, false)),
+  ];
+}
+
+/** The kinds of entries, and the services, on which the instances of the gateways to a service depend. */
+const gatewaySources = (name: string, { names, hasWildcard }: LinkedGateways) =>
+  hasWildcard
+    ? { kinds: [TERMINATING_GATEWAY, SERVICE_DEFAULTS], services: [...names, name] }
+    : { kinds: [TERMINATING_GATEWAY], services: names };
 
 /** Created once per query: clients may send many tags and pairs. */
 export function instanceTest({

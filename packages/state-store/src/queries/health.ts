@@ -1,5 +1,13 @@
 import { isAnswered, type CheckServiceNode, type HealthCheck, type ServiceInstance } from '@tribune/model';
-import { instanceTest, metaTest, nodeWatch, serviceWatch, type InstanceFilter, type Meta } from './catalog';
+import {
+  instanceRows,
+  instanceTest,
+  metaTest,
+  nodeWatch,
+  serviceWatch,
+  type InstanceFilter,
+  type Meta,
+} from './catalog';
 import { indexed } from './indexed';
 import { maxIndex, serviceIndex } from './indexed';
 import type { ReadTables } from '../tables/tables';
@@ -16,8 +24,7 @@ export function serviceHealth(
   name: string,
   filter: HealthFilter = {},
 ): Indexed<readonly CheckServiceNode[]> {
-  const connect = filter.connect === true;
-  const rows = connect ? tables.services.connectFor(name) : tables.services.named(name);
+  const { index, value: rows, watch } = instanceRows(tables, name, filter, true);
   const value: CheckServiceNode[] = [];
   const fits = instanceTest(filter);
   for (const service of rows) {
@@ -26,7 +33,7 @@ export function serviceHealth(
     const instance = { node, service, checks: instanceChecks(tables, service) };
     if (!filter.passingOnly || isAnswered(instance, true)) value.push(instance);
   }
-  return indexed(serviceIndex(tables, name, { connect, checks: true }), value, [serviceWatch(name, connect)]);
+  return { index, value, watch };
 }
 
 /** The checks of its node and then its own. Most nodes have none: then nothing is copied. */

@@ -22,8 +22,10 @@ export interface ReadServices extends ReadTable<ServiceInstance> {
   hasNamed(service: string): boolean;
   /** Whether an instance has exactly this name, including letter case. */
   hasSpelled(service: string): boolean;
-  /** Instances that accept Connect traffic for a service: its proxies, and native instances. */
-  connectFor(service: string): ServiceInstance[];
+  /** Whether one of its instances {@link isPlainInstance}. */
+  hasPlain(service: string): boolean;
+  /** Instances that accept Connect traffic for a service: its proxies and native instances, then those of these gateways to it. */
+  connectFor(service: string, gateways?: readonly string[]): ServiceInstance[];
   hasConnectFor(service: string): boolean;
   /** All instances ordered by service name, or those of the services behind the name `after`. */
   byName(after?: string): IterableIterator<ServiceInstance>;
@@ -68,8 +70,15 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return found;
   }
 
-  connectFor(service: string): ServiceInstance[] {
-    return this.byConnect.collect(nameKey(service) + SEPARATOR);
+  hasPlain(service: string): boolean {
+    let found = false;
+    this.byService.each(nameKey(service) + SEPARATOR, (row) => !(found = isPlainInstance(row)));
+    return found;
+  }
+
+  connectFor(service: string, gateways?: readonly string[]): ServiceInstance[] {
+    const own = this.byConnect.collect(nameKey(service) + SEPARATOR);
+    return gateways?.length ? [...new Set([...own, ...gateways.flatMap((name) => this.named(name))])] : own;
   }
 
   hasConnectFor(service: string): boolean {
@@ -111,6 +120,9 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return new ServiceTable(this.byNode.clone(), this.byService.clone(), this.byConnect.clone());
   }
 }
+
+/** Neither a proxy nor a gateway, and it does not accept Connect traffic itself. */
+export const isPlainInstance = ({ kind, connectNative }: ServiceInstance): boolean => kind === '' && !connectNative;
 
 /** The service whose Connect traffic this instance accepts, if any. */
 export function connectTarget(

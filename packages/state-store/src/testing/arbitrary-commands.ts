@@ -211,6 +211,25 @@ export const threshold: fc.Arbitrary<Command> = fc
     value: JSON.stringify({ ProtectionThreshold: value }),
   }));
 
+/** What decides which terminating gateways lead to a service. Any of the services can be the gateway. */
+const gatewayLink: fc.Arbitrary<Command> = fc.oneof(
+  fc.record({
+    ...{ type: fc.constant('entry-set' as const), kind: fc.constant('terminating-gateway'), name: someOf(SERVICES) },
+    value: fc
+      .subarray([...SERVICES, '*'])
+      .map((names) => JSON.stringify({ Services: names.map((Name) => ({ Name })) })),
+  }),
+  fc.record({
+    ...{ type: fc.constant('entry-set' as const), kind: fc.constant('service-defaults'), name: someOf(SERVICES) },
+    value: someOf(['{}', '{"Destination":{"Port":443}}']),
+  }),
+  fc.record({
+    type: fc.constant('entry-delete' as const),
+    kind: someOf(['terminating-gateway', 'service-defaults']),
+    name: someOf(SERVICES),
+  }),
+);
+
 export const reap: fc.Arbitrary<Command> = fc.record({
   type: fc.constant('tombstone-reap' as const),
   throughIndex: index,
@@ -227,4 +246,10 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
   { weight: 2, arbitrary: housekeeping },
 );
 
-export const commands: fc.Arbitrary<Command[]> = fc.array(command, { maxLength: 40 });
+/** The same, with terminating gateways. */
+export const commandOrLink: fc.Arbitrary<Command> = fc.oneof(
+  { weight: 6, arbitrary: command },
+  { weight: 1, arbitrary: gatewayLink },
+);
+
+export const commands: fc.Arbitrary<Command[]> = fc.array(commandOrLink, { maxLength: 40 });

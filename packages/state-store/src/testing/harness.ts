@@ -92,11 +92,12 @@ function withoutNode({
   return service;
 }
 
-/** The rows of a topic by row id, without the indexes of whole tables, which a partial replica only approximates. */
+/** The rows of a topic by row id, without the indexes of whole tables and kinds, which a partial replica only approximates. */
 export function rowsOf(tables: Tables, topic: Topic): Record<string, unknown> {
   const rows: [string, unknown][] = [];
   for (const delta of topicSnapshot(tables, topic)) {
     if (topic.kind !== 'all' && delta.table === 'indexes' && !delta.row.name.includes('.')) continue;
+    if (topic.kind === 'service' && delta.table === 'indexes' && delta.row.name.startsWith('entries.')) continue;
     rows.push([rowId(delta), delta.row]);
   }
   return Object.fromEntries(rows.sort(([a], [b]) => (a < b ? -1 : 1)));

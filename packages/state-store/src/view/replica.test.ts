@@ -5,7 +5,7 @@ import { encodeDeltas } from '../encoding/delta-codec';
 import { StateMachine } from '../state-machine';
 import { encodeChunks } from '../snapshot/chunks';
 import { Tables } from '../tables/tables';
-import { command } from '../testing/arbitrary-commands';
+import { commandOrLink as command } from '../testing/arbitrary-commands';
 import { rowsOf } from '../testing/harness';
 import { Replica } from './replica';
 import { TopicFilter } from './topic-filter';
@@ -153,10 +153,11 @@ describe('a replica has the rows of the state machine', () => {
   });
 });
 
-/** Ids of all rows except the indexes of whole tables. */
+/** Ids of all rows except the indexes of whole tables, and of the kinds of which a service has only some entries. */
 function heldRows(replica: Replica): string[] {
   const rows = rowsOf(replica.view.tables as Tables, { kind: 'all' });
-  return Object.keys(rows).filter((id) => !id.startsWith('indexes\0') || id.includes('.'));
+  const isOfKind = (id: string): boolean => /entries\.(terminating-gateway|service-defaults)$/.test(id);
+  return Object.keys(rows).filter((id) => !id.startsWith('indexes\0') || (id.includes('.') && !isOfKind(id)));
 }
 
 describe('readers see', () => {

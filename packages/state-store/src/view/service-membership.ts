@@ -1,32 +1,46 @@
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '../tables/tables';
 import type { Delta } from './delta';
+import { GatewayMembership } from './gateway-membership';
 import { hostRows, puts } from './topic-snapshot';
 import { isCheckNamed, isInstanceOf } from './topics';
 
+const NO_NAMES: readonly string[] = [];
+
 /**
- * The rows that currently belong to a service: its instances, their nodes with node checks, and the checks of the
- * instances. A batch may add an instance on a node that the subscriber does not have, or remove the last one. The rows
+ * The rows that currently belong to a service: its instances and those of its gateways, their nodes with node checks, and
+ * the checks of the instances.
+ *
+ * A batch may add an instance on a node that the subscriber does not have, or remove the last one. The rows
  * of the node are then added or removed as well, without deltas of their own.
  *
  * Additions are handled at once and removals at the end of the batch, so that an instance that is deleted together with
  * its node and checks is handled completely.
  */
 export class ServiceMembership {
+  readonly gateways: GatewayMembership;
   private readonly service: string;
   /** node → ids of its instances, in lower case. */
   private readonly members = new Map<string, Set<string>>();
 
   constructor(service: string, tables: ReadTables) {
     this.service = service.toLowerCase();
+    this.gateways = new GatewayMembership(this.service, tables);
     for (const instance of tables.services.named(service)) this.add(instance);
-    for (const instance of tables.services.connectFor(service)) this.add(instance);
+    for (const instance of tables.services.connectFor(service, this.gateways.all)) this.add(instance);
   }
 
   next(tables: ReadTables, deltas: readonly Delta[]): Delta[] {
     const out: Delta[] = [];
     const left: ServiceInstance[] = [];
-    for (const delta of deltas) this.onDelta(tables, delta, out, left);
+    let changedGateways: readonly string[] = NO_NAMES;
+    for (const delta of deltas) {
+      if (delta.table !== 'entries') this.onDelta(tables, delta, out, left);
+      else changedGateways = changedGateways.concat(this.gateways.onEntry(tables, delta, out));
+    }
+    // Their instances come or go without changes of their own.
+    for (const gateway of changedGateways)
+      for (const delta of puts('services', tables.services.named(gateway))) this.onDelta(tables, delta, out, left);
     for (const instance of left) this.drop(tables, instance, out);
     return out;
   }
@@ -51,7 +65,7 @@ export class ServiceMembership {
     out: Delta[],
     left: ServiceInstance[],
   ): void {
-    if (delta.op === 'put' && isInstanceOf(this.service, delta.row)) {
+    if (delta.op === 'put' && this.belongs(delta.row)) {
       if (!this.members.has(delta.row.node.toLowerCase())) out.push(...hostRows(tables, delta.row.node));
       if (!this.has(delta.row)) out.push(...puts('checks', tables.checks.ofInstance(delta.row.node, delta.row.id)));
       this.add(delta.row);
@@ -81,7 +95,7 @@ export class ServiceMembership {
    */
   private drop(tables: ReadTables, instance: ServiceInstance, out: Delta[]): void {
     const now = tables.services.get(instance.node, instance.id);
-    if (now && isInstanceOf(this.service, now)) return;
+    if (now && this.belongs(now)) return;
     const node = instance.node.toLowerCase();
     const ids = this.members.get(node);
     if (!ids?.delete(instance.id.toLowerCase())) return;
@@ -96,6 +110,10 @@ export class ServiceMembership {
       if (delta.table === 'checks' && isCheckNamed(this.service, delta.row)) continue;
       out.push({ table: delta.table, op: 'delete', row: delta.row } as Delta);
     }
+  }
+
+  private belongs(instance: ServiceInstance): boolean {
+    return isInstanceOf(this.service, instance) || this.gateways.has(instance.service);
   }
 
   private has(instance: ServiceInstance): boolean {

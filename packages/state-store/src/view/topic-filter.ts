@@ -27,9 +27,13 @@ export class TopicFilter {
     const rows = this.rowsOf(tables, deltas);
     if (rows.length === 0) return rows;
     for (const delta of deltas) {
-      if (delta.table === 'indexes' && isIndexOf(this.topic, delta.row.name)) rows.push(delta);
+      if (delta.table === 'indexes' && this.hasIndex(delta.row.name)) rows.push(delta);
     }
     return rows;
+  }
+
+  private hasIndex(name: string): boolean {
+    return isIndexOf(this.topic, name) || this.membership?.gateways.hasIndex(name) === true;
   }
 
   private rowsOf(tables: ReadTables, deltas: readonly Delta[]): Delta[] {

@@ -1,5 +1,7 @@
 import type { Topic } from '@tribune/protocol';
+import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
 import { allRows } from '../snapshot/chunks';
+import { serviceIndexName } from '../tables/indexes';
 import type { ReadTables, Tables } from '../tables/tables';
 import type { Delta, Rows, TableName } from './delta';
 import { indexNamesOf, isIndexOf } from './topics';
@@ -60,7 +62,14 @@ function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {
 
 /** A row may be included twice: a native instance, and a check by its name. A replica stores it once. */
 function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
-  const instances = [...tables.services.named(service), ...tables.services.connectFor(service)];
+  const gateways = possibleGateways(tables, service);
+  const names = gateways.map(({ name }) => name);
+  yield* puts('entries', [...gateways, ...tables.entries.spellings(SERVICE_DEFAULTS, service)]);
+  yield* puts(
+    'indexes',
+    names.flatMap((name) => tables.indexes.find({ name: serviceIndexName(name), index: 0 }) ?? []),
+  );
+  const instances = [...tables.services.named(service), ...tables.services.connectFor(service, names)];
   for (const name of new Set(instances.map((instance) => instance.node.toLowerCase()))) {
     yield* hostRows(tables, name);
   }

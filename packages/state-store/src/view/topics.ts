@@ -7,6 +7,7 @@ import {
   RESTORED_INDEX,
   serviceIndexName,
 } from '../tables/indexes';
+import { SERVICE_DEFAULTS, TERMINATING_GATEWAY } from '../queries/linked-gateways';
 import { connectTarget } from '../tables/services';
 import type { Delta, TableName, TombstoneRow } from './delta';
 
@@ -68,7 +69,7 @@ function concerns(row: TombstoneRow, prefix: string): boolean {
   return row.key.startsWith(prefix) || (row.tree && prefix.startsWith(row.key));
 }
 
-/** Whether subscribers of this topic need this index row. Queries on the topic read no other. */
+/** Whether subscribers of this topic need this index row. Queries on the topic read no other, except those of the gateways to a service. */
 export function isIndexOf(topic: Topic, name: string): boolean {
   if (topic.kind === 'all') return true;
   if (topic.kind !== 'catalog') return indexNamesOf(topic).includes(name);
@@ -84,7 +85,7 @@ export function indexNamesOf(topic: Exclude<Topic, { kind: 'all' | 'catalog' }>)
     case 'node':
       return NODE_INDEXES;
     case 'service':
-      return [...NODE_INDEXES, EXTINCTION_INDEX, serviceIndexName(topic.service), connectIndexName(topic.service)];
+      return [...SERVICE_INDEXES, serviceIndexName(topic.service), connectIndexName(topic.service)];
     case 'kvPrefix':
       return ['kv', 'tombstones', RESTORED_INDEX];
     case 'entries':
@@ -101,6 +102,11 @@ const CATALOG_INDEXES: ReadonlySet<string> = new Set([
   RESTORED_INDEX,
 ]);
 const NODE_INDEXES: readonly string[] = ['nodes', 'services', 'checks', RESTORED_INDEX];
+const SERVICE_INDEXES: readonly string[] = [
+  ...NODE_INDEXES,
+  EXTINCTION_INDEX,
+  ...[TERMINATING_GATEWAY, SERVICE_DEFAULTS].map(entryIndexName),
+];
 
 /** Instances of the service, and those that accept Connect traffic for it. `service` is in lower case. */
 export function isInstanceOf(service: string, instance: ServiceInstance): boolean {

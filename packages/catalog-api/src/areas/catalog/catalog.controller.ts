@@ -83,7 +83,7 @@ export class CatalogController {
     const name = call.requiredTail('Missing service name');
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect };
     const selection = rowSelectionOf(call, selectorsOf(serviceNodeRecord), this.options);
-    const topics = topicsOfService(call, name);
+    const topics = topicsOfService(call, name, connect);
     return serveDiscovery(
       this.reads,
       call,

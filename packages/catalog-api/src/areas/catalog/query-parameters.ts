@@ -32,9 +32,19 @@ function localityIn({ query }: Call, agent: Pick<CatalogApiOptions, 'locality'>)
 const isMergeAsked = ({ query }: Call): boolean => query.size > 0 && query.has('merge-central-config');
 
 /** Topics that a read of one service needs. Sorting by distance also needs all coordinates. */
-export function topicsOfService(call: Call, service: string): readonly Topic[] {
-  const topics: readonly Topic[] = call.query.get('near') === '' ? [{ kind: 'service', service }] : CATALOG;
+export function topicsOfService(call: Call, service: string, connect = false): readonly Topic[] {
+  const topics = instanceTopics(service, { connect, isSorted: call.query.get('near') !== '' });
   return isMergeAsked(call) ? [...topics, ...ENTRY_TOPICS] : topics;
+}
+
+/** The entries of the gateways to a service are in its own topic, not in the catalog. */
+export function instanceTopics(
+  service: string,
+  { connect, isSorted }: { readonly connect: boolean; readonly isSorted: boolean },
+): readonly Topic[] {
+  const own = { kind: 'service', service } as const;
+  if (!isSorted) return [own];
+  return connect ? [...CATALOG, own] : CATALOG;
 }
 
 /** Topics that a read of the services of a node needs. */

@@ -60,7 +60,7 @@ export class HealthController {
     const name = call.requiredTail('Missing service name');
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect, passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
-    const topics = topicsOfService(call, name);
+    const topics = topicsOfService(call, name, connect);
     return serveDiscovery(
       this.reads,
       call,

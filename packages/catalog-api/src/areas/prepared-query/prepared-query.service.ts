@@ -17,6 +17,7 @@ import { protectionHeaders } from '../health/health.service';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
 import { isTemplate, preparedQueryJson } from './definition';
+import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
 import { QueryFailover, type Located } from './failover';
 import { conflictOf, findQuery, stored, type StoredQuery } from './lookup';
@@ -184,16 +185,15 @@ export class PreparedQueryService {
     const { fence, random, peers } = this;
     const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
       execution.limit > 0 ? all.slice(0, execution.limit) : all;
+    const connect = service.Connect || execution.connect;
     if (service.Peer !== '') {
-      const connect = service.Connect || execution.connect;
       const imported = await peers.instances(service.Peer, { service: service.Service, connect }, caller);
       const selected = selectImported(imported, service, random);
       return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected) };
     }
     const { authorizer } = await caller.grant();
     const wanted = execution.near || service.Near;
-    const topics: readonly Topic[] =
-      wanted === '' ? [{ kind: 'service', service: service.Service }] : [{ kind: 'catalog' }];
+    const topics = instanceTopics(service.Service, { connect, isSorted: wanted !== '' });
     const { value } = await fence.read(topics, isStale, async (all) => {
       const tables = authorizer.isUnlimited ? all : new VisibleTables(all, authorizer);
       const near = this.nodeOf(tables, wanted, execution);

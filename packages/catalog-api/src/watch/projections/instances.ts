@@ -1,8 +1,23 @@
 import type { Authorizer } from '@tribune/acl';
 import type { CheckServiceNode, ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
-import { connectTarget, instanceHealth, serviceHealth, type Delta } from '@tribune/state-store';
+import {
+  changesEntry,
+  connectTarget,
+  connectWatch,
+  instanceHealth,
+  isDefaultsOf,
+  isPlainInstance,
+  linkedGateways,
+  mayLeadTo,
+  rowBefore,
+  serviceHealth,
+  type Delta,
+  type EntryRow,
+  type ReadTables,
+} from '@tribune/state-store';
 import { PastRows } from '../past-rows';
+import type { RevisionChanges } from '../recent-changes';
 import { ROW_BYTES, visibleTo, type Projection } from './projection';
 
 /** The instances of a service with their nodes and checks. With `connect`, those that accept its Connect traffic. */
@@ -11,17 +26,49 @@ export function instanceProjection(
   connect: boolean,
   rules: Authorizer,
 ): Projection<CheckServiceNode, InstanceKey> {
+  if (connect) return connectProjection(service, rules);
   const name = service.toLowerCase();
-  const isReadable = !connect || rules.allows('service', 'read', service);
   return {
     topics: [{ kind: 'service', service }],
-    watch: [`${connect ? 'connect' : 'service'}/${name}`],
-    items: (tables) => serviceHealth(visibleTo(rules, tables), service, { connect }).value,
-    ...instanceChanges(
-      rules,
-      (one) => isReadable && (connect ? connectTarget(one) : one.service)?.toLowerCase() === name,
-    ),
+    watch: [`service/${name}`],
+    items: (tables) => serviceHealth(visibleTo(rules, tables), service).value,
+    ...instanceChanges(rules, () => (one) => one.service.toLowerCase() === name),
   };
+}
+
+function connectProjection(service: string, rules: Authorizer): Projection<CheckServiceNode, InstanceKey> {
+  const name = service.toLowerCase();
+  const isReadable = rules.allows('service', 'read', service);
+  return {
+    topics: [{ kind: 'service', service }],
+    watch: (tables) => connectWatch(service, linkedGateways(tables, service)),
+    items: (tables) => serviceHealth(visibleTo(rules, tables), service, { connect: true }).value,
+    needsSnapshot: (tables, revisions) => isReadable && changesGateways(service, tables, revisions),
+    ...instanceChanges(rules, (tables) => {
+      const { names } = linkedGateways(tables, service);
+      return (one) =>
+        isReadable && (connectTarget(one)?.toLowerCase() === name || names.includes(one.service.toLowerCase()));
+    }),
+  };
+}
+
+/** Whether one of these revisions can have changed which terminating gateways lead to the service. */
+function changesGateways(service: string, tables: ReadTables, revisions: readonly RevisionChanges[]): boolean {
+  const { hasWildcard } = linkedGateways(tables, service);
+  const decides = (row: EntryRow): boolean => mayLeadTo(row, service) || (hasWildcard && isDefaultsOf(row, service));
+  if (revisions.some(({ deltas }) => deltas.some((delta) => changesEntry(delta, decides)))) return true;
+  if (!hasWildcard) return false;
+  const rows = new PastRows(tables, revisions);
+  const isPlain = tables.services.hasPlain(service);
+  const isNamed = (one: ServiceInstance | undefined): boolean => one?.service.toLowerCase() === service.toLowerCase();
+  for (const { deltas } of revisions) {
+    const isTouched = deltas.some(
+      (delta) => delta.table === 'services' && (isNamed(delta.row) || isNamed(rowBefore(delta))),
+    );
+    if (isTouched && rows.someInstance(service, isPlainInstance) !== isPlain) return true;
+    rows.apply(deltas);
+  }
+  return false;
 }
 
 /** All instances of a kind, such as `mesh-gateway`. It looks at every instance of the catalog. */
@@ -34,22 +81,23 @@ export function kindProjection(kind: string, rules: Authorizer): Projection<Chec
       const tables = visibleTo(rules, given);
       return [...tables.services.rows()].filter(isOfKind).flatMap((one) => instanceHealth(tables, one) ?? []);
     },
-    ...instanceChanges(rules, isOfKind),
+    ...instanceChanges(rules, () => isOfKind),
   };
 }
 
 function instanceChanges(
   rules: Authorizer,
-  isChosen: (one: ServiceInstance) => boolean,
+  choose: (tables: ReadTables) => (one: ServiceInstance) => boolean,
 ): Pick<Projection<CheckServiceNode, InstanceKey>, 'bytesOf' | 'changes'> {
-  const isMember = (one: ServiceInstance | undefined): one is ServiceInstance =>
-    one !== undefined &&
-    isChosen(one) &&
-    rules.allows('node', 'read', one.node) &&
-    rules.allows('service', 'read', one.service);
   return {
     bytesOf: ({ checks }) => checks.reduce((sum, check) => sum + ROW_BYTES + check.output.length, 2 * ROW_BYTES),
     *changes(tables, revisions) {
+      const isChosen = choose(tables);
+      const isMember = (one: ServiceInstance | undefined): one is ServiceInstance =>
+        one !== undefined &&
+        isChosen(one) &&
+        rules.allows('node', 'read', one.node) &&
+        rules.allows('service', 'read', one.service);
       const rows = new PastRows(tables, revisions);
       for (const { revision, deltas } of revisions) {
         const touched = new Map<string, InstanceKey>();

@@ -11,13 +11,15 @@ import type { RevisionChanges } from '../recent-changes';
 export interface Projection<Item, Key> {
   /** Topics that a partial view must have for it. */
   readonly topics: readonly Topic[];
-  /** It can only change when one of these does. */
-  readonly watch: readonly WatchKey[];
+  /** It can only change when one of these does. They can depend on the state. */
+  readonly watch: readonly WatchKey[] | ((tables: ReadTables) => readonly WatchKey[]);
   /** Where the journal has its changes, if each of them is enough by itself. */
   readonly past?: Pick<JournalQuery, 'kinds' | 'subject'>;
   /** Estimated memory. */
   bytesOf(item: Item): number;
   items(tables: ReadTables): readonly Item[];
+  /** Whether `changes` cannot tell what these revisions did, so that watchers get a snapshot. @default never */
+  needsSnapshot?(tables: ReadTables, revisions: readonly RevisionChanges[]): boolean;
   /** What each revision has changed; nothing for most. `tables` is the state after the last one. */
   changes(tables: ReadTables, revisions: readonly RevisionChanges[]): Iterable<Change<Item, Key>>;
 }

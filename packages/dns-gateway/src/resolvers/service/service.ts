@@ -25,7 +25,7 @@ export function resolveService(
   return answerWith(context.catalog.instances(service), service, tag, { question, port, context, resolveName, depth });
 }
 
-/** `<service>.connect`: the proxies and Connect-native instances of the service. */
+/** `<service>.connect`: the proxies, Connect-native instances and terminating gateways of the service. */
 export function resolveConnect(
   question: DomainQuestion,
   service: string,

@@ -1,7 +1,7 @@
 import type { ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { encodeCommand, StateMachine, TopicFilter, topicKey, type Command, type Delta } from '@tribune/state-store';
-import { candidateTopics } from './topic-candidates';
+import { candidateTopics, EVERY_SERVICE } from './topic-candidates';
 
 const instance = (id: string, service: string, given: Partial<ServiceInstance> = {}) => ({
   ...{ id, service, kind: '', tags: null, address: '', port: 1, taggedAddresses: null, meta: null },
@@ -40,6 +40,12 @@ const HISTORY: readonly Command[] = [
   { type: 'deregister', node: 'n3' },
   { type: 'deregister', node: 'n1' },
   { type: 'entry-set', kind: 'color', name: 'red', value: '{}' },
+  { type: 'entry-set', kind: 'terminating-gateway', name: 'Exit', value: '{"Services":[{"Name":"Web"}]}' },
+  register('n4', { service: instance('exit', 'exit', { kind: 'terminating-gateway' }) }),
+  register('n4', { checks: [check('n4', 'disk', '', '', 'warning')] }),
+  { type: 'entry-set', kind: 'terminating-gateway', name: 'Exit', value: '{"Services":[{"Name":"db"}]}' },
+  { type: 'entry-set', kind: 'service-defaults', name: 'db', value: '{}' },
+  { type: 'deregister', node: 'n4' },
 ];
 
 const TOPICS: readonly Topic[] = [
@@ -78,4 +84,18 @@ describe('the candidate topics of a command', () => {
     ).deltas;
     expect([...candidateTopics(machine.view.tables, deltas)].sort()).toEqual(['catalog', 'node/n', 'service/a']);
   });
+});
+
+test('a change of a gateway with a wildcard concerns every service, and that of another service does not', () => {
+  const machine = new StateMachine();
+  const commands: readonly Command[] = [
+    { type: 'entry-set', kind: 'terminating-gateway', name: 'exit', value: '{"Services":[{"Name":"*"}]}' },
+    register('n1', { service: instance('exit', 'exit', { kind: 'terminating-gateway' }) }),
+    register('n2', { service: instance('web', 'web') }),
+  ];
+  const concernsAll = commands.map((command, i) => {
+    const { deltas } = machine.apply(i + 1, encodeCommand(command));
+    return candidateTopics(machine.view.tables, deltas).has(EVERY_SERVICE);
+  });
+  expect(concernsAll).toEqual([true, true, false]);
 });

@@ -1,5 +1,16 @@
-import { connectTarget, type Delta, type ReadTables } from '@tribune/state-store';
+import {
+  connectTarget,
+  SERVICE_DEFAULTS,
+  servicesBehind,
+  TERMINATING_GATEWAY,
+  type Delta,
+  type EntryRow,
+  type ReadTables,
+} from '@tribune/state-store';
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
+
+/** Among the candidates, it stands for the topics of all services: a gateway with `*` has changed. */
+export const EVERY_SERVICE = 'service/*';
 
 /**
  * The keys of topics that a command may concern: a superset, computed from the rows alone, so that a change of one
@@ -9,6 +20,10 @@ import type { HealthCheck, ServiceInstance } from '@tribune/model';
 export function candidateTopics(tables: ReadTables, deltas: readonly Delta[]): Set<string> {
   const keys = new Set<string>();
   for (const delta of deltas) addCandidates(tables, delta, keys);
+  if (!keys.has('catalog')) return keys;
+  // The instances of a terminating gateway belong to the services behind it, too.
+  for (const gateway of tables.entries.ofKind(TERMINATING_GATEWAY))
+    if (keys.has(`service/${gateway.name.toLowerCase()}`)) addEntry(gateway, keys);
   return keys;
 }
 
@@ -36,10 +51,17 @@ function addCandidates(tables: ReadTables, delta: Delta, keys: Set<string>): voi
       return;
     case 'entries':
       keys.add(`entries/${delta.row.kind}`);
+      addEntry(delta.row, keys);
+      if (delta.op === 'put' && delta.before) addEntry(delta.before, keys);
       return;
     default:
       return;
   }
+}
+
+function addEntry(row: EntryRow, keys: Set<string>): void {
+  if (row.kind === SERVICE_DEFAULTS) keys.add(`service/${row.name.toLowerCase()}`);
+  if (row.kind === TERMINATING_GATEWAY) for (const name of servicesBehind(row)) keys.add(`service/${name}`);
 }
 
 /** A node's row and checks belong to each service that has an instance on it. */

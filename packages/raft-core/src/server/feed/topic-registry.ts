@@ -1,5 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type Delta } from '@tribune/state-store';
+import { EVERY_SERVICE } from './topic-candidates';
 
 /** Selects the deltas of a topic. Called at most once per command, while the tables have exactly that revision. */
 export interface TopicSelector {
@@ -9,7 +10,7 @@ export interface TopicSelector {
 /** What the registry needs from the state machine. */
 export interface TopicSource {
   selector(topic: Topic): TopicSelector;
-  /** Keys of all topics that the deltas may concern, except KV prefixes. */
+  /** Keys of all topics that the deltas may concern, except KV prefixes. {@link EVERY_SERVICE} can be among them. */
   candidates(deltas: readonly Delta[]): Iterable<string>;
 }
 
@@ -106,8 +107,13 @@ export class TopicRegistry<Subscriber> {
     return tracked;
   }
 
+  private serviceKeys(): readonly string[] {
+    return [...this.tracked].filter(([, { topic }]) => topic.kind === 'service').map(([key]) => key);
+  }
+
   private *candidates(deltas: readonly Delta[]): Generator<[string, TrackedTopic<Subscriber>]> {
-    for (const key of this.source.candidates(deltas)) {
+    const keys = [...this.source.candidates(deltas)];
+    for (const key of keys.includes(EVERY_SERVICE) ? new Set([...keys, ...this.serviceKeys()]) : keys) {
       const tracked = this.tracked.get(key);
       if (tracked) yield [key, tracked];
     }

@@ -1,0 +1,74 @@
+import { CONSUL_SERVICE_NAME } from '@tribune/model';
+import type { ReadTables } from '../tables/tables';
+import type { Delta, EntryRow } from '../view/delta';
+
+export const TERMINATING_GATEWAY = 'terminating-gateway';
+export const SERVICE_DEFAULTS = 'service-defaults';
+const WILDCARD = '*';
+
+/** The terminating gateways through which the mesh reaches a service. */
+export interface LinkedGateways {
+  /** In lower case. */
+  readonly names: readonly string[];
+  /** A gateway has `*`: the instances of the service, and its defaults, decide whether it is among them. */
+  readonly hasWildcard: boolean;
+}
+
+const NONE: LinkedGateways = { names: [], hasWildcard: false };
+
+export function linkedGateways(tables: ReadTables, service: string): LinkedGateways {
+  const gateways = possibleGateways(tables, service);
+  if (gateways.length === 0) return NONE;
+  const naming = gateways.filter((gateway) => servicesBehind(gateway).has(service.toLowerCase()));
+  const hasWildcard = naming.length < gateways.length;
+  const linked = hasWildcard && fitsWildcard(tables, service) ? gateways : naming;
+  return { names: linked.map(({ name }) => name.toLowerCase()), hasWildcard };
+}
+
+/** The entries of the gateways that name the service, or `*`. */
+export const possibleGateways = ({ entries }: ReadTables, service: string): readonly EntryRow[] =>
+  entries.ofKind(TERMINATING_GATEWAY).filter((row) => mayLeadTo(row, service));
+
+export function mayLeadTo(row: EntryRow, service: string): boolean {
+  if (row.kind !== TERMINATING_GATEWAY) return false;
+  const services = servicesBehind(row);
+  return services.has(service.toLowerCase()) || services.has(WILDCARD);
+}
+
+export const isDefaultsOf = (row: EntryRow, service: string): boolean =>
+  row.kind === SERVICE_DEFAULTS && row.name.toLowerCase() === service.toLowerCase();
+
+/** Whether an entry fits before this change of it, or after it. */
+export const changesEntry = (delta: Delta, fits: (row: EntryRow) => boolean): boolean =>
+  delta.table === 'entries' && (fits(delta.row) || (delta.op === 'put' && !!delta.before && fits(delta.before)));
+
+/** `*` stands for the services that do not speak for themselves in the mesh, and for destinations outside of the catalog. */
+function fitsWildcard({ services, entries }: ReadTables, service: string): boolean {
+  if (service !== CONSUL_SERVICE_NAME && services.hasPlain(service)) return true;
+  const defaults = entries.named(SERVICE_DEFAULTS, service);
+  return defaults !== undefined && Boolean(membersOf(defaults.value)['Destination']);
+}
+
+/** Entries that are not valid here cannot be refused any more. */
+function namedServices(value: string): readonly string[] {
+  const services = membersOf(value)['Services'];
+  return Array.isArray(services) ? services.map((one: { readonly Name?: unknown } | null) => String(one?.Name)) : [];
+}
+
+function membersOf(value: string): Readonly<Record<string, unknown>> {
+  try {
+    return (JSON.parse(value) as Record<string, unknown> | null) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** Rows are replaced when they change, so each is parsed once. */
+const parsed = new WeakMap<EntryRow, ReadonlySet<string>>();
+
+/** The names in the entry of a gateway, in lower case. */
+export function servicesBehind(gateway: EntryRow): ReadonlySet<string> {
+  let names = parsed.get(gateway);
+  if (!names) parsed.set(gateway, (names = new Set(namedServices(gateway.value).map((name) => name.toLowerCase()))));
+  return names;
+}
