@@ -110,6 +110,17 @@ describe('a damaged log', () => {
     120_000,
   );
 
+  it.each([0, 0.5])('a table that LevelDB was writing when the process ended is no damage: %d of it', async (share) => {
+    const image = await killedImage({ compacted: true });
+    const [name] = (await readdir(join(image, 'log'))).filter((file) => file.endsWith('.ldb'));
+    const table = await readFile(join(image, 'log', name!));
+    await writeFile(join(image, 'log', '000099.ldb'), table.subarray(0, share * table.length));
+    const log = store(image);
+    expect(await log.open()).toMatchObject({ lastIndex: LAST, missingUpTo: undefined, damage: undefined });
+    expect(await log.read(21, LAST, 1e9)).toEqual(entries(21, LAST, 4));
+    await log.close();
+  });
+
   it('a flipped byte in the newest batch is detected, although LevelDB drops the batch silently', async () => {
     const image = await killedImage();
     const [name] = (await readdir(join(image, 'log'))).filter((file) => file.endsWith('.log'));

@@ -9,6 +9,8 @@
 import { open, readdir, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '@tribune/platform/crc32c';
+import { tablesInUse } from './level-manifest';
+import { LevelReader } from './level-reader';
 
 const FOOTER_BYTES = 48;
 const TRAILER_BYTES = 5;
@@ -20,10 +22,15 @@ interface BlockHandle {
   readonly size: number;
 }
 
-/** The first damaged table in a LevelDB folder, if there is one. */
+/**
+ * The first damaged table in a LevelDB folder, if there is one. A process that ends while LevelDB writes a table leaves half of it.
+ * That is no damage: the manifest does not name it yet, its entries are still in the older files, and LevelDB deletes it.
+ */
 export async function findDamagedTable(directory: string): Promise<string | undefined> {
   const names = await readdir(directory).catch(() => [] as string[]);
+  const inUse = await tablesInUse(directory);
   for (const name of names.filter((name) => /\.(ldb|sst)$/.test(name))) {
+    if (inUse && !inUse.has(parseInt(name, 10))) continue;
     if (!(await isSound(join(directory, name)))) return name;
   }
   return undefined;
@@ -36,8 +43,8 @@ async function isSound(path: string): Promise<boolean> {
     if (size < FOOTER_BYTES) return false;
     const footer = await take(file, size - FOOTER_BYTES, FOOTER_BYTES);
     if (!footer.subarray(FOOTER_BYTES - MAGIC.byteLength).equals(MAGIC)) return false;
-    const reader = new Reader(footer);
-    const handles = [reader.handle(), reader.handle()];
+    const reader = new LevelReader(footer);
+    const handles = [handleIn(reader), handleIn(reader)];
     const index = await validBlock(file, handles[1]!, size);
     const meta = await validBlock(file, handles[0]!, size);
     if (!index || !meta) return false;
@@ -66,43 +73,17 @@ async function validBlock(
 /** The values of an index block: one handle per data block. */
 function* handlesIn(index: Buffer): Iterable<BlockHandle> {
   const restarts = index.readUInt32LE(index.byteLength - 4);
-  const reader = new Reader(index.subarray(0, index.byteLength - 4 * (restarts + 1)));
+  const reader = new LevelReader(index.subarray(0, index.byteLength - 4 * (restarts + 1)));
   while (!reader.isAtEnd) {
     reader.varint();
     const keyBytes = reader.varint();
     reader.varint();
     reader.skip(keyBytes);
-    yield reader.handle();
+    yield handleIn(reader);
   }
 }
 
-class Reader {
-  private at = 0;
-
-  constructor(private readonly bytes: Buffer) {}
-
-  get isAtEnd(): boolean {
-    return this.at >= this.bytes.byteLength;
-  }
-
-  skip(count: number): void {
-    this.at += count;
-  }
-
-  handle(): BlockHandle {
-    return { offset: this.varint(), size: this.varint() };
-  }
-
-  /** Sizes and offsets stay below 2^53: the multiplication is exact. */
-  varint(): number {
-    let value = 0;
-    for (let factor = 1; ; factor *= 128) {
-      const byte = this.bytes.readUInt8(this.at++);
-      value += (byte & 127) * factor;
-      if (byte < 128) return value;
-    }
-  }
-}
+const handleIn = (reader: LevelReader): BlockHandle => ({ offset: reader.varint(), size: reader.varint() });
 
 async function take(file: FileHandle, offset: number, count: number): Promise<Buffer> {
   const bytes = Buffer.alloc(count);
