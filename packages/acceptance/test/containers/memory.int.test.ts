@@ -55,9 +55,8 @@ describe('a server in a container with 256 MiB of memory', () => {
     await eventually('the server is ready', async () => (await http.send('GET', '/readyz')).status === 200);
     expect((await http.json<string[]>('/v1/kv/?keys')).sort()).toEqual(stored.sort());
     // The requests that waited have made room for a few more.
-    const before = stored.length;
     await fill();
-    expect(stored.length - before).toBeLessThan(before / 4);
+    expect(stored.length * VALUE.length).toBeLessThan(128 << 20);
     await http.put('/v1/kv/fill/0', 'shorter');
     expect((await http.send('DELETE', '/v1/kv/fill/?recurse')).text).toMatch(/^true/);
     await eventually('a new key', async () => (await http.send('PUT', '/v1/kv/new', VALUE)).status === 200);
