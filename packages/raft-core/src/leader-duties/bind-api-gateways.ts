@@ -1,6 +1,6 @@
 import type * as ConfigEntryModule from '@tribune/config-entry';
 import { eventLoopTurns, sleep, SLICE_MS } from '@tribune/platform';
-import { frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { frozenTables, type EntryRow } from '@tribune/state-store';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 
@@ -32,13 +32,12 @@ export class BindApiGateways extends RetriedDuty {
   /** Ends with the term, or when a write fails. */
   protected async attempt(isOver: () => boolean): Promise<string | undefined> {
     while (!isOver()) {
-      const tables = frozenTables(this.duty.view.tables);
-      const isNeeded = KINDS.some((kind) => tables.entries.ofKind(kind).length > 0);
+      const isNeeded = KINDS.some((kind) => this.duty.view.tables.entries.ofKind(kind).length > 0);
       // Loaded only when there are gateways, to keep the start fast.
       const rules = isNeeded ? (require('@tribune/config-entry') as typeof ConfigEntryModule) : undefined;
       // Its own writes are changes too, so the result is checked once more.
       const change = this.nextChange(rules?.API_GATEWAY_KINDS ?? KINDS);
-      const reason = rules && (await this.bind(rules, tables, isOver));
+      const reason = rules && (await this.bind(rules, isOver));
       if (reason !== undefined) return reason;
       await sleep(this.duty.clock, GATHER_MS);
       await change;
@@ -62,10 +61,11 @@ export class BindApiGateways extends RetriedDuty {
 
   private async bind(
     { bindApiGateways, entriesIn, textOf }: typeof ConfigEntryModule,
-    { entries }: ReadTables,
     isOver: () => boolean,
   ): Promise<string | undefined> {
-    const { clock } = this.duty;
+    const { clock, view } = this.duty;
+    // Only for this round: a copy keeps every row in memory that is changed or deleted meanwhile.
+    const { entries } = frozenTables(view.tables);
     let startMs = clock.monotonicMs();
     for (const { kind, name, entry } of bindApiGateways(entriesIn(entries), new Date(clock.wallMs()).toISOString())) {
       if (isOver()) return undefined;
