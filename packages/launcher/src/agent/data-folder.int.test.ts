@@ -10,7 +10,10 @@ let parent: string;
 beforeEach(() => (parent = mkdtempSync(join(tmpdir(), 'folder-'))));
 afterEach(() => rmSync(parent, { recursive: true }));
 const openAs = (config: Partial<AgentConfig>, seed = 7) =>
-  openDataFolder({ nodeId: '', pieces: { here: ['raft-core'] }, ...config } as AgentConfig, seededRandom(seed));
+  openDataFolder(
+    { nodeId: '', importsConsulState: true, pieces: { here: ['raft-core'] }, ...config } as AgentConfig,
+    seededRandom(seed),
+  );
 const open = (dataDir: string, nodeId = '') => openAs({ dataDir, nodeId });
 
 test('creates the folder and a node id, and keeps both', () => {
