@@ -30,6 +30,18 @@ describe('the replicated state', () => {
     expect([state.machine.revision, state.feed.revision]).toEqual([5, 5]);
   });
 
+  it('does not pause a snapshot again once the log has outrun it', async () => {
+    const state = new ReplicatedState(clock);
+    const large = 'x'.repeat(1 << 20);
+    for (let index = 1; index <= 30; index++) state.apply(index, set(`k${index}`, large));
+    const { chunks } = state.snapshot();
+    for (let index = 31; index <= 56; index++) state.apply(index, set('later', large));
+    // Nobody advances the clock: a pause would never end.
+    let bytes = 0;
+    for await (const chunk of chunks) bytes += chunk.length;
+    expect(bytes).toBeGreaterThan(30 << 20);
+  });
+
   it('takes a snapshot without later writes, and restores it on another server', async () => {
     const state = new ReplicatedState(clock);
     state.apply(1, set('a', '1'));

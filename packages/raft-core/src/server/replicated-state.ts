@@ -1,4 +1,4 @@
-import { sleep, type Clock } from '@tribune/platform';
+import { sleep, SLICE_MS, type Clock } from '@tribune/platform';
 import type { Journal } from '@tribune/journal';
 import { differences, frozenTables, StateMachine, stampTimeMs, type Outcome } from '@tribune/state-store';
 import type { StateMachine as RaftStateMachine } from '../node/state-machine';
@@ -102,6 +102,8 @@ async function* inBackground(
   loggedBytes: () => number,
 ): AsyncGenerator<Uint8Array> {
   const iterator = chunks[Symbol.iterator]();
+  let isUrgent = false;
+  let turnMs = 0;
   for (let bytes = 0; ;) {
     const startedMs = clock.monotonicMs();
     const next = iterator.next();
@@ -109,8 +111,11 @@ async function* inBackground(
     const tookMs = clock.monotonicMs() - startedMs;
     yield next.value;
     bytes += next.value.length;
-    if (loggedBytes() > Math.max(bytes, LOG_GROWTH_BYTES)) await new Promise(setImmediate);
-    else await sleep(clock, Math.min(tookMs * PAUSE_FACTOR, PAUSE_MAX_MS));
+    // For good: a log that no longer grows may be full, with writes that wait for this snapshot.
+    isUrgent ||= loggedBytes() > Math.max(bytes, LOG_GROWTH_BYTES);
+    if (isUrgent && (turnMs += tookMs) < SLICE_MS) continue;
+    turnMs = 0;
+    await (isUrgent ? new Promise(setImmediate) : sleep(clock, Math.min(tookMs * PAUSE_FACTOR, PAUSE_MAX_MS)));
   }
 }
 
