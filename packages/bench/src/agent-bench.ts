@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
-import { median, printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
+import { printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
 import { LoadTools } from './agents/load-tools';
 import { prepare, workloads } from './agents/workloads';
+import { median } from './measure';
 
 const USAGE = `One server of each program on this machine, measured in turn. Prints a Markdown table of medians.
   --bin COMMAND       Tribune; default: the build of this repository. "bare": the floor of Node, for kv and watch

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
-import { figure, median, printCells, printHead, TRIBUNE } from './agents/comparison';
+import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 import { LoadTools, type Load } from './agents/load-tools';
 import { prepare } from './agents/workloads';
-import { cpuSeconds } from './measure';
+import { cpuSeconds, median } from './measure';
 
 const USAGE = `One server with 1, 2 and 3 instances of catalog-api and dns-gateway: requests for each second of processor time. In parentheses
 stands the share of the agent's own process, which further instances do not relieve.

@@ -12,6 +12,8 @@ export function cpuSeconds(pid: number): number {
   return (Number(utime) + Number(stime)) / TICKS_PER_SECOND;
 }
 
+export const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
+
 /** Keeps every latency, so that percentiles are exact. 8 bytes each: a minute at 50,000 per second is 24 MB. */
 export class Latencies {
   private values = new Float64Array(1 << 16);

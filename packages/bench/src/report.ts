@@ -1,19 +1,17 @@
 import type { Turn } from './load/proposers';
+import { median } from './measure';
 
 /** The median of each field over all runs. */
 export function medianTurn(turns: readonly Turn[]): Turn {
-  const median = (field: keyof Turn): number => {
-    const sorted = turns.map((turn) => turn[field]).sort((a, b) => a - b);
-    return sorted[sorted.length >> 1]!;
-  };
+  const of = (field: keyof Turn): number => median(turns.map((turn) => turn[field]));
   return {
-    writes: median('writes'),
-    perSecond: median('perSecond'),
-    p50Ms: median('p50Ms'),
-    p99Ms: median('p99Ms'),
-    cpuUs: median('cpuUs'),
-    leaderCpuUs: median('leaderCpuUs'),
-    generatorCpuUs: median('generatorCpuUs'),
+    writes: of('writes'),
+    perSecond: of('perSecond'),
+    p50Ms: of('p50Ms'),
+    p99Ms: of('p99Ms'),
+    cpuUs: of('cpuUs'),
+    leaderCpuUs: of('leaderCpuUs'),
+    generatorCpuUs: of('generatorCpuUs'),
   };
 }
 

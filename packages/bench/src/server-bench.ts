@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AgentUnderTest } from './agents/agent';
-import { median, printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
+import { printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
 import { LoadTools } from './agents/load-tools';
+import { median } from './measure';
 
 const USAGE = `Three servers and a client agent of each program: at rest, and under writes. Prints a Markdown table.
   --bin COMMAND       Tribune; default: the build of this repository. "bare": the floor of Node

@@ -7,8 +7,6 @@ const BARE_SERVER = `${process.execPath} ${join(__dirname, '../floor/bare-server
 
 export const programOf = (option: string): string => (option === 'bare' ? BARE_SERVER : option);
 
-export const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
-
 export const figure = (value: number): string => (value >= 100 ? value.toFixed(0) : value.toFixed(1));
 
 export const printCells = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
