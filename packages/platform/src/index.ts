@@ -3,7 +3,7 @@
  * `assert`, `CodedError` and `seededRandom` from here.
  * @packageDocumentation
  */
-export { sleep, systemClock, type Clock, type Timer } from './clock/clock';
+export { sleep, systemClock, untilBeat, type Clock, type Timer } from './clock/clock';
 export { Stopwatch } from './clock/stopwatch';
 export { timeLimit, withTimeLimit } from './clock/time-limit';
 export { firstEvent } from './event-loop/first-event';
@@ -70,16 +70,18 @@ export { jsonLine, textLine } from './logger/log-line';
 export {
   LATENCY_BUCKETS,
   Metrics,
+  type Count,
   type Counter,
   type Gauge,
   type Histogram,
   type Latencies,
   type Latency,
   type Observations,
+  type Tallies,
   type Tally,
 } from './metrics/metrics';
 export { withinMemory } from './memory/memory-limit';
-export { collectGarbage } from './memory/collect-garbage';
+export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
 export { processMemory } from './memory/process-memory';
 export { RecentLatency } from './metrics/recent-latency';
 export { mergedReadings } from './metrics/merged-readings';

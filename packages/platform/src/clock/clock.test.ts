@@ -1,4 +1,4 @@
-import { sleep, systemClock } from './clock';
+import { sleep, systemClock, untilBeat } from './clock';
 
 describe('the system clock', () => {
   it('does not run a timer of a month at once', async () => {
@@ -25,4 +25,13 @@ describe('the system clock', () => {
     abort.abort();
     await expect(asleep).resolves.toBeUndefined();
   });
+});
+
+it.each([
+  [0, 1_000],
+  [1_003, 997],
+  [1_499, 501],
+  [1_999.5, 1_000.5],
+])('at %d ms, the next beat of a second is in %d ms', (nowMs, delayMs) => {
+  expect(untilBeat({ monotonicMs: () => nowMs }, 1_000)).toBe(delayMs);
 });

@@ -30,6 +30,15 @@ export const systemClock: Clock = {
 const NODE_TIMER_MS_MAX = 2 ** 31 - 1;
 
 /**
+ * Milliseconds until the next multiple of `intervalMs`, and at least half of it. Regular work that waits for this long wakes the
+ * process together with other such work: waking costs more than most of it.
+ */
+export function untilBeat(clock: Pick<Clock, 'monotonicMs'>, intervalMs: number): number {
+  const nowMs = clock.monotonicMs();
+  return Math.round(nowMs / intervalMs + 1) * intervalMs - nowMs;
+}
+
+/**
  * Resolves after `delayMs`, or at once when `signal` aborts (it never rejects: callers look at the signal).
  *
  * @param follow subscribes to what ends the sleep early: it gets a function to call later, and returns one that unsubscribes

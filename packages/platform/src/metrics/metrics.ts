@@ -2,12 +2,13 @@ import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
 import { Latencies, Latency } from './latency';
 import type { MetricReading } from './reading';
+import { Tallies, type Count } from './tallies';
 import { Tally } from './tally';
 
 const SHARES: readonly number[] = Array.from({ length: 20 }, (_, step) => (step + 1) / 20);
 
 export type { Counter, Gauge, Histogram };
-export type { Tally };
+export type { Count, Tallies, Tally };
 export { LATENCY_BUCKETS, type Latencies, type Latency, type Observations } from './latency';
 
 /**
@@ -63,6 +64,11 @@ export class Metrics {
   /** A counter that costs nothing but an addition. */
   tally(name: string, help: string): Tally {
     return this.existing<Tally>(name) ?? new Tally(name, help, this.registry);
+  }
+
+  /** The same with labels. */
+  tallies<L extends string>(name: string, help: string): Tallies<L> {
+    return this.existing<Tallies<L>>(name) ?? new Tallies(name, help, this.registry);
   }
 
   histogram<L extends string = never>(

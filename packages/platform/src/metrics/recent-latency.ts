@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../clock/clock';
+import { untilBeat, type Clock, type Timer } from '../clock/clock';
 import { quantileOf } from './distribution';
 import { LATENCY_BUCKETS, type Latency } from './latency';
 
@@ -38,7 +38,7 @@ export class RecentLatency {
   }
 
   private arm(): void {
-    this.timer = this.clock.setTimer(NOTE_MS, () => {
+    this.timer = this.clock.setTimer(untilBeat(this.clock, NOTE_MS), () => {
       this.notes = [...this.notes, this.latency.observed()].slice(-PERIOD_MS / NOTE_MS);
       this.arm();
     });
