@@ -1,4 +1,4 @@
-import { LATENCY_BUCKETS, type Metrics } from '@tribune/platform';
+import type { Latencies, Metrics, Tallies } from '@tribune/platform';
 
 interface Count<L extends string> {
   inc(labels: Record<L, string>, value?: number): void;
@@ -8,21 +8,17 @@ interface Level<L extends string> {
   set(labels: Record<L, string>, value: number): void;
 }
 
-interface Distribution<L extends string> {
-  observe(labels: Record<L, string>, value: number): void;
-}
-
 export interface GossipMetrics {
   readonly members: Level<'pool' | 'status'>;
   readonly healthScore: Level<'pool'>;
   readonly broadcastsQueued: Level<'pool'>;
-  readonly packetsSent: Count<'pool'>;
-  readonly packetsReceived: Count<'pool'>;
-  readonly bytesSent: Count<'pool' | 'transport'>;
-  readonly bytesReceived: Count<'pool' | 'transport'>;
+  readonly packetsSent: Tallies<'pool'>;
+  readonly packetsReceived: Tallies<'pool'>;
+  readonly bytesSent: Tallies<'pool' | 'transport'>;
+  readonly bytesReceived: Tallies<'pool' | 'transport'>;
   readonly malformed: Count<'pool' | 'transport'>;
   readonly ignored: Count<'pool' | 'reason'>;
-  readonly probeRoundTrip: Distribution<'pool'>;
+  readonly probeRoundTrip: Latencies<'pool'>;
   readonly probeFailures: Count<'pool'>;
   readonly suspicions: Count<'pool'>;
   readonly refutations: Count<'pool'>;
@@ -40,10 +36,10 @@ export function gossipMetrics(metrics: Metrics): GossipMetrics {
     broadcastsQueued: metrics.gauge('tribune_gossip_broadcasts_queued_count', 'Broadcasts waiting to be sent', [
       'pool',
     ]),
-    packetsSent: metrics.counter('tribune_gossip_packets_sent_total', 'UDP packets sent', ['pool']),
-    packetsReceived: metrics.counter('tribune_gossip_packets_received_total', 'UDP packets received', ['pool']),
-    bytesSent: metrics.counter('tribune_gossip_sent_bytes_total', 'Bytes sent', ['pool', 'transport']),
-    bytesReceived: metrics.counter('tribune_gossip_received_bytes_total', 'Bytes received', ['pool', 'transport']),
+    packetsSent: metrics.tallies('tribune_gossip_packets_sent_total', 'UDP packets sent'),
+    packetsReceived: metrics.tallies('tribune_gossip_packets_received_total', 'UDP packets received'),
+    bytesSent: metrics.tallies('tribune_gossip_sent_bytes_total', 'Bytes sent'),
+    bytesReceived: metrics.tallies('tribune_gossip_received_bytes_total', 'Bytes received'),
     malformed: metrics.counter('tribune_gossip_malformed_total', 'Inputs dropped because they are malformed', [
       'pool',
       'transport',
@@ -53,11 +49,9 @@ export function gossipMetrics(metrics: Metrics): GossipMetrics {
       'Inputs dropped because of a limit or because they are for another member',
       ['pool', 'reason'],
     ),
-    probeRoundTrip: metrics.histogram(
+    probeRoundTrip: metrics.latencies(
       'tribune_gossip_probe_round_trip_seconds',
       'Round trip of answered direct probes',
-      LATENCY_BUCKETS,
-      ['pool'],
     ),
     probeFailures: metrics.counter('tribune_gossip_probe_failures_total', 'Probes without any answer', ['pool']),
     suspicions: metrics.counter('tribune_gossip_suspicions_total', 'Members that became suspect', ['pool']),

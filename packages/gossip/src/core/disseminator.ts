@@ -42,6 +42,7 @@ export class Disseminator {
 
   /** Sends `messages` and fills the packet up with pending broadcasts. */
   send(to: Endpoint, messages: readonly Message[], record?: MemberRecord): void {
+    if (!this.hasBroadcasts()) return this.emit(to, messages, record);
     const used = messages.reduce((sum, message) => sum + COMPOUND_ENTRY_BYTES + this.context.measure(message), 0);
     const extra = this.takeBroadcasts(this.capacity() - used);
     this.emit(to, [...messages, ...extra], record);

@@ -7,7 +7,7 @@ import type { MemberChange } from '../serf/serf-members';
 export function logFact(fact: Fact, pool: string, logger: Logger, metrics: GossipMetrics): void {
   switch (fact.kind) {
     case 'probed':
-      return metrics.probeRoundTrip.observe({ pool }, fact.rttMs / 1000);
+      return metrics.probeRoundTrip.of({ pool }).observe(fact.rttMs / 1000);
     case 'probeFailed':
       metrics.probeFailures.inc({ pool });
       return logger.debug('probe failed', { node: fact.node });

@@ -3,6 +3,7 @@ import { join as joinPath } from 'node:path';
 import {
   messageOf,
   Networks,
+  untilBeat,
   type Clock,
   type Logger,
   type Metrics,
@@ -384,6 +385,7 @@ export class Gossip implements MembershipApi, Startable {
   private recordLevels(): void {
     if (this.stopping.signal.aborted) return;
     for (const { node } of this.pools) node.recordLevels();
-    this.collaborators.clock.setTimer(LEVELS_INTERVAL_MS, () => this.recordLevels());
+    const { clock } = this.collaborators;
+    clock.setTimer(untilBeat(clock, LEVELS_INTERVAL_MS), () => this.recordLevels());
   }
 }

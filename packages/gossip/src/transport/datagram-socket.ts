@@ -1,14 +1,20 @@
-import { createSocket, type Socket } from 'node:dgram';
+import { createSocket, type Socket, type SocketOptions } from 'node:dgram';
+import { lookup } from 'node:dns';
 import { once } from 'node:events';
-import { isIPv4 } from 'node:net';
+import { isIP, isIPv4 } from 'node:net';
 import type { Endpoint } from '../core/messages';
 
 /** memberlist's default: enough for the bursts of a few thousand members between two turns of the event loop. */
 const RECEIVE_BUFFER_BYTES = 2 * 1024 * 1024;
 
+/** Node's own lookup takes a further step of the event loop for each packet, also for an address. */
+const numericFirst: SocketOptions['lookup'] = (host, family, done) =>
+  isIP(host) ? done(null, host, isIP(host)) : lookup(host, family, done);
+
 /** UDP on one address; a socket on `::` serves IPv4 as well. */
 export class DatagramSocket {
   private readonly socket: Socket;
+  private readonly isIPv4: boolean;
   private isOpen = false;
 
   constructor(
@@ -16,13 +22,15 @@ export class DatagramSocket {
     received: (packet: Buffer, from: Endpoint) => void,
     private readonly failed: (error: Error) => void,
   ) {
-    this.socket = createSocket({ type: isIPv4(address) ? 'udp4' : 'udp6' });
+    this.isIPv4 = isIPv4(address);
+    this.socket = createSocket({ type: this.isIPv4 ? 'udp4' : 'udp6', lookup: numericFirst });
     this.socket.on('message', (packet, from) => received(packet, { host: plainHost(from.address), port: from.port }));
   }
 
   async open(port: number): Promise<void> {
+    const listening = once(this.socket, 'listening');
     this.socket.bind({ address: this.address, port, exclusive: true });
-    await once(this.socket, 'listening');
+    await listening;
     this.isOpen = true;
     this.socket.on('error', this.failed);
     this.enlargeBuffer();
@@ -42,7 +50,7 @@ export class DatagramSocket {
   }
 
   private reachable(host: string): string {
-    return isIPv4(host) && !isIPv4(this.address) ? `::ffff:${host}` : host;
+    return !this.isIPv4 && isIPv4(host) ? `::ffff:${host}` : host;
   }
 
   private enlargeBuffer(): void {

@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { Count } from '@tribune/platform';
 import type { Endpoint, Message, Ping, StateExchange } from '../core/messages';
 import type { StreamPingOutcome } from '../core/prober';
 import type { Packet } from '../core/ready';
@@ -47,6 +48,8 @@ export interface TransportHandlers {
   malformed(error: unknown, from: Endpoint): void;
 }
 
+type Traffic = Readonly<Record<'packets' | 'udpBytes' | 'tcpBytes', Count>>;
+
 /** How many ports to try when the system selects one for TCP that is in use for UDP. */
 const BIND_ATTEMPTS = 10;
 
@@ -56,6 +59,8 @@ export class PoolTransport {
   private streams: StreamServer | undefined;
   private packets: PacketCodec;
   private readonly farPackets: PacketStreams | undefined;
+  private readonly sent: Traffic;
+  private readonly received: Traffic;
   private boundPort = 0;
   private read = 0;
   private readonly stopped = new AbortController();
@@ -66,7 +71,10 @@ export class PoolTransport {
     private readonly metrics: GossipMetrics,
   ) {
     this.packets = this.packetCodec(options.port);
-    const lost = (): void => metrics.ignored.inc({ pool: options.pool, reason: 'unreachable' });
+    const { pool } = options;
+    this.sent = trafficOf(pool, metrics.packetsSent, metrics.bytesSent);
+    this.received = trafficOf(pool, metrics.packetsReceived, metrics.bytesReceived);
+    const lost = (): void => metrics.ignored.inc({ pool, reason: 'unreachable' });
     this.farPackets = options.far && new PacketStreams(options.far, lost);
   }
 
@@ -103,9 +111,8 @@ export class PoolTransport {
 
   send({ to, messages, checksum }: Packet): void {
     const bytes = this.packets.encode(messages, checksum);
-    const { pool } = this.options;
-    this.metrics.packetsSent.inc({ pool });
-    this.metrics.bytesSent.inc({ pool, transport: 'udp' }, bytes.length);
+    this.sent.packets.count++;
+    this.sent.udpBytes.count += bytes.length;
     if (this.isFar(to)) this.farPackets!.send(to.name!, bytes);
     else this.datagrams?.send(bytes, to);
   }
@@ -189,8 +196,8 @@ export class PoolTransport {
   private packetReceived(packet: Buffer, from: Endpoint): void {
     const { pool } = this.options;
     this.read += 1;
-    this.metrics.packetsReceived.inc({ pool });
-    this.metrics.bytesReceived.inc({ pool, transport: 'udp' }, packet.length);
+    this.received.packets.count++;
+    this.received.udpBytes.count += packet.length;
     const malformed = (error: unknown): void => {
       this.metrics.malformed.inc({ pool, transport: 'udp' });
       this.handlers.malformed(error, from);
@@ -204,7 +211,7 @@ export class PoolTransport {
   }
 
   private async streamReceived(bytes: Buffer, from: Endpoint): Promise<Buffer | undefined> {
-    this.metrics.bytesReceived.inc({ pool: this.options.pool, transport: 'tcp' }, bytes.length);
+    this.received.tcpBytes.count += bytes.length;
     const body = await inTurns(decryptStreamMessage(bytes, this.options));
     switch (body[0]) {
       case MessageType.pushPull:
@@ -234,18 +241,18 @@ export class PoolTransport {
   }
 
   private async call(to: Endpoint, body: Buffer, timeoutMs: number): Promise<Buffer> {
-    const { label, pool } = this.options;
+    const { label } = this.options;
     const { signal } = this.stopped;
     // Only the side that opens a stream sends the label header; the label is authenticated both ways.
     const request = Buffer.concat([labelHeader(label), this.wrap(body)]);
     const answer = await callStream({ to, open: () => this.dial(to), request, timeoutMs, signal });
-    this.metrics.bytesReceived.inc({ pool, transport: 'tcp' }, answer.length);
+    this.received.tcpBytes.count += answer.length;
     return inTurns(decryptStreamMessage(answer, this.options));
   }
 
   private wrap(body: Buffer): Buffer {
     const bytes = encryptStream(body, this.options);
-    this.metrics.bytesSent.inc({ pool: this.options.pool, transport: 'tcp' }, bytes.length);
+    this.sent.tcpBytes.count += bytes.length;
     return bytes;
   }
 
@@ -253,3 +260,13 @@ export class PoolTransport {
     return inTurns(decodeExchange(body, this.boundPort));
   }
 }
+
+const trafficOf = (
+  pool: string,
+  packets: GossipMetrics['packetsSent'],
+  bytes: GossipMetrics['bytesSent'],
+): Traffic => ({
+  packets: packets.of({ pool }),
+  udpBytes: bytes.of({ pool, transport: 'udp' }),
+  tcpBytes: bytes.of({ pool, transport: 'tcp' }),
+});
