@@ -29,10 +29,10 @@ afterEach(() => jest.restoreAllMocks());
 
 describe('a bug in the shell or the disk is detected', () => {
   const planted: readonly [string, ShellBugs, number][] = [
-    ['the vote is not persisted', { forgetsVote: true }, 34],
+    ['the vote is not persisted', { forgetsVote: true }, 102],
     ['the term is not persisted', { forgetsTerm: true, forgetsVote: true }, 1],
-    ['replaced entries reappear after a restart', { keepsReplacedSuffix: true }, 6],
-    ['responses are sent before the write is durable', { acknowledgesBeforeSync: true }, 2],
+    ['replaced entries reappear after a restart', { keepsReplacedSuffix: true }, 18],
+    ['responses are sent before the write is durable', { acknowledgesBeforeSync: true }, 3],
     ['a write counts as durable when it begins', { reportsDurableEarly: true }, 1],
   ];
   it.each(planted)('%s', (_name, bugs, seed) => expect(findWithin(bugs, harsh, seed)).toBeInstanceOf(Error));
@@ -57,7 +57,7 @@ describe('a bug in the core is detected', () => {
     jest.spyOn(ReadIndexQueue.prototype, 'confirm').mockImplementation(function (this: ReadIndexQueue, from, token) {
       return original.call(this, from, token, () => true);
     });
-    expect(findWithin({}, harsh, 264)).toBeInstanceOf(Error);
+    expect(findWithin({}, harsh, 3831)).toBeInstanceOf(Error);
   });
 
   it('treats sent entries as acknowledged', () => {

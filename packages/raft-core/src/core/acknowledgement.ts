@@ -15,7 +15,7 @@ export function onAppendAccepted(state: RaftState, { from, matchIndex }: AppendA
   follower.heard();
   if (follower.isForeign) return;
   if (matchIndex > state.log.lastIndex) return reportForeign(state, from, follower, matchIndex);
-  if (!follower.accepted(matchIndex)) return;
+  if (!follower.accepted(matchIndex, state.nowMs)) return;
   maybeCommit(state);
   // The follower may be the target of a transfer and may have caught up now.
   if (state.leadership) maybeAskSuccessor(state);
@@ -46,13 +46,15 @@ function reportForeign(state: RaftState, id: ServerId, follower: Progress, commi
   state.facts.push({ kind: 'followerIsForeign', id, commitIndex });
 }
 
-export function onHeartbeatResponse(state: RaftState, { from, readToken, recoveryId }: HeartbeatResponse): void {
+export function onHeartbeatResponse(state: RaftState, response: HeartbeatResponse): void {
+  const { from, readToken, recoveryId, canRest = false } = response;
   const leadership = state.leadership;
   const follower = leadership?.progress.get(from);
   if (!leadership || !follower) return;
   onRecoveryId(state, follower, recoveryId);
   follower.heard();
   follower.resume();
+  follower.canRest = canRest;
   if (!follower.isFullMember) return;
   probeIfLagging(state, from, follower);
   countForRecoveries(state, from, readToken);

@@ -6,9 +6,13 @@ export interface RaftConfig {
   /** Shortest election timeout; each timeout is random in [1, 2) times this. */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
+  /** How long the clocks of servers without work stand still between two heartbeats (R25). 0 or absent: they never do. */
+  readonly restTicks?: number;
   /** Size limit of one append message, which carries at least one entry. */
   readonly appendBytesMax: number;
   readonly inflightAppendsMax: number;
+  /** A follower that has answered an append in less gets small ones only one at a time (R18). 0 or absent: none does. */
+  readonly nearMs?: number;
   /** Bytes proposed but not applied; above the limit proposals are refused (R17). */
   readonly uncommittedBytesMax: number;
   /** Size limit of one write to the log. Bounds how long encoding it blocks the event loop. */

@@ -1,6 +1,7 @@
 import { assert } from '@tribune/platform';
 import { awaitsLeader, logMatches, recoveryAnswered } from './log-recovery';
 import type { Append, Entry, Heartbeat, InstallSnapshot, LogIndex, ServerId } from './message';
+import { joinRest } from './rest';
 import type { RaftState } from './state';
 
 /** Only the leader of a term sends these messages, and there is only one (election safety). */
@@ -20,14 +21,14 @@ export function onAppend(state: RaftState, message: Append): void {
   const { previous, entries } = message;
   if (previous.index < log.commitIndex) {
     // A late message, or a new leader. Committed entries agree with every leader.
-    return accept(state, message.from, log.commitIndex);
+    return message.isNotice ? undefined : accept(state, message.from, log.commitIndex);
   }
   if (!log.has(previous)) return reject(state, message);
   appendEntries(state, entries);
   const matchIndex = previous.index + entries.length;
   // Only up to where this message confirms the log: later entries may conflict with the leader's (R14).
   state.commitTo(Math.min(message.commitIndex, matchIndex));
-  accept(state, message.from, matchIndex);
+  if (!message.isNotice) accept(state, message.from, matchIndex);
 }
 
 export function onHeartbeat(state: RaftState, message: Heartbeat): void {
@@ -35,8 +36,10 @@ export function onHeartbeat(state: RaftState, message: Heartbeat): void {
   // Until the log is restored, entries below this index may be missing.
   if (!state.recovery) state.commitTo(Math.min(message.commitIndex, state.log.lastIndex));
   else if (message.recovery) recoveryAnswered(state, message.from, message.recovery.id, message.recovery.upTo);
+  joinRest(state, message.restTicks);
   const recoveryId = state.recovery?.id ?? 0;
-  state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId });
+  const canRest = Boolean(state.config.restTicks);
+  state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId, canRest });
 }
 
 /** The snapshot was received, verified and made durable. */

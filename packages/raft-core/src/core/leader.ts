@@ -5,6 +5,7 @@ import type { Entry, EntryKind } from './message';
 import { Progress } from './progress';
 import { hasQuorum } from './quorum';
 import { broadcastHeartbeat } from './replication';
+import { beginRest } from './rest';
 import type { RaftState } from './state';
 import { tickTransfer } from './transfer';
 
@@ -57,7 +58,7 @@ export function tickLeader(state: RaftState): void {
   }
   if (++leadership.quorumElapsed >= state.electionTicks && !keepsQuorum(state)) return;
   tickTransfer(state);
-  if (++leadership.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state);
+  if (++leadership.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state, beginRest(state));
 }
 
 /** R5: a leader that gets no responses from a quorum steps down, since it could not commit anything. */

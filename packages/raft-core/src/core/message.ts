@@ -64,6 +64,8 @@ export interface Append extends Envelope {
   readonly previous: LogPosition;
   readonly entries: readonly Entry[];
   readonly commitIndex: LogIndex;
+  /** It has no entries and only tells the commit index: a follower that accepts it does not answer. */
+  readonly isNotice?: boolean;
 }
 
 /** The follower's log equals the leader's up to `matchIndex`, durably. */
@@ -86,6 +88,8 @@ export interface Heartbeat extends Envelope {
   readonly readToken: number;
   /** Answers the recovery request with this id: the log must be restored up to this index. */
   readonly recovery?: { readonly id: number; readonly upTo: LogIndex };
+  /** The leader's clock stands still for this time, see `rest.ts`. */
+  readonly restTicks?: number;
 }
 
 export interface HeartbeatResponse extends Envelope {
@@ -93,6 +97,8 @@ export interface HeartbeatResponse extends Envelope {
   readonly readToken: number;
   /** Not 0 while the sender recovers its log, see `log-recovery.ts`. */
   readonly recoveryId: number;
+  /** Absent from servers that know no rest. */
+  readonly canRest?: boolean;
 }
 
 /** Announces a snapshot that was received, verified and synced. The data is sent on a separate stream. */

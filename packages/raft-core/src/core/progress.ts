@@ -28,6 +28,8 @@ export class Progress {
   recentlyActive = false;
   /** Ticks of the leader since the last answer. */
   silentTicks = 0;
+  /** It has said that it understands a rest (R25). */
+  canRest = false;
   /** Entries that are no longer in memory are being read from disk for this follower. */
   loading = false;
   /** `followerRegressed` was reported. */
@@ -38,6 +40,10 @@ export class Progress {
   isForeign = false;
   /** A removed server still receives the log for this many ticks; undefined for a member. */
   removedTicks: number | undefined;
+  /** The shortest time from an append to its answer. */
+  fastestAnswerMs = Infinity;
+  /** When the window last ceased to be empty. */
+  private sentMs = 0;
   private probeSent = false;
   private snapshotIndex: LogIndex = 0;
   /** Last index of each unanswered append, ascending. */
@@ -50,6 +56,10 @@ export class Progress {
 
   get windowIsFull(): boolean {
     return this.inflight.length >= this.inflightMax;
+  }
+
+  get awaitsAnswer(): boolean {
+    return this.inflight.length > 0;
   }
 
   /** No append of any kind may be sent now. */
@@ -68,20 +78,23 @@ export class Progress {
   }
 
   /** An append with `count` entries from `nextIndex` was sent. */
-  sent(count: number, commitIndex: LogIndex): void {
+  sent(count: number, commitIndex: LogIndex, nowMs = 0): void {
     assert(!this.isPaused, 'nothing is sent to a paused follower');
     this.sentCommitIndex = Math.max(this.sentCommitIndex, commitIndex);
     if (this.state === 'probe') {
       this.probeSent = true;
     } else if (count > 0) {
       assert(!this.windowIsFull, 'the in-flight window is bounded');
+      if (!this.awaitsAnswer) this.sentMs = nowMs;
       this.nextIndex += count;
       this.inflight.push(this.nextIndex - 1);
     }
   }
 
   /** The follower has everything up to `index` on disk. False for an outdated answer. */
-  accepted(index: LogIndex): boolean {
+  accepted(index: LogIndex, nowMs = Infinity): boolean {
+    if (index >= (this.inflight[0] ?? Infinity))
+      this.fastestAnswerMs = Math.min(this.fastestAnswerMs, nowMs - this.sentMs);
     this.releaseUpTo(index);
     const isNewer = index > this.matchIndex;
     this.matchIndex = Math.max(this.matchIndex, index);

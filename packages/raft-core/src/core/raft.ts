@@ -87,6 +87,13 @@ export class Raft {
     return (electionElapsed < electionTicks ? electionTicks : electionTimeout) - electionElapsed;
   }
 
+  /** Ticks that are to be left out from now on (R25). Each rest is told once. */
+  takeRest(): number {
+    const { restTicks } = this.state;
+    this.state.restTicks = 0;
+    return restTicks;
+  }
+
   get appliedIndex(): LogIndex {
     return this.state.log.appliedIndex;
   }

@@ -5,6 +5,9 @@ import type { Entry, ServerId } from './message';
 import type { Progress } from './progress';
 import type { RaftState } from './state';
 
+/** From either on, appends are sent without waiting for answers. */
+const GATHERED = { entries: 256, bytes: 128 << 10 };
+
 /**
  * Sends every follower what it can receive now. Called once per turn, so that all proposals of the turn are sent
  * together.
@@ -18,7 +21,7 @@ export function replicate(state: RaftState): void {
 /** Sends one append if that is useful and allowed; true when another one may follow at once. */
 function sendAppend(state: RaftState, id: ServerId, follower: Progress): boolean {
   const { log } = state;
-  if (follower.isPaused || follower.loading || !follower.isFullMember) return false;
+  if (follower.isPaused || follower.loading || !follower.isFullMember || gathers(state, follower)) return false;
   const isProbe = follower.state === 'probe';
   const announces = isProbe || follower.sentCommitIndex < Math.min(log.commitIndex, follower.nextIndex - 1);
   const hasMore = follower.nextIndex <= log.lastIndex && !follower.windowIsFull;
@@ -33,16 +36,26 @@ function sendAppend(state: RaftState, id: ServerId, follower: Progress): boolean
     requestLoad(state, id, follower);
     return false;
   }
-  send(state, id, follower, entries ?? []);
+  send(state, id, follower, entries ?? [], !isProbe && !hasMore);
   return !isProbe && follower.nextIndex <= log.lastIndex && !follower.windowIsFull;
 }
 
-function send(state: RaftState, to: ServerId, follower: Progress, entries: readonly Entry[]): void {
+/**
+ * R18: a few entries for a near follower wait until it has answered those before. It syncs one batch at a time, so they would wait
+ * there too, and each message costs more than all its entries.
+ */
+function gathers({ log, leadership, config }: RaftState, follower: Progress): boolean {
+  const waiting = log.lastIndex + 1 - follower.nextIndex;
+  const areFew = waiting > 0 && waiting < GATHERED.entries && leadership!.uncommittedBytes < GATHERED.bytes;
+  return areFew && follower.awaitsAnswer && follower.fastestAnswerMs < (config.nearMs ?? 0);
+}
+
+function send(state: RaftState, to: ServerId, follower: Progress, entries: readonly Entry[], isNotice = false): void {
   const index = follower.nextIndex - 1;
   const previous = { index, term: state.log.termAt(index)! };
   const { commitIndex } = state.log;
-  state.send({ type: 'append', to, previous, entries, commitIndex });
-  follower.sent(entries.length, Math.min(commitIndex, index + entries.length));
+  state.send({ type: 'append', to, previous, entries, commitIndex, isNotice });
+  follower.sent(entries.length, Math.min(commitIndex, index + entries.length), state.nowMs);
 }
 
 function requestLoad(state: RaftState, id: ServerId, follower: Progress): void {
@@ -80,7 +93,7 @@ export function probeIfLagging(state: RaftState, id: ServerId, follower: Progres
   else send(state, id, follower, []);
 }
 
-export function broadcastHeartbeat(state: RaftState): void {
+export function broadcastHeartbeat(state: RaftState, restTicks = 0): void {
   const { progress, reads } = state.leadership!;
   state.leadership!.heartbeatElapsed = 0;
   if ((state.leaseMs > 0 || hasOpenRecovery(state)) && hasCommittedInTerm(state))
@@ -89,6 +102,6 @@ export function broadcastHeartbeat(state: RaftState): void {
     const commitIndex = Math.min(follower.matchIndex, state.log.commitIndex);
     const { id, upTo } = follower.recovery ?? {};
     const recovery = id !== undefined && upTo !== undefined ? { id, upTo } : undefined;
-    state.send({ type: 'heartbeat', to, commitIndex, readToken: reads.token, recovery });
+    state.send({ type: 'heartbeat', to, commitIndex, readToken: reads.token, recovery, restTicks });
   }
 }

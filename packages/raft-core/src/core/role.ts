@@ -25,6 +25,8 @@ export class Leadership {
   transfer: Transfer | undefined;
   heartbeatElapsed = 0;
   quorumElapsed = 0;
+  /** Entries and rounds of reads, counted at the last regular heartbeat (R25). */
+  work = 0;
   /** Of entries proposed in this term and not yet applied (R17). */
   uncommittedBytes = 0;
   /** When the heartbeat that confirmed the current lease was sent (R8); undefined without a lease. */

@@ -36,7 +36,9 @@ export class RaftState {
   private readonly backoff: ElectionBackoff;
   /** Ticks since a message of a leader or the start of this server, which may have confirmed a lease before (R8). */
   leaderSilentTicks = 0;
-  /** Last known monotonic time. Used for leases only. */
+  /** A rest that has begun, until the clock is told (R25). */
+  restTicks = 0;
+  /** Last known monotonic time. For leases, and to tell near followers. */
   nowMs = 0;
   /** Fast elections that remain after the leader's connection closed (R24). */
   fastElections = 0;

@@ -26,8 +26,11 @@ export function raftConfigOf(options: RaftNodeOptions): RaftConfig {
     electionTicks,
     // Not multiplied: rarer ones would make healthy servers look unhealthy (`last_contact_threshold`).
     heartbeatTicks: options.heartbeatTicks,
+    // A lease needs every heartbeat.
+    restTicks: options.readLeases ? 0 : options.restTicks,
     appendBytesMax,
     inflightAppendsMax,
+    nearMs: 5,
     uncommittedBytesMax,
     // Checksums run at about 1 GB/s: a batch is encoded in a few milliseconds.
     persistBytesMax: 4 * MEBIBYTE,

@@ -89,7 +89,9 @@ export class DriveLoop {
     this.turnIsScheduled = false;
     if (!this.isRunning) return;
     const { clock } = this.collaborators;
-    const deadline = clock.monotonicMs() + TURN_BUDGET_MS;
+    const nowMs = clock.monotonicMs();
+    const deadline = nowMs + TURN_BUDGET_MS;
+    this.core.timeIs(nowMs);
     this.workers.turnBegins();
     try {
       for (let ready = this.core.ready(); ready && this.isRunning; ready = this.core.ready()) {

@@ -13,6 +13,8 @@ export interface RaftNodeOptions {
   readonly electionTicks: number;
   /** Interval of the leader's heartbeats. Default 10 ticks = 100 ms: at least four per election timeout. */
   readonly heartbeatTicks: number;
+  /** What servers without work add to the time between heartbeats, and to their timeouts (R25). Default 30. */
+  readonly restTicks: number;
   /** Multiplies the election timeout, as Consul's `raft_multiplier` (1–10). Default 1. */
   readonly multiplier: number;
   /**
@@ -63,6 +65,7 @@ const raftNodeDefaults: Omit<RaftNodeOptions, 'id' | 'address'> = {
   tickMs: 10,
   electionTicks: 40,
   heartbeatTicks: 10,
+  restTicks: 30,
   multiplier: 1,
   snapshotThreshold: 16_384,
   trailingLogs: 10240,
@@ -104,7 +107,7 @@ export function validateOptions(options: RaftNodeOptions): readonly string[] {
   if (options.id === '') problems.push('id is empty');
   for (const [field, value] of Object.entries(options)) {
     if (typeof value !== 'number') continue;
-    const minimum = ['trailingLogs', 'trailingBytes', 'freeBytesMin'].includes(field) ? 0 : 1;
+    const minimum = ['restTicks', 'trailingLogs', 'trailingBytes', 'freeBytesMin'].includes(field) ? 0 : 1;
     if (!Number.isFinite(value) || value < minimum) problems.push(`${field} is ${value}, must be at least ${minimum}`);
   }
   if (options.electionTicks < 2 * options.heartbeatTicks) {

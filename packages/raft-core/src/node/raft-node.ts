@@ -100,7 +100,9 @@ export class RaftNode implements Startable {
     this.persists = new RecentLatency(metrics.persistSeconds, clock);
     const termLog = (this.termLog = new TermLog(id, clock));
     reporter.on((event) => termLog.observe(event));
-    const count: CountOutcomes = (outcome, count) => metrics.proposals.inc({ outcome }, count);
+    const applied = metrics.proposals.of({ outcome: 'applied' });
+    const count: CountOutcomes = (outcome, count) =>
+      void ((outcome === 'applied' ? applied : metrics.proposals.of({ outcome })).count += count);
     this.waiting = new PendingRequests(clock, 2 * tickMs * electionTicks * multiplier, count);
     this.loop = new DriveLoop({ clock, logger, nextTurn });
     this.snapshots = new Snapshots(this.options, { clock, snapshotStore, stateMachine, transport, logger });
@@ -155,7 +157,7 @@ export class RaftNode implements Startable {
     this.loop.begin(raft, this.workers());
     transport.attach({
       message: (message) => this.receive(message),
-      peerClosed: (id) => this.ticker.inTime(() => this.loop.input((raft) => raft.peerClosed(id))),
+      peerClosed: (id) => this.ticker.inTime(() => this.input((raft) => raft.peerClosed(id))),
       snapshotProgress: (header) => this.snapshots.intake.progress(header),
       snapshot: async (header, chunks) => this.receive(await this.snapshotWork.receive(header, chunks)),
     });
@@ -329,7 +331,7 @@ export class RaftNode implements Startable {
 
   private receive(message: Message): void {
     this.ticker.inTime(() =>
-      this.loop.input((raft) => {
+      this.input((raft) => {
         raft.step(message);
         if (message.from === raft.leaderId) this.leaderHeardMs = this.collaborators.clock.monotonicMs();
       }),
@@ -337,12 +339,20 @@ export class RaftNode implements Startable {
   }
 
   private tick(stalledMs: number): void {
-    const runsForMs = this.collaborators.clock.monotonicMs() - this.startedMs;
-    if (stalledMs > 0 && runsForMs > LOADING_MS) {
+    if (stalledMs > 0 && this.collaborators.clock.monotonicMs() - this.startedMs > LOADING_MS) {
       this.metrics.stalls.inc();
       this.logger.warn('event loop was blocked', { stalledMs: Math.round(stalledMs) });
     }
-    this.loop.input((raft) => raft.tick());
+    this.input((raft) => raft.tick());
+  }
+
+  /** An input that can begin or end a rest (R25). Without a leader every tick counts. */
+  private input(give: (raft: Raft) => void): void {
+    const { loop, ticker } = this;
+    if (!loop.isRunning) return;
+    loop.input(give);
+    ticker.rest(loop.core.takeRest());
+    if (loop.core.leaderId === undefined) ticker.resume();
   }
 
   /** Log and events first, then the requests that depend on them. */

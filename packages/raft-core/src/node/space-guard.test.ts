@@ -91,3 +91,17 @@ it('a server that starts on a full disk can delete the ballast file of its last 
   expect([guard.isNearlyFull, ballast.heldBytes, told]).toEqual([true, 0, ['released, 16 MiB free', 'short']]);
   await guard.stop();
 });
+
+it('looks less often while much is free, and every second again when it is not', async () => {
+  const { disk, guard, seconds } = world(100_000 * MIB);
+  await guard.start();
+  await seconds(15);
+  disk.free = 1000 * MIB;
+  await seconds(4);
+  expect(guard.availableBytes).toBe(100_000 * MIB);
+  await seconds(1);
+  disk.free = 100 * MIB;
+  await seconds(1);
+  expect(guard.isNearlyFull).toBe(true);
+  await guard.stop();
+});

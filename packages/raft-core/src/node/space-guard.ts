@@ -1,7 +1,9 @@
-import type { Clock, Timer } from '@tribune/platform';
+import { untilBeat, type Clock, type Timer } from '@tribune/platform';
 import type { Ballast } from '../storage/ballast';
 
 const CHECK_MS = 1000;
+/** With more to spare than a disk can be written with in that time, checks are rarer. */
+const AMPLE = { checkMs: 5_000, spareBytes: 8 * 2 ** 30 };
 /** While space is short, a leader tries to transfer leadership once in this many checks. */
 const TRANSFER_CHECKS = 10;
 /** Successive checks with enough space before the ballast file is written again, also after the start. */
@@ -66,7 +68,9 @@ export class SpaceGuard {
   }
 
   private arm(): void {
-    this.timer = this.collaborators.clock.setTimer(CHECK_MS, () => {
+    const { clock, ballast } = this.collaborators;
+    const isAmple = this.free > this.requiredBytes + AMPLE.spareBytes && ballast.heldBytes >= ballast.bytes;
+    this.timer = clock.setTimer(untilBeat(clock, isAmple ? AMPLE.checkMs : CHECK_MS), () => {
       void this.check().then(() => this.timer && this.arm());
     });
   }

@@ -19,7 +19,7 @@ const EARLY_MS = 1;
  */
 export class Ticker {
   private timer: Timer | undefined;
-  /** The time of the last tick that was delivered. */
+  /** The time of the last tick that was delivered; during a rest, its end. */
   private lastMs = 0;
   private dueMs = 0;
 
@@ -52,6 +52,16 @@ export class Ticker {
     this.arm();
   }
 
+  /** Leaves out so many ticks from now on (R25). For a tick or an input. */
+  rest(ticks: number): void {
+    if (ticks > 0) this.lastMs = this.clock.monotonicMs() + ticks * this.tickMs;
+  }
+
+  /** Ends a rest early. For a tick or an input. */
+  resume(): void {
+    this.lastMs = Math.min(this.lastMs, this.clock.monotonicMs());
+  }
+
   private get isStalled(): boolean {
     return this.clock.monotonicMs() - this.lastMs > STALL_TICKS * this.tickMs;
   }
@@ -77,6 +87,7 @@ export class Ticker {
 
   private catchUp(): void {
     const due = Math.floor((this.clock.monotonicMs() + EARLY_MS - this.lastMs) / this.tickMs);
+    if (due <= 0) return;
     this.lastMs += due * this.tickMs;
     for (let i = 0; i < due; i++) this.tick(0);
   }

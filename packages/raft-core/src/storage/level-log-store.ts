@@ -55,7 +55,7 @@ export class LevelLogStore implements LogStore {
   private lastLink: Link = noLink;
   private writeFailure: StorageError | undefined;
   /** Writes run one after another, as LevelDB's worker threads do not keep their order. */
-  private writing: Promise<unknown> = Promise.resolve();
+  private writing: Promise<unknown> | undefined;
 
   constructor(private readonly options: LevelLogStoreOptions) {
     this.headFile = new HeadFile(options.headFile ?? this.formerHeadFile);
@@ -123,7 +123,7 @@ export class LevelLogStore implements LogStore {
   }
 
   async close(): Promise<void> {
-    await this.writing.catch(() => undefined);
+    await this.writing;
     this.headFile.close();
     await this.database?.close();
     this.database = undefined;
@@ -133,7 +133,8 @@ export class LevelLogStore implements LogStore {
     const changes = this.changes();
     const base = reset ? { index: reset.index, term: reset.term } : this.head.base;
     const before = entries[0] ? entries[0].index - 1 : (reset?.index ?? this.lastIndex);
-    const previous = reset ? await this.removeAll(changes) : await this.endAt(before, changes);
+    const isAtEnd = !reset && before === this.lastIndex;
+    const previous = isAtEnd ? this.lastLink : await (reset ? this.removeAll(changes) : this.cutAfter(before, changes));
     const link = this.runs.write(entries, previous, (run) => changes.put(run));
     const last = entries.at(-1)?.index ?? before;
     await this.write(changes, {
@@ -158,10 +159,6 @@ export class LevelLogStore implements LogStore {
   private async removeAll(changes: LevelBatch): Promise<Link> {
     for (const first of await this.database!.startsFrom(0)) changes.remove(first);
     return noLink;
-  }
-
-  private async endAt(index: LogIndex, changes: LevelBatch): Promise<Link> {
-    return index === this.lastIndex ? this.lastLink : this.cutAfter(index, changes);
   }
 
   /** Makes `index` the last entry; a run that contains later ones is cut. Returns the link of that entry. */
@@ -194,8 +191,10 @@ export class LevelLogStore implements LogStore {
   }
 
   private exclusively(work: () => Promise<void>): Promise<void> {
-    const done = this.writing.then(work);
-    this.writing = done.catch(() => undefined);
+    // At once if possible: the disk then works while this turn applies entries.
+    const done = this.writing ? this.writing.then(work) : work();
+    const ended = (): void => void (this.writing === writing && (this.writing = undefined));
+    const writing = (this.writing = done.then(ended, ended));
     return done;
   }
 

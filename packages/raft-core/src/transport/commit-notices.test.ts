@@ -43,6 +43,17 @@ describe('CommitNotices', () => {
     expect(sent).toEqual([1, 2]);
   });
 
+  test.each([
+    ['replaces a delayed notice', true, 2, [1]],
+    ['with an earlier commit index does not', true, 1, [1, 2]],
+    ['does not replace a probe', false, 2, [1, 2]],
+  ])('a heartbeat %s', async (_, isNotice, told, expected) => {
+    for (const commitIndex of [1, 2]) commitNotices.offer({ ...append(commitIndex), isNotice });
+    commitNotices.told(told);
+    await clock.advance(100);
+    expect(sent).toEqual(expected);
+  });
+
   test('nothing is sent after the stop', async () => {
     commitNotices.offer(append(1));
     commitNotices.offer(append(2));

@@ -31,6 +31,11 @@ export class CommitNotices {
     this.timer ??= this.clock.setTimer(waitMs, () => this.due());
   }
 
+  /** A heartbeat has told the peer this commit index. */
+  told(commitIndex: number): void {
+    if (this.held?.isNotice && this.held.commitIndex <= commitIndex) this.held = undefined;
+  }
+
   close(): void {
     this.timer?.cancel();
     this.timer = undefined;

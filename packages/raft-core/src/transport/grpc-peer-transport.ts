@@ -99,6 +99,7 @@ export class GrpcPeerTransport implements PeerTransport {
     if (!this.isRunning) return;
     const peer = this.peers.get(message.to) ?? this.addPeer(message.to);
     peer.outage.sent();
+    if (message.type === 'heartbeat') peer.commitNotices.told(message.commitIndex);
     if (message.type === 'append') peer.commitNotices.offer(message);
     else peer.control.send(message);
   }

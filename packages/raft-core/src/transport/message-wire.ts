@@ -21,19 +21,22 @@ export function messageToWire(message: Message, form: EntriesForm = 'messages'):
     case 'voteResponse':
       return { from, to, term, voteResponse: message };
     case 'append': {
-      const { previous, commitIndex } = message;
-      return { from, to, term, append: { previous, commitIndex, ...entriesToWire(message.entries, form) } };
+      const { previous, commitIndex, isNotice } = message;
+      const { entries, packed } = entriesToWire(message.entries, form);
+      return { from, to, term, append: { previous, commitIndex, isNotice, entries, packed } };
     }
     case 'appendAccepted':
       return { from, to, term, appendAccepted: message };
     case 'appendRejected':
       return { from, to, term, appendRejected: message };
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery } = message;
-      return { from, to, term, heartbeat: { commitIndex, readToken, recovery } };
+      const { commitIndex, readToken, recovery, restTicks } = message;
+      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks } };
     }
-    case 'heartbeatResponse':
-      return { from, to, term, heartbeatResponse: message };
+    case 'heartbeatResponse': {
+      const { readToken, recoveryId, canRest } = message;
+      return { from, to, term, heartbeatResponse: { readToken, recoveryId, canRest } };
+    }
     case 'timeoutNow':
       return { from, to, term, timeoutNow: {} };
     case 'installSnapshot':
@@ -54,30 +57,37 @@ function entriesToWire(
 }
 
 export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Message {
-  const envelope = { from: wire.from, to: wire.to, term: termOf(wire.term, 'term') };
+  // Named in each message: to spread them takes V8 longer than all the rest.
+  const { from, to } = wire;
+  const term = termOf(wire.term, 'term');
   switch (wire.body) {
     case 'voteRequest': {
       const { preVote, transfer, last } = wire.voteRequest!;
-      return { ...envelope, type: 'voteRequest', preVote, transfer, last: positionFromWire(last, 'last') };
+      return { from, to, term, type: 'voteRequest', preVote, transfer, last: positionFromWire(last, 'last') };
     }
     case 'voteResponse': {
       const { preVote, granted } = wire.voteResponse!;
-      return { ...envelope, type: 'voteResponse', preVote, granted };
+      return { from, to, term, type: 'voteResponse', preVote, granted };
     }
     case 'append': {
       const previous = positionFromWire(wire.append!.previous, 'previous');
       const entries = entriesFromWire(wire.append!, previous.index + 1);
       return {
-        ...envelope,
+        from,
+        to,
+        term,
         type: 'append',
         previous,
         entries,
         commitIndex: logIndex(wire.append!.commitIndex, 'commitIndex'),
+        isNotice: wire.append!.isNotice,
       };
     }
     case 'appendAccepted':
       return {
-        ...envelope,
+        from,
+        to,
+        term,
         type: 'appendAccepted',
         matchIndex: logIndex(wire.appendAccepted!.matchIndex, 'matchIndex'),
       };
@@ -85,31 +95,39 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
       const { rejected, hint } = wire.appendRejected!;
       const position = positionFromWire(hint, 'hint');
       return {
-        ...envelope,
+        from,
+        to,
+        term,
         type: 'appendRejected',
         rejected: logIndex(rejected, 'rejected'),
         hint: position,
       };
     }
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery } = wire.heartbeat!;
+      const { commitIndex, readToken, recovery, restTicks } = wire.heartbeat!;
       return {
-        ...envelope,
+        from,
+        to,
+        term,
         type: 'heartbeat',
         commitIndex: logIndex(commitIndex, 'commitIndex'),
         readToken: integer(readToken, 'readToken'),
         recovery: recovery ? { id: recovery.id, upTo: logIndex(recovery.upTo, 'recovery.upTo') } : undefined,
+        restTicks,
       };
     }
     case 'heartbeatResponse':
       return {
-        ...envelope,
+        from,
+        to,
+        term,
         type: 'heartbeatResponse',
         readToken: integer(wire.heartbeatResponse!.readToken, 'readToken'),
         recoveryId: wire.heartbeatResponse!.recoveryId,
+        canRest: wire.heartbeatResponse!.canRest,
       };
     case 'timeoutNow':
-      return { ...envelope, type: 'timeoutNow' };
+      return { from, to, term, type: 'timeoutNow' };
     default:
       throw invalid('body', `${wire.body ?? 'nothing'} is not a message`);
   }

@@ -106,6 +106,8 @@ export class SimCluster {
         heartbeatTicks: 2,
         appendBytesMax: 400,
         inflightAppendsMax: 3,
+        // Time stands still here, so all followers of these are near.
+        nearMs: ['s2', 's4'].includes(id) ? 1 : 0,
         uncommittedBytesMax: 20_000,
         persistBytesMax: 300,
         applyEntriesMax: 5,

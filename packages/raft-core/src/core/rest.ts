@@ -1,0 +1,31 @@
+/**
+ * How servers that have nothing to do wake less often (R25).
+ *
+ * A leader whose followers all have its whole log, and which has had no work since its last heartbeat, announces a rest with the next
+ * one. Its own clock and those of the followers then stand still for that time. Only timeouts wait: writes and reads go on.
+ * Consensus is safe with clocks of any speed. The price is that a leader which hangs during a rest is missed that much later.
+ */
+import type { Progress } from './progress';
+import type { RaftState } from './state';
+
+/** For a regular heartbeat: the ticks of the rest that begins with it, or 0. */
+export function beginRest(state: RaftState): number {
+  const leadership = state.leadership!;
+  const { lastIndex, commitIndex } = state.log;
+  const { restTicks = 0, heartbeatTicks } = state.config;
+  const hadWork = leadership.work !== lastIndex + state.lastReadToken;
+  leadership.work = lastIndex + state.lastReadToken;
+  if (hadWork || commitIndex < lastIndex || leadership.transfer) return 0;
+  const canRest = (follower: Progress): boolean =>
+    follower.canRest &&
+    !follower.recovery &&
+    follower.matchIndex === lastIndex &&
+    follower.silentTicks <= heartbeatTicks;
+  for (const follower of leadership.progress.values()) if (!canRest(follower)) return 0;
+  return (state.restTicks = restTicks);
+}
+
+/** The follower's side. It rests no longer than it would ask of others. */
+export function joinRest(state: RaftState, ticks = 0): void {
+  state.restTicks = Math.min(ticks, state.config.restTicks ?? 0);
+}

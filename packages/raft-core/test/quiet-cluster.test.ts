@@ -1,0 +1,144 @@
+/** Three complete nodes in virtual time: which messages they save. */
+import { seededRandom, silentLogger } from '@tribune/platform';
+import { SimClock } from '@tribune/testkit';
+import type { Message } from '../src/core/message';
+import type { RaftNodeOptions } from '../src/node/options';
+import { RaftNode } from '../src/node/raft-node';
+import { JournalMachine } from '../src/testing/journal-machine';
+import { MemoryLogStore, MemorySnapshotStore } from '../src/testing/memory-stores';
+import type { PeerReceiver } from '../src/transport/peer-transport';
+
+const IDS = ['a', 'b', 'c'];
+
+async function cluster({ delayMs = 1, ofLast = {} as Partial<RaftNodeOptions> } = {}) {
+  const clock = new SimClock();
+  const receivers = new Map<string, PeerReceiver>();
+  const silent = new Set<string>();
+  let sent: Message[] = [];
+  const nodes = IDS.map((id, i) => {
+    const transport = {
+      ...{ start: async () => undefined, stop: async () => undefined },
+      ...{ setPeers: () => undefined, sendSnapshot: async () => undefined },
+      attach: (receiver: PeerReceiver) => void receivers.set(id, receiver),
+      send(message: Message) {
+        sent.push(message);
+        if (silent.has(message.from) || silent.has(message.to)) return;
+        clock.setTimer(delayMs, () => receivers.get(message.to)!.message(message));
+      },
+    };
+    return new RaftNode(
+      { id, address: id, freeBytesMin: 0, ...(id === 'c' && ofLast) },
+      {
+        ...{ logStore: new MemoryLogStore(), snapshotStore: new MemorySnapshotStore() },
+        ...{ transport, clock, stateMachine: new JournalMachine(), random: seededRandom(i), logger: silentLogger },
+        nextTurn: queueMicrotask,
+      },
+    );
+  });
+  /** Returns the messages of that time. */
+  const pass = async (ms: number, each = (): unknown => undefined): Promise<Message[]> => {
+    sent = [];
+    for (let i = 0; i < ms; i++) {
+      each();
+      clock.advance(1);
+      for (let turn = 0; turn < 20; turn++) await Promise.resolve();
+    }
+    return sent;
+  };
+  for (const node of nodes) await node.start();
+  for (const node of nodes) await node.bootstrap(IDS.map((id) => ({ id, address: id })));
+  await pass(3_000);
+  const leaders = () => nodes.filter((node) => node.status().role === 'leader' && !silent.has(node.status().id));
+  const leader = leaders()[0]!;
+  const follower = IDS.find((id) => id !== leader.status().id)!;
+  const count = (messages: Message[], type: Message['type']) =>
+    messages.filter((one) => one.type === type && [one.to, one.from].includes(follower)).length;
+  /** Milliseconds until another server leads. */
+  const failOver = async (): Promise<number> => {
+    silent.add(leader.status().id);
+    let ms = 0;
+    for (; leaders().length === 0; ms += 10) await pass(10);
+    return ms;
+  };
+  return { nodes, leader, follower, receivers, silent, pass, count, failOver };
+}
+
+describe('servers without work (R25)', () => {
+  it('send a heartbeat every 400 ms, keep their leader, and count as healthy', async () => {
+    const { leader, pass, count } = await cluster();
+    const { term } = leader.status();
+    const contacts: number[] = [];
+    const sent = await pass(8_000, () => contacts.push(...leader.status().peers.map((peer) => peer.lastContactMs!)));
+    expect(count(sent, 'heartbeat')).toBe(20);
+    expect(sent.filter(({ type }) => type === 'voteRequest')).toEqual([]);
+    expect(leader.status()).toMatchObject({ role: 'leader', term });
+    expect(Math.max(...contacts)).toBeLessThanOrEqual(100);
+  });
+
+  it('write and read without delay', async () => {
+    const { leader, pass } = await cluster();
+    const outcomes: string[] = [];
+    for (const asked of [leader.propose(Buffer.from('x')), leader.readIndex()])
+      void Promise.resolve(asked).then(({ kind }) => outcomes.push(kind));
+    await pass(3);
+    expect(outcomes.sort()).toEqual(['applied', 'confirmed']);
+  });
+
+  it('do not rest while there are writes', async () => {
+    const { leader, pass, count } = await cluster();
+    let ms = 0;
+    const write = () => ms++ % 50 === 0 && leader.propose(Buffer.from('x'));
+    await pass(500, write);
+    expect(count(await pass(2_000, write), 'heartbeat')).toBe(20);
+  });
+
+  it.each<[string, Partial<RaftNodeOptions>]>([
+    ['knows no rest', { restTicks: 0 }],
+    ['uses read leases', { readLeases: true }],
+  ])('do not rest with a server that %s', async (_, ofLast) => {
+    const { pass, count } = await cluster({ ofLast });
+    expect(count(await pass(2_000), 'heartbeat')).toBe(20);
+  });
+
+  it('do not rest while a server is silent', async () => {
+    const { follower, silent, pass, count } = await cluster();
+    silent.add(follower);
+    await pass(1_000);
+    const heartbeats = (await pass(2_000)).filter(({ type }) => type === 'heartbeat');
+    expect(count(heartbeats, 'heartbeat')).toBe(20);
+  });
+
+  it('replace a leader that hangs, later by the rest at most', async () => {
+    expect(await (await cluster()).failOver()).toBeLessThanOrEqual(300 + 800 + 20);
+  });
+
+  it.each([0, 100, 200, 300])('replace a leader whose connections close at once, %i ms later', async (ms) => {
+    const { leader, receivers, pass, failOver } = await cluster();
+    await pass(ms);
+    const { id } = leader.status();
+    for (const [other, receiver] of receivers) if (other !== id) receiver.peerClosed(id);
+    expect(await failOver()).toBeLessThanOrEqual(150);
+  });
+});
+
+describe('appends (R18)', () => {
+  const written = async (delayMs: number, bytes: number) => {
+    const { leader, follower, pass } = await cluster({ delayMs });
+    void leader.propose(Buffer.from('x'));
+    await pass(100);
+    const sent = await pass(200, () => leader.propose(Buffer.alloc(bytes)));
+    return sent.filter((one) => one.type === 'append' && one.to === follower && one.entries.length > 0).length;
+  };
+
+  it('go to a near follower one at a time', async () => expect(await written(2, 10)).toBeLessThanOrEqual(51));
+  it('do not wait for a far one', async () => expect(await written(3, 10)).toBe(200));
+  it('do not wait when they are large', async () => expect(await written(2, 200_000)).toBe(200));
+
+  it('that only tell the commit index get no answer', async () => {
+    const { nodes, leader, pass, count } = await cluster();
+    void leader.propose(Buffer.from('x'));
+    const sent = await pass(10);
+    expect([count(sent, 'append'), count(sent, 'appendAccepted')]).toEqual([2, 1]);
+    expect(new Set(nodes.map((node) => node.status().appliedIndex)).size).toBe(1);
+  });
+});
