@@ -117,7 +117,7 @@ export class Journal implements JournalApi, Startable {
     await store.open();
     const versions = new VersionLimit(store, this.options.versionsMax);
     const isCounted = (revision: number): boolean => versions.isCounted(revision);
-    const count = (entities: readonly string[]): Promise<void> => versions.count(entities);
+    const count = versions.count.bind(versions);
     return {
       store,
       recorder: new Recorder(store, { clock, logger, metrics, isCounted, count }),

@@ -2,7 +2,7 @@ import { kindOf, subjectsOf, type Change } from '@tribune/state-store';
 import type { Batch } from '../database/database';
 import { BlockWriter, type Line } from '../format/block';
 import { ByteWriter } from '../format/bytes';
-import { blockKey, recordKey, entityOf } from '../format/keys';
+import { blockKey, recordKey, entityOf, type Entity } from '../format/keys';
 import type { Place } from '../format/place';
 import { writeRecord } from '../format/record';
 import { indexKeysOf } from '../store/store';
@@ -37,7 +37,8 @@ export class ChangeWriter {
     return this.block.count >= CHANGES_MAX || this.bytes >= BYTES_MAX;
   }
 
-  add(batch: Batch, place: Place, { timeMs, stamp, author }: Origin, change: Change): void {
+  /** Returns what has changed. */
+  add(batch: Batch, place: Place, { timeMs, stamp, author }: Origin, change: Change): Entity {
     const entity = entityOf(change);
     const key = recordKey(entity, place);
     this.record.clear();
@@ -56,6 +57,7 @@ export class ChangeWriter {
     this.block.add(line, timeMs);
     this.first ??= place;
     this.bytes += size;
+    return entity;
   }
 
   /** Adds the block and returns the size of the records. Then this writer is empty again. */

@@ -2,7 +2,8 @@ import { messageOf, sleep, type Clock, type Logger, type Timer } from '@tribune/
 import { recordedChange, type Delta } from '@tribune/state-store';
 import type { Batch } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
-import { entityOf, type Entity } from '../format/keys';
+import type { Entity } from '../format/keys';
+import type { Place } from '../format/place';
 import { readStamp } from '../format/stamp';
 import type { JournalMetrics } from '../metrics';
 import { endedAt, withGap, type JournalState } from '../store/state';
@@ -16,7 +17,7 @@ export interface RecorderCollaborators {
   readonly metrics: JournalMetrics;
   /** Whether the versions of what a command has changed are counted afterwards. */
   readonly isCounted: (revision: number) => boolean;
-  readonly count: (entities: readonly Entity[]) => Promise<void>;
+  readonly count: (newest: ReadonlyMap<Entity, Place>) => Promise<void>;
 }
 
 /** Changes that arrive within this time are written together. */
@@ -50,7 +51,7 @@ export class Recorder {
   private timer: Timer | undefined;
   private running: Promise<void> | undefined;
   private isClosed = false;
-  private counted: Entity[] = [];
+  private counted = new Map<Entity, Place>();
   /** The last revision that was applied. */
   private last: number;
 
@@ -64,6 +65,7 @@ export class Recorder {
   add(changes: AppliedChanges): void {
     // After a start, the end of the Raft log is applied again.
     if (changes.revision <= this.last) return;
+    if (areCoordinates(changes.deltas)) return this.reached(changes.revision);
     if (!this.queue.add(changes)) return this.skipTo(changes.revision);
     this.last = changes.revision;
     this.writeSoon();
@@ -154,8 +156,8 @@ export class Recorder {
       return false;
     }
     const entities = this.counted;
-    this.counted = [];
-    if (entities.length > 0) await count(entities);
+    this.counted = new Map();
+    if (entities.size > 0) await count(entities);
     return true;
   }
 
@@ -163,7 +165,7 @@ export class Recorder {
   private abandon(revision: number): void {
     this.open = undefined;
     this.writer = new ChangeWriter();
-    this.counted = [];
+    this.counted = new Map();
     const { through } = this.store.state;
     if (revision > through) this.store.lose({ from: through + 1, to: revision });
   }
@@ -211,9 +213,11 @@ export class Recorder {
       if (delta.done) return true;
       const change = recordedChange(delta.value);
       if (!change) continue;
-      writer.add(batch, { revision, position: open.position++ }, origin, change);
+      const place = { revision, position: open.position++ };
+      const entity = writer.add(batch, place, origin, change);
       const hasVersions = change.op === 'put' && change.before && (change.table === 'kv' || change.table === 'entries');
-      if (hasVersions && collaborators.isCounted(revision)) this.counted.push(entityOf(change));
+      const isCounted = hasVersions && collaborators.isCounted(revision);
+      if (isCounted || (this.counted.size > 0 && this.counted.has(entity))) this.counted.set(entity, place);
     }
     return false;
   }
@@ -226,6 +230,12 @@ export class Recorder {
     for (const { resolve } of done) resolve();
   }
 }
+
+/** They have no history, and are all that a cluster at rest writes. */
+const areCoordinates = (deltas: Iterable<Delta>): boolean =>
+  Array.isArray(deltas) &&
+  deltas.length > 0 &&
+  deltas.every(({ table }: Delta) => table === 'coordinates' || table === 'indexes');
 
 function opened({ revision, deltas, stamp = NO_STAMP, appliedMs }: AppliedChanges, progress: Progress): Open {
   const { timeMs, author } = readStamp(stamp) ?? { timeMs: appliedMs, author: NOBODY };

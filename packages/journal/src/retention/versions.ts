@@ -28,9 +28,10 @@ export class VersionLimit {
     return (Math.imul(revision, 0x9e3779b1) >>> 8) % this.versionsMax === 0;
   }
 
-  async count(entities: readonly Entity[]): Promise<void> {
-    for (const entity of new Set(entities)) {
-      const end = await this.endOfOld(entity);
+  /** @param newest the last change of each entity */
+  async count(newest: ReadonlyMap<Entity, Place>): Promise<void> {
+    for (const [entity, place] of newest) {
+      const end = await this.endOfOld(entity, place);
       if (end) await this.remove(entity, end);
     }
   }
@@ -40,8 +41,8 @@ export class VersionLimit {
    * index. So the version before it must have written that row: it has not if it was a deletion, or a restored backup, whose rows keep
    * their old indexes.
    */
-  private async endOfOld(entity: Entity): Promise<Place | undefined> {
-    const oldest = await this.oldestAllowed(entity);
+  private async endOfOld(entity: Entity, newest: Place): Promise<Place | undefined> {
+    const oldest = await this.oldestAllowed(entity, newest);
     if (!oldest) return undefined;
     const range = recordsOf(entity, { from: this.startOf(entity), to: after(oldest) });
     let following: Change | undefined;
@@ -57,10 +58,14 @@ export class VersionLimit {
     return undefined;
   }
 
-  /** Undefined if there are fewer versions than allowed. */
-  private async oldestAllowed(entity: Entity): Promise<Place | undefined> {
-    const range = recordsOf(entity, { from: this.startOf(entity), to: EVERYTHING.to });
-    let left = this.versionsMax;
+  /**
+   * Undefined if there are fewer versions than allowed. The range ends at a record: to find any later end, LevelDB would pass all
+   * removed versions of the next entity.
+   */
+  private async oldestAllowed(entity: Entity, newest: Place): Promise<Place | undefined> {
+    const range = recordsOf(entity, { from: this.startOf(entity), to: newest });
+    let left = this.versionsMax - 1;
+    if (left === 0) return newest;
     for await (const step of this.store.database.keys({ ...range, reverse: true }, left)) {
       const keys = step.filter((key) => isIn(key, range));
       if (keys.length >= left) return placeIn(keys[left - 1]!);
