@@ -22,6 +22,11 @@ export class HeapPolicy {
     };
   }
 
+  /** Until then the heap has the code that ran only at the start. */
+  get hasCollected(): boolean {
+    return this.collectedBytes > 0;
+  }
+
   /** @param heapBytes the size after a collection */
   collected(heapBytes: number): void {
     this.collectedBytes = heapBytes;

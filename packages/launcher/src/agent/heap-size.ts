@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { collectGarbage } from '@tribune/platform';
+import { collectGarbage, collectUnusedCode, systemClock, untilBeat } from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
 
 const CHECK_MS = 1_000;
@@ -19,16 +19,19 @@ export function keepHeapSmall(): () => void {
     const policy = new HeapPolicy();
     let last = performance.eventLoopUtilization();
     let isGrowing: boolean | undefined;
-    setInterval(() => {
+    const check = (): void => {
+      systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
       const now = performance.eventLoopUtilization();
       const { utilization } = performance.eventLoopUtilization(now, last);
       last = now;
       const { growsYoungGeneration, collects } = policy.next(utilization, heapBytes());
       if (growsYoungGeneration !== isGrowing) growYoungGeneration((isGrowing = growsYoungGeneration));
       if (!collects) return;
-      collectGarbage();
+      if (policy.hasCollected) collectGarbage();
+      else collectUnusedCode();
       policy.collected(heapBytes());
-    }, CHECK_MS).unref();
+    };
+    systemClock.setTimer(CHECK_MS, check);
   };
 }
 
