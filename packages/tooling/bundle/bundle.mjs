@@ -102,8 +102,11 @@ const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?
 
 async function bundle(folder) {
   // Imported here, because they need the installed packages.
-  const [{ build }, { decorators, koffi, messages, nativePackages, ownFile, reflection, results, sharedPackages }] =
-    await Promise.all([import('esbuild'), import('./plugins.mjs')]);
+  const [
+    { build },
+    { commandFile, decorators, koffi, messages, nativePackages, ownFile, reflection, results, sharedPackages },
+  ] = await Promise.all([import('esbuild'), import('./plugins.mjs')]);
+  const [{ parts }, { usedExports }] = await Promise.all([import('./parts.mjs'), import('./used-exports.mjs')]);
   const options = {
     bundle: true,
     platform: 'node',
@@ -116,18 +119,27 @@ async function bundle(folder) {
     external: [...ABSENT, './load-bundle.js'],
     // Nest asks for it at each parameter, and the environment is slow to read.
     define: { 'process.env.NEST_DEBUG': 'undefined' },
-    plugins: [nativePackages(folder), koffi, messages(join(root, 'proto')), reflection, results, decorators],
+    plugins: [nativePackages(folder), koffi, reflection, results, decorators],
     logLevel: 'warning',
   };
   const exported = [...new Set(Object.values(SERVICES)), ...SHARED.map((name) => `@tribune/${name}`)];
   const contents = exported.map((name) => `exports['${name}'] = () => require('${name}');`).join('\n');
   const stdin = { contents, resolveDir: join(packages, 'launcher'), sourcefile: 'services.js' };
-  await build({ ...options, ...AS_FUNCTION, stdin, outfile: join(folder, 'services.js') });
-  const command = { command: join(packages, 'cli/src/main.ts') };
-  await build({ ...options, ...AS_FUNCTION, entryPoints: command, outdir: folder, plugins: [sharedPackages, ownFile] });
+  const { plugin, buildParts } = parts();
+  const plugins = [plugin, usedExports(packages), messages(join(root, 'proto'), folder), ...options.plugins];
+  await build({ ...options, ...AS_FUNCTION, stdin, outfile: join(folder, 'services.js'), plugins });
+  await buildParts(options, folder);
+  const command = { command: join(packages, 'cli/src/main.ts'), start: join(packages, 'cli/src/start.ts') };
+  await build({
+    ...options,
+    ...AS_FUNCTION,
+    entryPoints: command,
+    outdir: folder,
+    plugins: [sharedPackages, ownFile, commandFile],
+  });
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });
-  for (const name of ['services', 'command']) prepareForLoading(join(folder, `${name}.js`));
+  for (const name of ['services', 'command', 'start']) prepareForLoading(join(folder, `${name}.js`));
   await build({ ...options, entryPoints: workers(), outdir: folder, entryNames: '[name]' });
 }
 
@@ -157,7 +169,7 @@ function workers() {
 }
 
 function copyFiles(folder) {
-  const starters = { tribune: "load('command').main()" };
+  const starters = { tribune: "load('start').start()" };
   for (const [name, module] of Object.entries(SERVICES)) starters[name] = `load('services')['${module}']()`;
   for (const [name, start] of Object.entries(starters))
     writeFileSync(join(folder, `${name}.js`), `#!/usr/bin/env node\nrequire('./load-bundle.js').${start};\n`);

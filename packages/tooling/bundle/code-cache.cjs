@@ -7,6 +7,7 @@ const { join } = require('node:path');
 const { setFlagsFromString } = require('node:v8');
 
 const { load, writeCodeCaches } = require(join(process.argv[2], 'load-bundle.js'));
+load('start');
 const { runCommandLine } = load('command');
 
 const TIMEOUT_MS = 30_000;

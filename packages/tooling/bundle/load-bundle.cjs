@@ -9,8 +9,8 @@ const { Script } = require('node:vm');
 
 /** systemd names a folder for units with `CacheDirectory=`. That of the program belongs to root there. */
 const CACHE_FOLDER = process.env.CACHE_DIRECTORY || __dirname;
-/** By then an agent has started and used most of its functions. */
-const WRITE_AFTER_MS = 10_000;
+/** By then an agent has started and used most of its functions. Soon after it drops their code (`keepHeapSmall`). */
+const WRITE_AFTER_MS = 8_000;
 /** Each file ends with its digest, and so does its code cache: V8 itself compares only the length of the source. */
 const DIGEST_BYTES = 64;
 const UNLEARNED_BYTES = 33 << 20;

@@ -4,26 +4,28 @@ const { createRequire } = require('node:module');
 const { join } = require('node:path');
 
 /**
- * A module that replaces `protocol/src/grpc/service-methods.ts`: `methodsOf` for all services below `folder`. Each message has a function that
- * makes its type when it is first sent or received, so that the hundreds that an agent never uses cost it nothing.
+ * `index` replaces `protocol/src/grpc/service-methods.ts`: `methodsOf` for all services below `folder`. The messages of each service are one of
+ * `files`, which is loaded when the first is sent or received, so that the hundreds that an agent never uses cost it nothing.
  */
-exports.messageCode = function messageCode(folder, importer) {
+exports.messageCode = function messageCode(folder, importer, fileOf) {
   const protobuf = createRequire(importer)('protobufjs');
-  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.proto'));
+  const names = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.proto'));
   // Files that import others also have their services and messages.
-  const found = files.flatMap((name) => servicesIn(protobuf, folder, name));
-  const services = [...new Map(found.map((service) => [service.fullName, service])).values()];
-  const types = typesOf(services);
-  const names = [...types.keys()];
-  const nameOf = ({ fullName }) => `type${names.indexOf(fullName)}`;
-  const declarations = [...types.values()].map(
-    (type) => `let made${nameOf(type)};
-const ${nameOf(type)} = () => (made${nameOf(type)} ??= ${codeOfType(protobuf, type, nameOf)});`,
-  );
-  return `const { Reader, Writer, util } = require('protobufjs/minimal');
-${declarations.join('\n')}
-const services = {${services.map((service) => codeOfService(service, nameOf)).join(',\n')}};
-exports.methodsOf = (service) => services[service]();`;
+  const found = names.flatMap((name) => servicesIn(protobuf, folder, name));
+  const services = [...new Map(found.map((service) => [service.fullName.slice(1), service]))];
+  const index = `const protobuf = require('protobufjs/minimal');
+const services = {${services.map(([name, service]) => codeOfService(name, service, fileOf(name))).join(',\n')}};
+exports.methodsOf = (service) => {
+  const [load, methods] = services[service];
+  let types;
+  const typeOf = (name) => (types ??= load()(protobuf))[name]();
+  return methods.map(([name, requestStream, responseStream, request, response]) => ({
+    name, requestStream, responseStream,
+    get request() { return typeOf(request); },
+    get response() { return typeOf(response); },
+  }));
+};`;
+  return { index, files: services.map(([name, service]) => [fileOf(name), codeOfMessages(protobuf, service)]) };
 };
 
 function servicesIn(protobuf, folder, name) {
@@ -34,24 +36,39 @@ function servicesIn(protobuf, folder, name) {
   return all(root.loadSync(name).resolveAll());
 }
 
-function codeOfService(service, nameOf) {
-  const methods = service.methodsArray.map(
-    ({ name, requestStream = false, responseStream = false, resolvedRequestType, resolvedResponseType }) =>
-      `{ name: '${name}', requestStream: ${requestStream}, responseStream: ${responseStream}, ` +
-      `get request() { return ${nameOf(resolvedRequestType)}(); }, get response() { return ${nameOf(resolvedResponseType)}(); } }`,
+function codeOfService(name, service, file) {
+  const methods = service.methodsArray.map((method) => [
+    ...[method.name, method.requestStream ?? false, method.responseStream ?? false],
+    ...[method.resolvedRequestType.fullName, method.resolvedResponseType.fullName],
+  ]);
+  return `'${name}': [() => require('./${file}'), ${JSON.stringify(methods)}]`;
+}
+
+/** Each message has a function that makes its type at its first use. */
+function codeOfMessages(protobuf, service) {
+  const types = typesOf(service);
+  const names = [...types.keys()];
+  const nameOf = ({ fullName }) => `type${names.indexOf(fullName)}`;
+  const declarations = [...types.values()].map(
+    (type) => `let made${nameOf(type)};
+const ${nameOf(type)} = () => (made${nameOf(type)} ??= ${codeOfType(protobuf, type, nameOf)});`,
   );
-  return `'${service.fullName.slice(1)}': () => [${methods.join(',\n')}]`;
+  return `module.exports = ({ Reader, Writer, util }) => {
+${LONG_TEXT}
+${declarations.join('\n')}
+return {${[...types.values()].map((type) => `'${type.fullName}': ${nameOf(type)}`)}};
+};`;
 }
 
 /** By their full names: the messages and enumerations of all methods, and those of their fields. */
-function typesOf(services) {
+function typesOf(service) {
   const found = new Map();
   const add = (type) => {
     if (!type || found.has(type.fullName)) return;
     found.set(type.fullName, type);
     for (const field of type.fieldsArray ?? []) add(field.resolve().resolvedType);
   };
-  for (const method of services.flatMap(({ methodsArray }) => methodsArray)) {
+  for (const method of service.methodsArray) {
     add(method.resolvedRequestType);
     add(method.resolvedResponseType);
   }
@@ -66,7 +83,7 @@ function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
     encode: encoder(type),
     decode: decoder(type),
     fromObject: converter.fromObject(type),
-    toObject: converter.toObject(type),
+    toObject: withQuickLongs(converter.toObject(type).toString()),
   };
   const withTypes = (code) =>
     code.replace(/\btypes\[(\d+)\]/g, (_, i) => `${nameOf(type.fieldsArray[i].resolvedType)}()`);
@@ -74,3 +91,12 @@ function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
     .map(([name, code]) => `${name}: ${withTypes(code.toString())}`)
     .join(',\n')}})`;
 }
+
+/** A `Long` makes its text by long division, also for the default 0. Nearly all fit a number. */
+const LONG_TEXT = `const longText = (long) =>
+  long.high >>> 21 === 0 ? String(long.high * 2 ** 32 + (long.low >>> 0)) : util.Long.prototype.toString.call(long);`;
+
+const withQuickLongs = (code) =>
+  code
+    .replaceAll('util.Long.prototype.toString.call(', 'longText(')
+    .replace(/if\(util\.Long\)(?=\{\s*var n=new util\.Long\(0,0,)/g, 'if(o.longs!==String&&util.Long)');

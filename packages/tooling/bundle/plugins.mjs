@@ -1,10 +1,11 @@
 // What esbuild does not do by itself.
-import { cpSync, existsSync, readFileSync, realpathSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transform } from '@swc/core';
-import { build } from 'esbuild';
+import { build, transform as compress } from 'esbuild';
 import swcOptions from '../swc.cjs';
 import { messageCode } from './message-code.cjs';
+import { partFile } from './parts.mjs';
 
 /** Packages with compiled binaries: which file of theirs looks for them, with what, and where they are. */
 const NATIVE = {
@@ -81,13 +82,15 @@ export const decorators = {
 const NEST_IMPORT = /^import \{([\w\s,]+)\} from '(@nestjs\/\w+)'/gm;
 
 /** Puts generated code in the place of the module that reads `.proto` files. */
-export const messages = (protoFolder) => ({
+export const messages = (protoFolder, folder) => ({
   name: 'messages',
   setup(context) {
-    context.onLoad({ filter: /[\\/]protocol[\\/]src[\\/]grpc[\\/]service-methods\.ts$/ }, ({ path }) => ({
-      contents: messageCode(protoFolder, path),
-      resolveDir: dirname(path),
-    }));
+    context.onLoad({ filter: /[\\/]protocol[\\/]src[\\/]grpc[\\/]service-methods\.ts$/ }, async ({ path }) => {
+      const { index, files } = messageCode(protoFolder, path, partFile);
+      for (const [name, code] of files)
+        writeFileSync(join(folder, name), (await compress(code, { minify: true })).code);
+      return { contents: index, resolveDir: dirname(path) };
+    });
   },
 });
 
@@ -132,5 +135,16 @@ export const ownFile = {
   name: 'own-file',
   setup(context) {
     context.onResolve({ filter: /\/assistant\/server$/ }, () => ({ path: './assistant.js', external: true }));
+  },
+};
+
+/** The other commands are a file of their own, which an agent does not keep in memory. */
+export const commandFile = {
+  name: 'command-file',
+  setup(context) {
+    context.onResolve({ filter: /^\.\/main$/ }, () => ({ path: 'command', namespace: 'command' }));
+    context.onLoad({ filter: /.*/, namespace: 'command' }, () => ({
+      contents: "module.exports = require('./load-bundle.js').load('command');",
+    }));
   },
 };

@@ -37,7 +37,8 @@ function covers(folder, platform) {
 
 /** The licences of the npm packages in the bundle, which have to go with it. */
 export function thirdPartyLicences() {
-  const maps = ['services.js.map', 'command.js.map'].map((name) => JSON.parse(readFileSync(join(dist, name), 'utf8')));
+  const names = readdirSync(dist).filter((name) => /^(services|command|part-.*)\.js\.map$/.test(name));
+  const maps = names.map((name) => JSON.parse(readFileSync(join(dist, name), 'utf8')));
   const sources = maps.flatMap((map) => map.sources);
   const folders = new Set(sources.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+(?=\/)/.exec(path)?.[0] ?? []));
   return [...folders]

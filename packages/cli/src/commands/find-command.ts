@@ -1,3 +1,4 @@
+import { HELP } from './help-flags';
 import { commands, type Group, type Leaf } from './tree';
 
 export type Found =
@@ -20,7 +21,6 @@ export type Found =
       readonly rest: readonly string[];
     };
 
-const HELP = new Set(['-h', '-help', '--help']);
 const VERSION = new Set(['-v', '-version', '--version']);
 
 /** Which command a command line names. `-h` counts anywhere before `--`, as in Consul. */

@@ -228,13 +228,7 @@ export const commands: Group['commands'] = {
     kind: 'delegated',
     synopsis: 'Runs a Tribune agent',
     manual: () => launcher().agentManual(),
-    run: (argv, terminal) => {
-      terminal.outliveReaders();
-      (
-        require('@tribune/platform/memory-limit') as typeof import('@tribune/platform/memory-limit')
-      ).restartWithinMemoryLimit();
-      return launcher().runAgent(argv);
-    },
+    run: (argv, terminal) => (require('./agent') as typeof import('./agent')).runAgent(argv, terminal),
   },
   catalog,
   config,

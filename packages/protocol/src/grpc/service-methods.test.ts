@@ -2,13 +2,18 @@ import { Enum, Type } from 'protobufjs';
 import { PROTO_ROOT } from './load-service';
 import { methodsOf, type MessageType } from './service-methods';
 
-const { messageCode } = require('../../../tooling/bundle/message-code.cjs') as {
-  messageCode(folder: string, importer: string): string;
-};
+const { messageCode } = require('../../../tooling/bundle/message-code.cjs');
+const { index, files } = messageCode(PROTO_ROOT, __filename, (service: string) => service);
+
+function evaluate(code: string) {
+  const module = { exports: {} };
+  const load = (name: string) => (name.startsWith('./') ? evaluate(new Map(files).get(name.slice(2))) : require(name));
+  new Function('require', 'exports', 'module', code)(load, module.exports, module);
+  return module.exports;
+}
 
 /** The module that the bundle has in the place of this one. */
-const generated = { methodsOf: undefined as unknown as (service: string) => ReturnType<typeof methodsOf> };
-new Function('require', 'exports', messageCode(PROTO_ROOT, __filename))(require, generated);
+const generated = evaluate(index) as { methodsOf(service: string): ReturnType<typeof methodsOf> };
 
 /** A message with every field, to some depth. */
 function sampleOf(type: Type, depth = 0): object {
@@ -55,3 +60,12 @@ test.each([
     }
   });
 });
+
+test.each(['0', '4294967295', '4294967296', '9007199254740991', '9007199254740993', '18446744073709551615'])(
+  'in the bundle, the integer %s stays exact',
+  (revision) => {
+    const { response } = generated.methodsOf('tribune.state.v1.State').find(({ name }) => name === 'ReadFence')!;
+    const bytes = response.encode(response.fromObject({ revision })).finish();
+    expect(response.toObject(response.decode(bytes), OPTIONS)).toMatchObject({ revision });
+  },
+);

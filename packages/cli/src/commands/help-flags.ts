@@ -1,0 +1,1 @@
+export const HELP: ReadonlySet<string> = new Set(['-h', '-help', '--help']);
