@@ -1,4 +1,4 @@
-import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
+import { status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { FenceResult, OperatorResult, StateApi } from '../api/state';
 import { callUnary } from '../grpc/channel';
@@ -7,8 +7,9 @@ import { permissionDenied, permissionDeniedReason, withToken } from '../grpc/per
 import { RpcError } from '../grpc/server';
 import * as wire from '../grpc/state-wire';
 import { Coalesced } from './coalesced';
+import { FenceLane } from './fence-lane';
 import { ProposeLane } from './propose-lane';
-import { ServerChoice } from './server-choice';
+import { ServerChoice, type ChosenServer } from './server-choice';
 import { GrpcFeedStream } from './state-feed';
 
 export interface StateClientOptions {
@@ -38,10 +39,12 @@ export function connectState(options: StateClientOptions): StateClient {
   const { clock, random, logger, security, holdMs = 7_000 } = options;
   const choice = new ServerChoice({ servers: options.servers, security, forwarded: options.forwarded ?? false }, clock);
   const lane = new ProposeLane(choice, { holdMs, proposalsMax: 16_384, bytesMax: 64 << 20 }, clock);
-  const caller = new UnaryCaller(choice, { holdMs, answerMs: 7_000 + ANSWER_MARGIN_MS }, { clock, random, logger });
+  const answerMs = 7_000 + ANSWER_MARGIN_MS;
+  const caller = new Caller(choice, { holdMs, answerMs }, { clock, random, logger });
+  const fenceLane = new FenceLane(answerMs, clock);
 
   const fences = new Coalesced(async (): Promise<FenceResult> => {
-    const response = await caller.ask('readFence', {}, 'repeatable').catch(noServer);
+    const response = await caller.call('readFence', 'repeatable', (server) => fenceLane.ask(server)).catch(noServer);
     return response ? wire.fenceFromWire(response) : { kind: 'noLeader' };
   });
   const operator = async (answer: Promise<Received<StateProto['OperatorResponse']>>): Promise<OperatorResult> => {
@@ -81,13 +84,14 @@ export function connectState(options: StateClientOptions): StateClient {
     },
     close() {
       lane.close();
+      fenceLane.close();
       choice.close();
     },
   };
 }
 
-/** Unary calls: `repeatable` ones go to the next server when the first cannot be reached. */
-class UnaryCaller {
+/** Questions with one answer: `repeatable` ones go to the next server when the first cannot be reached. */
+class Caller {
   constructor(
     private readonly choice: ServerChoice,
     private readonly limits: { readonly holdMs: number; readonly answerMs: number },
@@ -99,19 +103,21 @@ class UnaryCaller {
     request,
     mode,
     token,
-  ) => this.call(method, request, mode, token);
+  ) =>
+    this.call(method, mode, ({ stub, metadata }) =>
+      callUnary(stub, method, request, this.limits.answerMs, withToken(metadata, token)),
+    );
 
-  private async call<Response>(
+  async call<Response>(
     method: string,
-    request: object,
     mode: 'repeatable' | 'once',
-    token?: string,
+    ask: (server: ChosenServer) => Promise<Response>,
   ): Promise<Response> {
     const { clock, random, logger } = this.ports;
     const deadlineMs = clock.monotonicMs() + this.limits.holdMs;
     for (let attempt = 0; ; attempt++) {
       try {
-        return await this.askOnce<Response>(method, request, token);
+        return await this.askOnce(ask);
       } catch (error) {
         const again = mode === 'repeatable' && isUnreachable(error) && clock.monotonicMs() < deadlineMs;
         if (!again) throw mode === 'repeatable' && isUnreachable(error) ? noServers() : error;
@@ -121,13 +127,12 @@ class UnaryCaller {
     }
   }
 
-  private async askOnce<Response>(method: string, request: object, token: string | undefined): Promise<Response> {
+  private async askOnce<Response>(ask: (server: ChosenServer) => Promise<Response>): Promise<Response> {
     const server = this.choice.get();
     if (!server) throw noServers();
     this.choice.hold(server);
     try {
-      const metadata: Metadata = withToken(server.metadata, token);
-      const response = await callUnary<object, Response>(server.stub, method, request, this.limits.answerMs, metadata);
+      const response = await ask(server);
       this.choice.succeeded(server);
       return response;
     } catch (error) {

@@ -18,6 +18,7 @@ export function unavailable(reason: string): RpcError {
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type ProposeCall = Parameters<Service['propose']>[0];
 type FeedCall = Parameters<Service['feed']>[0];
+type FencesCall = Parameters<Service['readFences']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -47,6 +48,7 @@ export class StateService {
       propose: (call) => this.serve(call, (api) => this.propose(call, api)),
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
+      readFences: (call) => this.serve(call, () => this.fences(call)),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
       raftConfiguration: unary(async (_, call) =>
         wire.configurationToWire(await this.apiFor(call).raftConfiguration()),
@@ -101,7 +103,7 @@ export class StateService {
     return isForwarded(call) ? this.collaborators.leaderOnly() : this.collaborators.api();
   }
 
-  private serve(call: ProposeCall | FeedCall, handle: (api: StateApi) => void): void {
+  private serve(call: ProposeCall | FeedCall | FencesCall, handle: (api: StateApi) => void): void {
     try {
       handle(this.apiFor(call));
     } catch (thrown) {
@@ -125,6 +127,24 @@ export class StateService {
       this.open.delete(call);
       this.proposing.delete(results);
     });
+  }
+
+  /** One request at a time, so a client that does not wait for its answers queues nothing here. */
+  private fences(call: FencesCall): void {
+    const fail = (thrown: unknown): void => void call.emit('error', toServiceError(thrown));
+    const ending = { end: () => fail(unavailable('the server is stopping')) };
+    const answer = async (): Promise<void> => {
+      const fence = wire.fenceToWire(await this.apiFor(call).readFence());
+      if (!call.writableEnded) call.write(fence, () => call.resume());
+    };
+    let answered = Promise.resolve();
+    this.open.add(ending);
+    call.on('data', () => {
+      call.pause();
+      answered = answer().catch(fail);
+    });
+    call.on('end', () => void answered.then(() => call.end()));
+    call.on('close', () => this.open.delete(ending));
   }
 
   private async feed(call: FeedCall, api: StateApi): Promise<void> {

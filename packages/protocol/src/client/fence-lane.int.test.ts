@@ -1,0 +1,104 @@
+import { silentLogger, systemRandom, type Clock } from '@tribune/platform';
+import type { FenceResult, StateApi } from '../api/state';
+import { rateLimited, rateLimitReason, RETRY_ELSEWHERE } from '../grpc/rate-limit';
+import { GrpcServer } from '../grpc/server';
+import { StateService } from '../grpc/state-service';
+import { connectState } from './state-client';
+
+const confirmed = (revision: number): FenceResult => ({ kind: 'confirmed', revision });
+const ends: (() => unknown)[] = [];
+afterEach(() => Promise.all(ends.splice(0).map((end) => end())));
+
+/** @param isEarlier without the stream */
+async function serve(readFence: StateApi['readFence'], isEarlier = false) {
+  const api = () => ({ readFence }) as StateApi;
+  const service = new StateService({ api, leaderOnly: api, logger: silentLogger });
+  const { readFences, ...others } = service.implementation();
+  const streams = { opened: 0, closed: 0 };
+  const counted: typeof readFences = (call) => {
+    streams.opened++;
+    call.on('close', () => streams.closed++);
+    readFences(call);
+  };
+  const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
+  await grpc.add('tribune.state.v1.State', isEarlier ? others : { ...others, readFences: counted }).start();
+  ends.push(() => grpc.stop());
+  return { address: `127.0.0.1:${grpc.port}`, streams, service };
+}
+
+/** Its long timers run when the test lets time pass. */
+function connect(...servers: readonly { address: string }[]) {
+  let nowMs = 0;
+  const timers = new Set<{ atMs: number; run: () => void }>();
+  const clock: Clock = {
+    ...{ monotonicMs: () => nowMs, wallMs: () => nowMs },
+    setTimer(delayMs, run) {
+      const timer = { atMs: nowMs + delayMs, run };
+      if (delayMs < 1_000) setTimeout(run, delayMs);
+      else timers.add(timer);
+      return { cancel: () => void timers.delete(timer) };
+    },
+  };
+  const pass = (ms: number): void => {
+    nowMs += ms;
+    for (const timer of timers) if (timer.atMs <= nowMs && timers.delete(timer)) timer.run();
+  };
+  const addresses = servers.map(({ address }) => address);
+  const ports = { clock, random: systemRandom, logger: silentLogger };
+  const client = connectState({ security: 'plain', servers: () => addresses, holdMs: 60_000, ...ports });
+  ends.push(() => client.close());
+  return { client, pass };
+}
+
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
+}
+
+it('asks for each fence anew, on one stream, which ends when nobody asks', async () => {
+  let revision = 0;
+  const server = await serve(() => confirmed(++revision));
+  const { client, pass } = connect(server);
+  for (const expected of [1, 2, 3]) {
+    expect(await client.readFence()).toEqual(confirmed(expected));
+    pass(3_000);
+  }
+  expect(server.streams).toEqual({ opened: 1, closed: 0 });
+  pass(5_000);
+  await until(() => server.streams.closed === 1);
+  expect(await client.readFence()).toEqual(confirmed(4));
+});
+
+it('asks a server of an earlier version with calls', async () => {
+  const { client } = connect(await serve(() => confirmed(7), true));
+  expect([await client.readFence(), await client.readFence()]).toEqual([confirmed(7), confirmed(7)]);
+});
+
+it('gives a refusal to those who asked, and asks again for later ones', async () => {
+  const readFence = jest.fn().mockRejectedValueOnce(rateLimited(RETRY_ELSEWHERE)).mockReturnValue(confirmed(1));
+  const { client } = connect(await serve(readFence));
+  expect(await Promise.resolve(client.readFence()).catch(rateLimitReason)).toBe(RETRY_ELSEWHERE);
+  expect(await client.readFence()).toEqual(confirmed(1));
+});
+
+it.each(['stops', 'gives no answer'])('asks another server when one %s', async (what) => {
+  const never = jest.fn(() => new Promise<FenceResult>(() => undefined));
+  const first = await serve(never);
+  const { client, pass } = connect(first, await serve(() => confirmed(2)));
+  const fence = client.readFence();
+  await until(() => never.mock.calls.length === 1);
+  if (what === 'stops') first.service.close();
+  else pass(10_000);
+  expect(await fence).toEqual(confirmed(2));
+});
+
+it('still gets the answer to a question when it is closed', async () => {
+  let answer: ((fence: FenceResult) => void) | undefined;
+  const server = await serve(() => new Promise((resolve) => (answer = resolve)));
+  const { client } = connect(server);
+  const fence = client.readFence();
+  await until(() => answer !== undefined);
+  client.close();
+  answer!(confirmed(3));
+  expect(await fence).toEqual(confirmed(3));
+  await until(() => server.streams.closed === 1);
+});
