@@ -1,31 +1,28 @@
-/** `node bin/servers.mjs`: three servers and a client agent, beside the same of Consul. */
+/** `node bin/servers.mjs`: servers and a client agent, beside the same of Consul. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startCluster, type Cluster } from './agents/cluster';
 import { printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
 import { LoadTools } from './agents/load-tools';
+import { waitingClients } from './agents/waiting-clients';
 import { median } from './measure';
 
-const USAGE = `Three servers and a client agent of each program: at rest, and under writes. Prints a Markdown table.
+const USAGE = `Servers and a client agent of each program: at rest, under writes, and with clients that wait. Prints a Markdown table.
   --bin COMMAND       Tribune; default: the build of this repository. "bare": the floor of Node
   --beside COMMAND    the other program; default: consul
+  --servers 3         of each program
+  --only LIST         of: rest, writes, waiting
   --rest 60           seconds at rest before the measurement, and of it
   --turns 3           measurements of each workload and program
   --seconds 5         duration of one measurement
 Needs wrk.
 `;
 
-interface Cluster {
-  readonly leader: AgentUnderTest;
-  readonly follower: AgentUnderTest;
-  readonly client: AgentUnderTest;
-}
-
 const FIRST_PORTS = [25_500, 25_600] as const;
-const SERVERS = 3;
 const ROLES = ['leader', 'follower', 'client'] as const;
 const WRITES = [
   ['leader', 64],
@@ -39,6 +36,8 @@ export async function main(argv: readonly string[]): Promise<void> {
     options: {
       bin: { type: 'string', default: TRIBUNE },
       beside: { type: 'string', default: 'consul' },
+      servers: { type: 'string', default: '3' },
+      only: { type: 'string', default: 'rest,writes,waiting' },
       rest: { type: 'string', default: '60' },
       turns: { type: 'string', default: '3' },
       seconds: { type: 'string', default: '5' },
@@ -50,35 +49,18 @@ export async function main(argv: readonly string[]): Promise<void> {
   const started: AgentUnderTest[] = [];
   try {
     const programs = [programOf(values.bin), values.beside];
-    const clusters = await Promise.all(programs.map((one, i) => startCluster(one, FIRST_PORTS[i]!, folder, started)));
+    const start = (program: string, i: number): Promise<Cluster> =>
+      startCluster(program, Number(values.servers), { port: FIRST_PORTS[i]!, folder, started });
+    const clusters = await Promise.all(programs.map(start));
+    const [only, seconds, turns] = [values.only.split(','), Number(values.seconds), Number(values.turns)];
     printHead();
-    await atRest(clusters, Number(values.rest));
-    await underWrites(clusters, new LoadTools(Number(values.seconds), folder), Number(values.turns));
+    if (only.includes('rest')) await atRest(clusters, Number(values.rest));
+    if (only.includes('writes')) await underWrites(clusters, new LoadTools(seconds, folder), turns);
+    if (only.includes('waiting')) await withWaitingClients(clusters, seconds, turns);
   } finally {
     await Promise.all(started.map((agent) => agent.stop()));
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-async function startCluster(
-  program: string,
-  port: number,
-  folder: string,
-  started: AgentUnderTest[],
-): Promise<Cluster> {
-  const ports = Array.from({ length: SERVERS + 1 }, (_, i) => port + 10 * i);
-  const joining = { retry_join: ports.slice(0, SERVERS).map((one) => `127.0.0.1:${one + 2}`), retry_interval: '1s' };
-  const start = async (one: number, i: number): Promise<AgentUnderTest> => {
-    // With the default timing of each program.
-    const role = { server: i < SERVERS, bootstrap_expect: i < SERVERS ? SERVERS : 0, performance: {} };
-    const agent = await AgentUnderTest.start(`agent-${one}`, program, folder, one, { ...joining, ...role });
-    started.push(agent);
-    return agent;
-  };
-  const agents = await Promise.all(ports.map(start));
-  const { body } = await agents[0]!.send('GET', '/v1/status/leader');
-  const leader = agents.find(({ httpPort }) => body.includes(`:${httpPort + 4}`))!;
-  return { leader, follower: agents.find((agent) => agent !== leader)!, client: agents[SERVERS]! };
 }
 
 async function atRest(clusters: readonly Cluster[], seconds: number): Promise<void> {
@@ -102,4 +84,22 @@ async function underWrites(clusters: readonly Cluster[], tools: LoadTools, turns
       for (const [i, cluster] of clusters.entries()) rates[i]!.push((await tools.put(cluster[role], clients)).rate);
     printRow(`KV put at the ${role}, ${clients === 1 ? '1 client' : `${clients} clients`}, per s`, rates.map(median));
   }
+}
+
+async function withWaitingClients(clusters: readonly Cluster[], seconds: number, turns: number): Promise<void> {
+  const cpuMs: number[][] = clusters.map(() => []);
+  for (let turn = 0; turn < turns; turn++)
+    for (const [i, { all }] of clusters.entries()) {
+      const used = (): number => all.reduce((sum, agent) => sum + agent.cpuSeconds(), 0);
+      const before = used();
+      const count = await waitingClients(all, seconds);
+      cpuMs[i]!.push(((used() - before) * 1e6) / count);
+    }
+  const name = 'processor time of all agents for a request of 12 clients that wait, µs';
+  printRow(
+    `${name}, first turn`,
+    cpuMs.map(([first]) => first!),
+    true,
+  );
+  printRow(name, cpuMs.map(median), true);
 }

@@ -1,12 +1,12 @@
 /**
  * The least that Node must do for a key/value server with Tribune's parts: `node:http`, one synced batch of LevelDB for the writes
- * that wait, a gRPC stream to each follower with ten heartbeats a second, and a probe each second in two pools. It has no
- * elections, checks or history. What it cannot do faster than Consul, Tribune cannot either. Started like an agent.
+ * that wait, a gRPC stream to each follower and one from each agent to the leader, one round of heartbeats for the linearizable reads that
+ * wait, and a probe each second in two pools. It keeps no keys, and has no elections, checks or history. What it cannot do faster than Consul, Tribune cannot either. Started like an agent.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Level } from 'level';
-import { follow, lead, probe, type Replicate } from './bare-cluster';
+import { answer, ask, askMajority, inBatches, NOTHING, probe, type Ask } from './bare-cluster';
 
 interface Settings {
   readonly server: boolean;
@@ -26,40 +26,37 @@ let index = 1;
 const store = (batch: Buffer): Promise<void> => log.put(String(index++).padStart(16, '0'), batch, { sync: true });
 
 const isLeader = first === ports.serf_lan;
-const replicate: Replicate = isLeader ? lead(others.map(rpcPortOf)) : () => Promise.resolve();
-if (!isLeader && settings.server) follow(ports.server, store);
+const request = isLeader ? lead() : ask(rpcPortOf(first));
+if (isLeader) answer(ports.server, request);
+else if (settings.server) answer(ports.server, (batch) => (batch.length > 0 ? store(batch) : Promise.resolve()));
 if (others.length > 0) {
   probe(ports.serf_lan, isLeader ? others[0]! : first);
   if (settings.server) probe(ports.serf_wan, (isLeader ? others[0]! : first) + ports.serf_wan - ports.serf_lan);
 }
 
-const parked: ServerResponse[] = [];
-const waiting: { readonly value: Buffer; readonly response: ServerResponse }[] = [];
-let isWriting = false;
-
-async function commit(): Promise<void> {
-  while (waiting.length > 0) {
-    const writes = waiting.splice(0);
-    const batch = Buffer.concat(writes.map(({ value }) => value));
-    await Promise.all([store(batch), replicate(batch)]);
-    for (const { response } of writes) response.end('true');
-    for (const response of parked.splice(0)) response.end('[]');
-  }
-  isWriting = false;
+function lead(): Ask {
+  const majority = askMajority(others.map(rpcPortOf));
+  const [commit, confirm] = [inBatches((batch) => Promise.all([store(batch), majority(batch)])), inBatches(majority)];
+  return (bytes) => (bytes.length > 0 ? commit(bytes) : confirm(bytes));
 }
 
-function write(request: IncomingMessage, response: ServerResponse): void {
-  const parts: Buffer[] = [Buffer.from(request.url!)];
-  request.on('data', (part: Buffer) => parts.push(part));
-  request.on('end', () => {
-    waiting.push({ value: Buffer.concat(parts), response });
-    if (!isWriting) setImmediate(() => void commit());
-    isWriting = true;
+const parked: ServerResponse[] = [];
+
+function write(incoming: IncomingMessage, response: ServerResponse): void {
+  const parts: Buffer[] = [Buffer.from(incoming.url!)];
+  incoming.on('data', (part: Buffer) => parts.push(part));
+  incoming.on('end', () => {
+    void request(Buffer.concat(parts)).then(() => {
+      response.end('true');
+      for (const one of parked.splice(0)) one.end('[]');
+    });
   });
 }
 
-createServer((request, response) => {
-  if (request.method === 'PUT') write(request, response);
-  else if (request.url!.includes('index=')) parked.push(response);
-  else response.end(request.url === '/v1/status/leader' ? `"127.0.0.1:${rpcPortOf(first)}"` : '[]');
+createServer((incoming, response) => {
+  const url = incoming.url!;
+  if (incoming.method === 'PUT') write(incoming, response);
+  else if (url.includes('index=')) parked.push(response);
+  else if (url.includes('consistent')) void request(NOTHING).then(() => response.end('[]'));
+  else response.end(url === '/v1/status/leader' ? `"127.0.0.1:${rpcPortOf(first)}"` : '[]');
 }).listen(ports.http, '127.0.0.1');
