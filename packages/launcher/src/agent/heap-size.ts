@@ -2,11 +2,9 @@ import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { collectGarbage, collectUnusedCode, systemClock, untilBeat } from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
+import { OptimiserPolicy } from './optimiser-policy';
 
 const CHECK_MS = 1_000;
-
-const growYoungGeneration = (isAllowed: boolean): void =>
-  setFlagsFromString(`--semi-space-growth-factor=${isAllowed ? 2 : 1}`);
 
 /**
  * V8 doubles its young generation whenever much of it survives, up to 32 MiB, and while modules are loaded nearly
@@ -14,25 +12,52 @@ const growYoungGeneration = (isAllowed: boolean): void =>
  * good would halve the rate of writes that come in bursts.
  */
 export function keepHeapSmall(): () => void {
+  const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
+  const optimise = flag('--turbofan', '--no-turbofan');
   growYoungGeneration(false);
   return () => {
-    const policy = new HeapPolicy();
-    let last = performance.eventLoopUtilization();
-    let isGrowing: boolean | undefined;
+    const [heap, optimiser] = [new HeapPolicy(), new OptimiserPolicy()];
+    const utilization = shareOfTime(() => performance.eventLoopUtilization().active);
+    const processorShare = shareOfTime(processorMs);
     const check = (): void => {
       systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
-      const now = performance.eventLoopUtilization();
-      const { utilization } = performance.eventLoopUtilization(now, last);
-      last = now;
-      const { growsYoungGeneration, collects } = policy.next(utilization, heapBytes());
-      if (growsYoungGeneration !== isGrowing) growYoungGeneration((isGrowing = growsYoungGeneration));
+      optimise(optimiser.optimises(processorShare()));
+      const { growsYoungGeneration, collects } = heap.next(utilization(), heapBytes());
+      growYoungGeneration(growsYoungGeneration);
       if (!collects) return;
-      if (policy.hasCollected) collectGarbage();
+      if (heap.hasCollected) collectGarbage();
       else collectUnusedCode();
-      policy.collected(heapBytes());
+      heap.collected(heapBytes());
+      // That was no work of the agent.
+      processorShare();
     };
     systemClock.setTimer(CHECK_MS, check);
   };
+}
+
+/** Sets a flag of V8 when it changes. At the start it is on. */
+function flag(on: string, off: string): (isOn: boolean) => void {
+  let wasOn = true;
+  return (isOn) => {
+    if (isOn !== wasOn) setFlagsFromString(isOn ? on : off);
+    wasOn = isOn;
+  };
+}
+
+/** Tells how much of the time since its last call was spent. */
+function shareOfTime(spentMs: () => number): () => number {
+  let before = { ms: performance.now(), spentMs: spentMs() };
+  return () => {
+    const now = { ms: performance.now(), spentMs: spentMs() };
+    const share = (now.spentMs - before.spentMs) / (now.ms - before.ms);
+    before = now;
+    return share;
+  };
+}
+
+function processorMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
 }
 
 const heapBytes = (): number => getHeapStatistics().total_heap_size;
