@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Counter, Gauge, Latencies, Metrics, Observations } from '@tribune/platform';
+import type { Count, Counter, Gauge, Latencies, Metrics, Observations, Tallies } from '@tribune/platform';
 import { METRICS } from './tokens';
 
 /** The metrics of this package. Blocking queries are counted but not timed: the client chooses their duration. */
 @Injectable()
 export class CatalogApiMetrics {
-  readonly requests: Counter<'route' | 'method' | 'status'>;
+  readonly requests: Tallies<'route' | 'method' | 'status'>;
   readonly seconds: Latencies<'route' | 'method'>;
   readonly connectionsRefused: Counter;
   readonly connections: Gauge;
@@ -13,11 +13,7 @@ export class CatalogApiMetrics {
   readonly answersBytes: Gauge;
 
   constructor(@Inject(METRICS) metrics: Metrics) {
-    this.requests = metrics.counter('tribune_catalog_api_requests_total', 'HTTP requests answered', [
-      'route',
-      'method',
-      'status',
-    ]);
+    this.requests = metrics.tallies('tribune_catalog_api_requests_total', 'HTTP requests answered');
     this.seconds = metrics.latencies('tribune_catalog_api_request_seconds', 'Time to answer');
     this.connectionsRefused = metrics.counter(
       'tribune_catalog_api_connections_refused_total',
@@ -50,48 +46,34 @@ export interface RequestMetrics {
 }
 
 interface Answered {
-  count: number;
-  reported: number;
-  readonly labels: Record<'route' | 'method' | 'status', string>;
+  readonly requests: Count;
   readonly durations: Observations;
 }
 
-/**
- * Counts requests in plain numbers, which are added to the registry when metrics are collected: incrementing a labelled counter
- * takes longer than finding a cached answer.
- */
+/** Keeps the series of each kind of request: to find them by their labels takes longer than finding a cached answer. */
 export class RequestTally implements RequestMetrics {
   private readonly all = new Map<string, Answered>();
 
-  constructor(private readonly metrics: CatalogApiMetrics) {
-    collected(metrics.requests, () => this.report());
-  }
+  constructor(private readonly metrics: CatalogApiMetrics) {}
 
   answered(route: string, method: string, status: number, elapsedMs: number | undefined): void {
     const entry = this.entryOf(route, method, status);
-    entry.count++;
+    entry.requests.count++;
     if (elapsedMs !== undefined) entry.durations.observe(elapsedMs / 1000);
   }
 
   counted(route: string, method: string, status: number): void {
-    this.entryOf(route, method, status).count++;
+    this.entryOf(route, method, status).requests.count++;
   }
 
   private entryOf(route: string, method: string, status: number): Answered {
     const key = `${status}${method}${route}`;
     let entry = this.all.get(key);
     if (!entry) {
-      const labels = { route, method, status: String(status) };
-      entry = { count: 0, reported: 0, labels, durations: this.metrics.seconds.of({ route, method }) };
+      const requests = this.metrics.requests.of({ route, method, status: String(status) });
+      entry = { requests, durations: this.metrics.seconds.of({ route, method }) };
       this.all.set(key, entry);
     }
     return entry;
-  }
-
-  private report(): void {
-    for (const entry of this.all.values()) {
-      if (entry.count > entry.reported) this.metrics.requests.inc(entry.labels, entry.count - entry.reported);
-      entry.reported = entry.count;
-    }
   }
 }

@@ -7,7 +7,7 @@ export function serverMetrics(metrics: Metrics) {
   return {
     connections: metrics.tally('tribune_raft_core_connections_total', 'Connections of other agents'),
     requests: metrics.tally('tribune_raft_core_requests_total', 'Commands and read fences that other agents have sent'),
-    proposals: metrics.counter('tribune_raft_core_proposals_total', 'Commands by result', ['result']),
+    proposals: metrics.tallies<'result'>('tribune_raft_core_proposals_total', 'Commands by result'),
     proposeSeconds: metrics.latency(
       'tribune_raft_core_propose_seconds',
       'From the arrival of a command to its result, for those that were applied',

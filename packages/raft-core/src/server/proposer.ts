@@ -1,4 +1,4 @@
-import { withinMemory, type Clock } from '@tribune/platform';
+import { withinMemory, type Clock, type Count } from '@tribune/platform';
 import { ownChange, type ProposeResult } from '@tribune/protocol';
 import { encodeOutcome, forEarlierServers, type Command, type Outcome } from '@tribune/state-store';
 import type { ProposeOutcome } from '../node/outcomes';
@@ -47,8 +47,8 @@ export class Proposer {
   private count = 0;
   private bytes = 0;
   private closed = false;
-  /** Not yet added to the metric: labelled counters are expensive, and nearly all commands are applied. */
-  private appliedCount = 0;
+  /** Kept, as nearly all commands are applied. */
+  private applied: Count | undefined;
   private readonly latency: CommandLatency;
 
   constructor(
@@ -73,7 +73,6 @@ export class Proposer {
     private readonly options: ProposerOptions = proposerDefaults,
   ) {
     this.latency = new CommandLatency(ports.metrics.commandSeconds);
-    Object.assign(ports.metrics.proposals, { collect: () => this.countApplied() });
   }
 
   /** Commands that have no result yet. */
@@ -84,7 +83,6 @@ export class Proposer {
   /** Proposes nothing on this server any more; commands go to the next leader. */
   close(): void {
     this.closed = true;
-    this.countApplied();
   }
 
   /** Forwards to the leader. `decoded`: the command, if it is known. */
@@ -134,7 +132,7 @@ export class Proposer {
     if (!command || this.ports.isTooNew?.(command)) return Promise.resolve(NOT_YET);
     const reason = this.overload(command);
     if (reason !== undefined) {
-      this.ports.metrics.proposals.inc({ result: 'refused' });
+      this.ports.metrics.proposals.of({ result: 'refused' }).count++;
       return Promise.resolve({ kind: 'refused', reason, retryable: true });
     }
     this.count++;
@@ -220,18 +218,13 @@ export class Proposer {
     const { metrics } = this.ports;
     this.release(command);
     if (result.kind !== 'applied') {
-      metrics.proposals.inc({ result: result.kind });
+      metrics.proposals.of({ result: result.kind }).count++;
     } else {
-      this.appliedCount++;
+      (this.applied ??= metrics.proposals.of({ result: 'applied' })).count++;
       metrics.proposeSeconds.observe(waitedMs / 1000);
       if (this.router.isLeader) this.latency.observe(command, waitedMs / 1000);
     }
     return result;
-  }
-
-  private countApplied(): void {
-    if (this.appliedCount > 0) this.ports.metrics.proposals.inc({ result: 'applied' }, this.appliedCount);
-    this.appliedCount = 0;
   }
 
   private release(command: Uint8Array): void {
