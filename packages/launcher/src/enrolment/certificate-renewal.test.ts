@@ -24,9 +24,15 @@ async function certificate(ttlMs: number): Promise<IssuedCertificate> {
 
 test('a certificate is renewed between 60 and 80 % of its lifetime, again and again', async () => {
   const used: number[] = [];
+  let issuing: Promise<unknown> | undefined;
+  /** Keys and signatures are made in other threads: the clock must not move meanwhile. */
+  const settled = async (): Promise<void> => {
+    await issuing;
+    await new Promise((resolve) => setImmediate(resolve));
+  };
   const renewal = new CertificateRenewal(undefined, {
     ...{ clock, random: seededRandom(1), logger: silentLogger },
-    request: () => certificate(10 * HOUR_MS),
+    request: () => (issuing = certificate(10 * HOUR_MS)),
     use: () => void used.push(clock.wallMs()),
   });
   const startedMs = clock.wallMs();
@@ -47,6 +53,3 @@ test('a certificate is renewed between 60 and 80 % of its lifetime, again and ag
   await settled();
   expect(used).toHaveLength(4);
 });
-
-/** Keys and signatures are made in other threads. */
-const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 20));
