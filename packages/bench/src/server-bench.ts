@@ -87,19 +87,19 @@ async function underWrites(clusters: readonly Cluster[], tools: LoadTools, turns
 }
 
 async function withWaitingClients(clusters: readonly Cluster[], seconds: number, turns: number): Promise<void> {
-  const cpuMs: number[][] = clusters.map(() => []);
+  const cpuUs: number[][] = clusters.map(() => []);
   for (let turn = 0; turn < turns; turn++)
     for (const [i, { all }] of clusters.entries()) {
       const used = (): number => all.reduce((sum, agent) => sum + agent.cpuSeconds(), 0);
       const before = used();
       const count = await waitingClients(all, seconds);
-      cpuMs[i]!.push(((used() - before) * 1e6) / count);
+      cpuUs[i]!.push(((used() - before) * 1e6) / count);
     }
   const name = 'processor time of all agents for a request of 12 clients that wait, µs';
   printRow(
     `${name}, first turn`,
-    cpuMs.map(([first]) => first!),
+    cpuUs.map(([first]) => first!),
     true,
   );
-  printRow(name, cpuMs.map(median), true);
+  printRow(name, cpuUs.map(median), true);
 }

@@ -11,7 +11,7 @@ interface Question {
   readonly reject: (error: unknown) => void;
 }
 
-/** An open stream costs a ping every few seconds, a new one about as much as five. */
+/** An open stream makes the channel send pings, which wake an agent at rest. */
 const IDLE_MS = 5_000;
 
 /** A ReadFences stream to one server, for one question at a time. It ends with its first failure, and when nobody asks. */
@@ -56,7 +56,7 @@ export class FenceStream {
     this.call.cancel();
   }
 
-  /** One timer for all questions: one for each would cost a tenth of its time. */
+  /** One timer for all questions, so that a question sets none. */
   private check(): void {
     const leftMs = this.askedMs + (this.question ? this.answerMs : IDLE_MS) - this.clock.monotonicMs();
     if (leftMs > 0) this.timer = this.clock.setTimer(Math.min(leftMs, IDLE_MS), () => this.check());

@@ -57,7 +57,7 @@ function entriesToWire(
 }
 
 export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Message {
-  // Named in each message: to spread them takes V8 longer than all the rest.
+  // Named in each message: V8 is slow to spread an object and add to it.
   const { from, to } = wire;
   const term = termOf(wire.term, 'term');
   switch (wire.body) {
