@@ -211,3 +211,4 @@ export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';
 export { ServersChannel } from './client/servers-channel';
 export { connectPublicApi, latest, type PublicClient } from './client/public-client';
+export { callDirectly, serveDirectly } from './grpc/direct-stream';

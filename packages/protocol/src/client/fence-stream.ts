@@ -1,5 +1,6 @@
 import { status } from '@grpc/grpc-js';
 import type { Clock, Timer } from '@tribune/platform';
+import { callDirectly } from '../grpc/direct-stream';
 import type { Received, StateProto } from '../grpc/messages';
 import { RpcError } from '../grpc/server';
 import type { ChosenServer } from './server-choice';
@@ -28,6 +29,7 @@ export class FenceStream {
     private readonly clock: Clock,
   ) {
     this.call = server.stub.readFences(server.metadata);
+    callDirectly(this.call);
     this.call.on('data', (fence: Fence) => this.takeQuestion()?.resolve(fence));
     this.call.on('error', (error) => this.fail(error));
     // After an error, grpc-js emits `end` too.

@@ -1,6 +1,7 @@
 import { messageOf, type Clock, type Timer } from '@tribune/platform';
 import type { Origin } from '../api/origin';
 import type { ProposeResult } from '../api/state';
+import { callDirectly } from '../grpc/direct-stream';
 import type { Received, StateProto } from '../grpc/messages';
 import { proposeResultFromWire } from '../grpc/state-wire';
 import type { ChosenServer } from './server-choice';
@@ -46,6 +47,7 @@ export class ProposeStream {
     private readonly events: ProposeStreamEvents,
   ) {
     this.call = server.stub.propose(server.metadata);
+    callDirectly(this.call);
     this.openTimer = clock.setTimer(OPEN_TIMEOUT_MS, () => this.close('the server does not answer'));
     this.call.on('metadata', () => this.open());
     this.call.on('data', ({ results, closing }: Received<StateProto['ProposeResults']>) => {

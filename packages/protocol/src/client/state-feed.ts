@@ -1,6 +1,7 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
 import type { Clock, Timer } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream } from '../api/state';
+import { callDirectly } from '../grpc/direct-stream';
 import type { Received, StateProto } from '../grpc/messages';
 import { permissionDeniedReason, withToken } from '../grpc/permission';
 import { RpcError } from '../grpc/server';
@@ -28,6 +29,7 @@ export class GrpcFeedStream implements FeedStream {
   ) {
     const { clock, signal, token } = ports;
     this.call = server.stub.feed(withToken(server.metadata, token));
+    callDirectly(this.call);
     this.call.on('error', () => undefined); // The iterator throws it; without a listener it would end the process.
     this.lastMessageMs = clock.monotonicMs();
     this.watch();

@@ -117,13 +117,14 @@ function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDe
 
 /** @param typeOf the bundle makes a type when it is first used */
 function codecOf(typeOf: () => MessageType) {
+  let known: MessageType | undefined;
   return {
     serialize(value: object) {
-      const type = typeOf();
+      const type = (known ??= typeOf());
       return type.encode(type.fromObject(value)).finish() as Buffer;
     },
     deserialize(bytes: Buffer) {
-      const type = typeOf();
+      const type = (known ??= typeOf());
       return type.toObject(type.decode(bytes), CONVERSION);
     },
   };

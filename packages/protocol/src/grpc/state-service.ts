@@ -2,6 +2,7 @@ import { Metadata, status, type ServerUnaryCall, type UntypedServiceImplementati
 import type { Logger } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
 import { LEASES_PER_RENEWAL_MAX, type FeedStream, type ProposeResult, type StateApi } from '../api/state';
+import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
 import { tokenOf } from './permission';
 import { refused, RpcError, toServiceError, unary } from './server';
@@ -105,6 +106,7 @@ export class StateService {
 
   private serve(call: ProposeCall | FeedCall | FencesCall, handle: (api: StateApi) => void): void {
     try {
+      serveDirectly<unknown, never>(call);
       handle(this.apiFor(call));
     } catch (thrown) {
       call.emit('error', toServiceError(thrown));

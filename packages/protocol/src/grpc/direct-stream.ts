@@ -1,0 +1,121 @@
+/**
+ * A short way for the messages of busy streams between agents (decision 0018).
+ *
+ * grpc-js passes each message through five layers, with promises and a copy in each direction. Here they go from the call to its
+ * HTTP/2 stream and back. Connections, metadata, status and cancellation stay with grpc-js, and the call is used as any other.
+ *
+ * grpc-js has no way to ask for that stream, so this reads private fields. Where they are not found, the call stays as it is.
+ */
+import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
+import type { Http2Stream, ServerHttp2Stream } from 'node:http2';
+import type { Readable, Writable } from 'node:stream';
+import { framed, MessageFrames } from './message-frames';
+import { toServiceError } from './server';
+
+interface Codec {
+  readonly serialize: (message: unknown) => Uint8Array;
+  readonly deserialize: (bytes: Buffer) => unknown;
+}
+
+interface ServerCall {
+  /** Absent behind an interceptor. */
+  readonly stream?: ServerHttp2Stream;
+  readonly handler: Codec;
+  readonly maxReceiveMessageSize: number;
+  readonly incomingEncoding: string;
+}
+
+interface RetryingCall {
+  readonly underlyingCalls?: readonly Attempt[];
+  getNextBufferIndex(): number;
+}
+
+interface Attempt {
+  readonly nextMessageToSend: number;
+  readonly call: {
+    readonly child?: { readonly http2Stream: Http2Stream; readonly decoder: { readonly maxReadMessageLength: number } };
+  };
+}
+
+/** One end of a call, with what grpc-js would use for its messages. */
+interface End {
+  readonly call: Readable & Writable;
+  readonly stream: Http2Stream;
+  readonly codec: Codec;
+  /** Ends the call with the status for what was thrown. */
+  readonly fail: (thrown: unknown) => void;
+}
+
+/** For the server's side, before anything is read or written. */
+export function serveDirectly<Request, Response>(call: ServerDuplexStream<Request, Response>): void {
+  const inner = (call as unknown as { readonly call?: ServerCall }).call;
+  if (!inner?.stream || inner.incomingEncoding !== 'identity') return;
+  const { stream, handler: codec } = inner;
+  const end: End = { call, stream, codec, fail: (thrown) => call.emit('error', toServiceError(thrown)) };
+  readDirectly(end, inner.maxReceiveMessageSize);
+  writeDirectly(end, () => stream.headersSent);
+}
+
+/** For the client's side, when the call is made. The server must not compress. */
+export function callDirectly<Request, Response>(call: ClientDuplexStream<Request, Response>): void {
+  const fail = (thrown: unknown): void => {
+    const { code, details } = toServiceError(thrown);
+    call.call!.cancelWithStatus(code!, details!);
+  };
+  // From then on grpc-js does not repeat the call on another stream. No message has been read yet.
+  call.once('metadata', () => {
+    const retrying = (call.call as { readonly call?: { readonly child?: RetryingCall } } | undefined)?.call?.child;
+    const attempt = retrying?.underlyingCalls?.at(-1);
+    if (!attempt?.call.child) return;
+    const { http2Stream: stream, decoder } = attempt.call.child;
+    const end: End = { call, stream, codec: call as unknown as Codec, fail };
+    call.once('status', () => stream.removeAllListeners('data'));
+    readDirectly(end, decoder.maxReadMessageLength);
+    writeDirectly(end, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
+  });
+}
+
+/** @param bytesMax of a message; -1 for no limit */
+function readDirectly({ call, stream, codec, fail }: End, bytesMax: number): void {
+  const frames = new MessageFrames(bytesMax < 0 ? Infinity : bytesMax, (bytes) => {
+    if (call.destroyed) return;
+    const message = codec.deserialize(bytes);
+    if (call.readableFlowing && call.readableLength === 0) call.emit('data', message);
+    // grpc-js resumes it when the call is read again.
+    else if (!call.push(message)) stream.pause();
+  });
+  stream.removeAllListeners('data').on('data', (chunk: Buffer) => {
+    try {
+      frames.add(chunk);
+    } catch (thrown) {
+      stream.removeAllListeners('data');
+      fail(thrown);
+    }
+  });
+}
+
+/**
+ * Messages of one turn share a packet. A stream that has ended drops them: grpc-js tells why.
+ *
+ * @param mayBegin grpc-js holds nothing that a message could overtake
+ */
+function writeDirectly({ call, stream, codec, fail }: End, mayBegin: () => boolean): void {
+  let waiting: (() => void) | undefined;
+  const goOn = (): void => {
+    const done = waiting;
+    waiting = undefined;
+    done?.();
+  };
+  stream.on('drain', goOn).on('close', goOn);
+  const direct: Writable['_write'] = (message, _encoding, done) => {
+    waiting = done;
+    try {
+      if (stream.writable && !stream.write(framed(codec.serialize(message)))) return;
+    } catch (thrown) {
+      fail(thrown);
+    }
+    goOn();
+  };
+  const usual = call._write.bind(call);
+  call._write = (...given) => (mayBegin() ? (call._write = direct) : usual)(...given);
+}
