@@ -15,37 +15,30 @@ export interface Run {
   readonly bytes: Buffer;
 }
 
-/** Combines contiguous entries to runs. `put` receives memory that the next run overwrites. */
+/** Combines contiguous entries to runs. */
 export class RunWriter {
-  /**
-   * Shared buffer for runs: allocating one for each run, and a view for each entry, was the largest part of the cost.
-   */
-  private readonly buffer = Buffer.allocUnsafeSlow(RUN_BYTES_MAX);
-
   write(entries: readonly Entry[], previous: Link, put: (run: Run) => void): Link {
     let link = previous;
     for (let next = 0; next < entries.length;) {
-      const first = next;
-      const bytes = this.memoryFor(entries[first]!);
-      let end = 0;
-      for (let entry = entries[next]; entry && fits(entry, bytes, end); entry = entries[++next]) {
-        link = writeRecord(entry, link, bytes, end);
-        end += recordBytes(entry.data.byteLength);
-      }
-      put({ first: entries[first]!.index, bytes: bytes.subarray(0, end) });
+      const run = { first: entries[next]!.index, bytes: Buffer.allocUnsafe(runBytes(entries, next)) };
+      for (let at = 0; at < run.bytes.length; at += recordBytes(entries[next++]!.data.byteLength))
+        link = writeRecord(entries[next]!, link, run.bytes, at);
+      put(run);
     }
     return link;
   }
-
-  /** A large entry is rare, is stored alone, and gets its own buffer. */
-  private memoryFor({ data }: Entry): Buffer {
-    const length = recordBytes(data.byteLength);
-    return length > RUN_BYTES_MAX ? Buffer.allocUnsafeSlow(length) : this.buffer;
-  }
 }
 
-const fits = ({ data }: Entry, bytes: Buffer, at: number): boolean =>
-  at + recordBytes(data.byteLength) <= bytes.byteLength;
+/** Of the run that begins with this entry. A large entry is stored alone. */
+function runBytes(entries: readonly Entry[], first: number): number {
+  let bytes = 0;
+  for (let next = first; next < entries.length; next++) {
+    const more = bytes + recordBytes(entries[next]!.data.byteLength);
+    if (bytes > 0 && more > RUN_BYTES_MAX) break;
+    bytes = more;
+  }
+  return bytes;
+}
 
 /**
  * The entries of a run from `from` on, each verified by itself and against its predecessor; none when the run ends

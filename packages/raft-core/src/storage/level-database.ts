@@ -3,6 +3,7 @@
  * values.
  */
 import { rm } from 'node:fs/promises';
+import { assert } from '@tribune/platform';
 import { Level } from 'level';
 import type { LogIndex } from '../core/message';
 import type { Run } from './entry-run';
@@ -10,10 +11,15 @@ import { readSafeInteger, writeSafeInteger } from './log-record';
 import { LogSpace } from './log-space';
 
 /** `level` under Node has more methods than its types, which also cover browsers. */
-type Database = Level<Buffer, Buffer> & { compactRange(start: Buffer, end: Buffer): Promise<void> };
-type Chained = ReturnType<Database['batch']>;
+type Database = Level<Buffer, Buffer> & {
+  compactRange(start: Buffer, end: Buffer): Promise<void>;
+  /** What `batch` calls after its encodings, hooks and events, which the log has no use for. */
+  _batch(operations: readonly Operation[], options: typeof SYNCED): Promise<void>;
+};
+type Operation = { readonly type: 'put' | 'del'; readonly key: Buffer; readonly value?: Buffer };
 type Snapshot = ReturnType<Database['snapshot']>;
 
+const SYNCED = { sync: true } as const;
 const HEAD_KEY = Buffer.from('h');
 /** 'e' */
 const ENTRY_PREFIX = 0x65;
@@ -23,28 +29,34 @@ const RECORD_OVERHEAD_BYTES = 24;
 /** Runs and bytes per step of a scan: a few milliseconds. */
 const STEP = { runs: 512, bytes: 256 * 1024 };
 
-/** Changes that become durable together, in this order. LevelDB copies the buffers at once. */
+/** Changes that become durable together, in this order. */
 export class LevelBatch {
+  private readonly operations: Operation[] = [];
   private bytes = 0;
 
-  // Chained, as a batch of objects costs three times as much per value.
   constructor(
-    private readonly chained: Chained,
+    private readonly database: Database,
     private readonly logSpace: LogSpace,
   ) {}
 
   put({ first, bytes }: Run): void {
-    this.chained.put(entryKey(first), bytes);
-    this.bytes += bytes.byteLength + RECORD_OVERHEAD_BYTES;
+    this.add(entryKey(first), bytes);
   }
 
   remove(first: LogIndex): void {
-    this.chained.del(entryKey(first));
+    this.operations.push({ type: 'del', key: entryKey(first) });
   }
 
   write(head: Buffer): Promise<void> {
-    this.logSpace.reserve(this.bytes + head.byteLength + RECORD_OVERHEAD_BYTES);
-    return this.chained.put(HEAD_KEY, head).write({ sync: true });
+    assert(this.database.status === 'open', 'the database is open');
+    this.add(HEAD_KEY, head);
+    this.logSpace.reserve(this.bytes);
+    return this.database._batch(this.operations, SYNCED);
+  }
+
+  private add(key: Buffer, value: Buffer): void {
+    this.operations.push({ type: 'put', key, value });
+    this.bytes += value.byteLength + RECORD_OVERHEAD_BYTES;
   }
 }
 
@@ -95,7 +107,7 @@ export class LevelDatabase {
   }
 
   batch(): LevelBatch {
-    return new LevelBatch(this.database.batch(), this.logSpace);
+    return new LevelBatch(this.database, this.logSpace);
   }
 
   /**
@@ -141,8 +153,9 @@ const runOf = ([key, bytes]: [Buffer, Buffer]): Run => ({ first: indexOf(key), b
 
 /** 'e' and the index, big-endian, so that keys are sorted by index. Infinity is after every index. */
 function entryKey(index: LogIndex): Buffer {
-  const key = Buffer.alloc(ENTRY_KEY_BYTES, 0xff);
+  const key = Buffer.allocUnsafe(ENTRY_KEY_BYTES);
   key[0] = ENTRY_PREFIX;
-  if (index !== Infinity) writeSafeInteger(key, index, 1);
+  if (index === Infinity) key.fill(0xff, 1);
+  else writeSafeInteger(key, index, 1);
   return key;
 }

@@ -138,7 +138,7 @@ export class LevelLogStore implements LogStore {
     const link = this.runs.write(entries, previous, (run) => changes.put(run));
     const last = entries.at(-1)?.index ?? before;
     await this.write(changes, {
-      ...this.head,
+      serverId: this.head.serverId,
       hardState: hardState ?? this.head.hardState,
       base,
       baseLink: reset ? noLink : this.head.baseLink,
@@ -177,8 +177,11 @@ export class LevelLogStore implements LogStore {
   }
 
   /** All writes. Head and changes become durable together. */
-  private async write(changes: LevelBatch, next: LogHead): Promise<void> {
-    const head = { ...next, sequence: this.head.sequence + 1 };
+  private async write(changes: LevelBatch, next: Omit<LogHead, 'sequence'>): Promise<void> {
+    // Named one by one: V8 is slow to spread an object and add to it.
+    const { serverId, hardState, base, baseLink, floor, missingUpTo, isSoleVoter } = next;
+    const sequence = this.head.sequence + 1;
+    const head = { serverId, sequence, hardState, base, baseLink, floor, missingUpTo, isSoleVoter };
     const bytes = encodeHead(head);
     try {
       await changes.write(bytes);

@@ -1,11 +1,13 @@
-import { appendFileSync, readdirSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
-const CHUNK = Buffer.alloc(512 * 1024);
+const RESERVED_BYTES = 512 * 1024;
+/** Linux caches a file in units as large as the writes that made it, and each sync works through a whole unit. */
+const ZEROS = Buffer.alloc(16 * 1024);
 /**
  * The overhead of LevelDB is estimated: a write may need more than was reserved. LevelDB then extends the file itself.
  */
-const USABLE_BYTES = 0.9 * CHUNK.byteLength;
+const USABLE_BYTES = 0.9 * RESERVED_BYTES;
 
 /**
  * Keeps the file to which LevelDB writes its batches longer than its content. A synced write then changes no metadata of
@@ -34,6 +36,12 @@ export class LogSpace {
   private extendNewestLog(): void {
     const logs = readdirSync(this.directory).filter((name) => name.endsWith('.log'));
     const newest = logs.sort().at(-1);
-    if (newest !== undefined) appendFileSync(join(this.directory, newest), CHUNK);
+    if (newest === undefined) return;
+    const file = openSync(join(this.directory, newest), 'a');
+    try {
+      for (let bytes = 0; bytes < RESERVED_BYTES; bytes += ZEROS.length) writeSync(file, ZEROS);
+    } finally {
+      closeSync(file);
+    }
   }
 }
