@@ -7,6 +7,7 @@ export { validateServerOptions, type RaftServerOptions } from './server/options'
 export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
 export { serverId } from './storage/server-id';
 export { RaftNode } from './node/raft-node';
+export type { ReadIndexOutcome } from './node/outcomes';
 export type { StateMachine } from './node/state-machine';
 export type { Entry, Message } from './core/message';
 export type { StoredSnapshot } from './storage/snapshot-store';

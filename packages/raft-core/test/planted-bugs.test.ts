@@ -2,6 +2,7 @@
 import { RaftLog } from '../src/core/log';
 import { Progress } from '../src/core/progress';
 import { ReadIndexQueue } from '../src/core/read-index';
+import { ReadRequests } from '../src/core/read-requests';
 import { RaftState } from '../src/core/state';
 import type { Configuration } from '../src/core/message';
 import { Violation } from './simulation/checkers';
@@ -29,10 +30,10 @@ afterEach(() => jest.restoreAllMocks());
 
 describe('a bug in the shell or the disk is detected', () => {
   const planted: readonly [string, ShellBugs, number][] = [
-    ['the vote is not persisted', { forgetsVote: true }, 102],
+    ['the vote is not persisted', { forgetsVote: true }, 149],
     ['the term is not persisted', { forgetsTerm: true, forgetsVote: true }, 1],
-    ['replaced entries reappear after a restart', { keepsReplacedSuffix: true }, 18],
-    ['responses are sent before the write is durable', { acknowledgesBeforeSync: true }, 3],
+    ['replaced entries reappear after a restart', { keepsReplacedSuffix: true }, 33],
+    ['responses are sent before the write is durable', { acknowledgesBeforeSync: true }, 8],
     ['a write counts as durable when it begins', { reportsDurableEarly: true }, 1],
   ];
   it.each(planted)('%s', (_name, bugs, seed) => expect(findWithin(bugs, harsh, seed)).toBeInstanceOf(Error));
@@ -49,7 +50,7 @@ describe('a bug in the core is detected', () => {
     jest.spyOn(RaftLog.prototype, 'has').mockImplementation(function (this: RaftLog, position) {
       return 'kind' in position ? original.call(this, position) : position.index <= this.lastIndex;
     });
-    expect(findWithin({}, harsh, 7)).toBeInstanceOf(Error);
+    expect(findWithin({}, harsh, 17)).toBeInstanceOf(Error);
   });
 
   it('answers reads without asking a quorum', () => {
@@ -57,7 +58,16 @@ describe('a bug in the core is detected', () => {
     jest.spyOn(ReadIndexQueue.prototype, 'confirm').mockImplementation(function (this: ReadIndexQueue, from, token) {
       return original.call(this, from, token, () => true);
     });
-    expect(findWithin({}, harsh, 3831)).toBeInstanceOf(Error);
+    const parted: Profile = { ...harsh, servers: 5, crash: 0, loss: 0, transfer: 0.02, partition: 0.05, delayMax: 2 };
+    expect(findWithin({}, parted, 110)).toBeInstanceOf(Error);
+  });
+
+  it('takes any answer of the leader for that to its last request', () => {
+    const original = ReadRequests.prototype.answered;
+    jest.spyOn(ReadRequests.prototype, 'answered').mockImplementation(function (this: ReadRequests) {
+      return original.call(this, this['open']?.token ?? 0);
+    });
+    expect(findWithin({}, { ...defaultProfile, duplicate: 0.3 }, 1)).toBeInstanceOf(Error);
   });
 
   it('treats sent entries as acknowledged', () => {

@@ -1,4 +1,4 @@
-/** Three complete nodes in virtual time: which messages they save. */
+/** Complete nodes in virtual time: which messages they save. */
 import { seededRandom, silentLogger } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
 import type { Message } from '../src/core/message';
@@ -8,14 +8,12 @@ import { JournalMachine } from '../src/testing/journal-machine';
 import { MemoryLogStore, MemorySnapshotStore } from '../src/testing/memory-stores';
 import type { PeerReceiver } from '../src/transport/peer-transport';
 
-const IDS = ['a', 'b', 'c'];
-
-async function cluster({ delayMs = 1, ofLast = {} as Partial<RaftNodeOptions> } = {}) {
+async function cluster({ delayMs = 1, ids = ['a', 'b', 'c'], ofLast = {} as Partial<RaftNodeOptions> } = {}) {
   const clock = new SimClock();
   const receivers = new Map<string, PeerReceiver>();
   const silent = new Set<string>();
   let sent: Message[] = [];
-  const nodes = IDS.map((id, i) => {
+  const nodes = ids.map((id, i) => {
     const transport = {
       ...{ start: async () => undefined, stop: async () => undefined },
       ...{ setPeers: () => undefined, sendSnapshot: async () => undefined },
@@ -46,11 +44,11 @@ async function cluster({ delayMs = 1, ofLast = {} as Partial<RaftNodeOptions> } 
     return sent;
   };
   for (const node of nodes) await node.start();
-  for (const node of nodes) await node.bootstrap(IDS.map((id) => ({ id, address: id })));
+  for (const node of nodes) await node.bootstrap(ids.map((id) => ({ id, address: id })));
   await pass(3_000);
   const leaders = () => nodes.filter((node) => node.status().role === 'leader' && !silent.has(node.status().id));
   const leader = leaders()[0]!;
-  const follower = IDS.find((id) => id !== leader.status().id)!;
+  const follower = ids.find((id) => id !== leader.status().id)!;
   const count = (messages: Message[], type: Message['type']) =>
     messages.filter((one) => one.type === type && [one.to, one.from].includes(follower)).length;
   /** Milliseconds until another server leads. */
@@ -82,6 +80,19 @@ describe('servers without work (R25)', () => {
       void Promise.resolve(asked).then(({ kind }) => outcomes.push(kind));
     await pass(3);
     expect(outcomes.sort()).toEqual(['applied', 'confirmed']);
+  });
+
+  it('do not delay the end of a request that was lost', async () => {
+    const { nodes, follower, silent, pass } = await cluster();
+    let outcome: unknown;
+    silent.add(follower);
+    void Promise.resolve(nodes.find((node) => node.status().id === follower)!.readIndexOfLeader()).then(
+      (one) => (outcome = one),
+    );
+    await pass(1);
+    silent.clear();
+    await pass(300 + 400 + 100);
+    expect(outcome).toMatchObject({ kind: 'notLeader' });
   });
 
   it('do not rest while there are writes', async () => {
@@ -141,4 +152,91 @@ describe('appends (R18)', () => {
     expect([count(sent, 'append'), count(sent, 'appendAccepted')]).toEqual([2, 1]);
     expect(new Set(nodes.map((node) => node.status().appliedIndex)).size).toBe(1);
   });
+});
+
+/** Keeps so many requests under way. Returns the milliseconds that each has taken. */
+function clients(count: number, ask: () => unknown, pauseMs = (_client: number) => 0) {
+  const tookMs: number[] = [];
+  const dueMs = Array.from({ length: count }, (_, i) => i);
+  let nowMs = 0;
+  const each = () => {
+    const startedMs = nowMs++;
+    for (const [i, due] of dueMs.entries()) {
+      if (due > startedMs) continue;
+      dueMs[i] = Infinity;
+      void Promise.resolve(ask()).then(() => {
+        tookMs.push(nowMs - startedMs);
+        dueMs[i] = nowMs + pauseMs(i);
+      });
+    }
+  };
+  return { tookMs, each };
+}
+
+describe('rounds of reads (R27)', () => {
+  const five = ['a', 'b', 'c', 'd', 'e'];
+  const heartbeats = (sent: Message[]) => sent.filter(({ type }) => type === 'heartbeat');
+
+  it('go to all followers while they are rare', async () => {
+    const { leader, pass } = await cluster({ ids: five });
+    void leader.readIndex();
+    expect(heartbeats(await pass(1))).toHaveLength(4);
+  });
+
+  it('go to a quorum while they are frequent', async () => {
+    const { leader, pass } = await cluster({ ids: five });
+    const { tookMs, each } = clients(1, () => leader.readIndex());
+    await pass(600, each);
+    tookMs.length = 0;
+    expect(heartbeats(await pass(1_000, each)).length / tookMs.length).toBeLessThan(2.3);
+  });
+
+  it.each([0, 30, 60, 90])('go to the others within 30 ms when a follower falls silent after %i ms', async (ms) => {
+    const { leader, silent, pass } = await cluster({ ids: five });
+    const { tookMs, each } = clients(1, () => leader.readIndex());
+    silent.add(heartbeats(await pass(610 + ms, each)).at(-1)!.to);
+    await pass(500, each);
+    expect(Math.max(...tookMs)).toBeLessThanOrEqual(30 + 3);
+    expect(tookMs.filter((one) => one > 3).length).toBeLessThanOrEqual(1);
+  });
+
+  it('are not needed for a follower of three', async () => {
+    const { nodes, leader, pass } = await cluster();
+    const asked = nodes.find((node) => node !== leader)!.readIndexOfLeader();
+    const sent = await pass(3);
+    expect(await asked).toEqual({ kind: 'confirmed', index: leader.status().commitIndex });
+    expect(sent.map(({ type }) => type)).toEqual(['readRequest', 'readAnswer']);
+  });
+
+  it('do not make the leader probe a follower that is busy with appends', async () => {
+    const { leader, pass } = await cluster({ delayMs: 3 });
+    const sent = await pass(1_000, () => [leader.readIndex(), leader.propose(Buffer.from('x'))]);
+    const probes = sent.filter((one) => one.type === 'append' && one.entries.length === 0 && !one.isNotice);
+    expect(probes.length).toBeLessThanOrEqual(2 * 10);
+  });
+});
+
+describe('writers that wait for their answers (R28)', () => {
+  const written = async (count: number, delayMs: number) => {
+    const { leader, follower, pass } = await cluster({ delayMs });
+    const { tookMs, each } = clients(
+      count,
+      () => leader.propose(Buffer.from('x')),
+      (client) => client % 2,
+    );
+    await pass(200, each);
+    tookMs.length = 0;
+    const sent = await pass(1_000, each);
+    const appends = sent.filter((one) => one.type === 'append' && one.to === follower && one.entries.length > 0);
+    return { perAppend: tookMs.length / appends.length, slowestMs: Math.max(...tookMs) };
+  };
+
+  it('share one append', async () => {
+    const { perAppend, slowestMs } = await written(6, 2);
+    expect(perAppend).toBeCloseTo(6, 0);
+    expect(slowestMs).toBeLessThanOrEqual(6);
+  });
+
+  it('do not wait when there is one', async () => expect((await written(1, 2)).slowestMs).toBeLessThanOrEqual(5));
+  it('do not wait when followers are far', async () => expect((await written(6, 4)).slowestMs).toBeLessThanOrEqual(9));
 });

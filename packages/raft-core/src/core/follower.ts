@@ -27,7 +27,7 @@ export function onAppend(state: RaftState, message: Append): void {
   appendEntries(state, entries);
   const matchIndex = previous.index + entries.length;
   // Only up to where this message confirms the log: later entries may conflict with the leader's (R14).
-  state.commitTo(Math.min(message.commitIndex, matchIndex));
+  state.commitTo(Math.min(Math.max(message.commitIndex, state.answeredIndex), matchIndex));
   if (!message.isNotice) accept(state, message.from, matchIndex);
 }
 
@@ -37,6 +37,7 @@ export function onHeartbeat(state: RaftState, message: Heartbeat): void {
   if (!state.recovery) state.commitTo(Math.min(message.commitIndex, state.log.lastIndex));
   else if (message.recovery) recoveryAnswered(state, message.from, message.recovery.id, message.recovery.upTo);
   joinRest(state, message.restTicks);
+  state.answeringTerm = message.answersReads ? message.term : undefined;
   const recoveryId = state.recovery?.id ?? 0;
   const canRest = Boolean(state.config.restTicks);
   state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId, canRest });

@@ -58,7 +58,16 @@ export function tickLeader(state: RaftState): void {
   }
   if (++leadership.quorumElapsed >= state.electionTicks && !keepsQuorum(state)) return;
   tickTransfer(state);
-  if (++leadership.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state, beginRest(state));
+  if (++leadership.heartbeatElapsed >= state.config.heartbeatTicks) sendRegularHeartbeat(state);
+  else if (leadership.quickest.tick()) broadcastHeartbeat(state);
+}
+
+function sendRegularHeartbeat(state: RaftState): void {
+  const leadership = state.leadership!;
+  leadership.heartbeatElapsed = 0;
+  leadership.quickest.regularHeartbeat();
+  for (const follower of leadership.progress.values()) follower.isProbeDue = true;
+  broadcastHeartbeat(state, beginRest(state));
 }
 
 /** R5: a leader that gets no responses from a quorum steps down, since it could not commit anything. */

@@ -10,9 +10,10 @@
  */
 import { hasCommittedInTerm } from './role';
 import type { RaftState } from './state';
-import type { ServerId } from './message';
+import type { LogIndex, ReadRequest, ServerId } from './message';
 import { hasQuorum } from './quorum';
-import { broadcastHeartbeat } from './replication';
+import { isOwn } from './read-index';
+import { answersReads, broadcastHeartbeat, sendHeartbeat } from './replication';
 
 export function holdsLease(state: RaftState): boolean {
   const { leadership, nowMs, leaseMs } = state;
@@ -26,23 +27,64 @@ function renewLease(state: RaftState, beganMs: number): void {
   if (state.leaseMs > 0) state.leadership!.leaseFromMs = beganMs;
 }
 
+/** A follower asks for a read index (R26). */
+export function onReadRequest(state: RaftState, request: ReadRequest): void {
+  const { leadership } = state;
+  const follower = leadership?.progress.get(request.from);
+  if (!leadership || !follower || !answersReads(state, follower)) return;
+  leadership.readRequests++;
+  if (holdsLease(state) || isQuorum(state, new Set([request.from]))) answer(state, request, state.log.commitIndex);
+  else leadership.reads.add(request);
+}
+
 /** Starts a round for the waiting reads, if none is in progress and the commit index is current (R7). */
 export function beginReads(state: RaftState): void {
   if (!hasCommittedInTerm(state)) return;
-  const { reads } = state.leadership!;
+  const { reads, quickest } = state.leadership!;
   if (!reads.begin(state.log.commitIndex, state.nowMs)) return;
-  broadcastHeartbeat(state);
-  confirmReads(state, state.id, reads.token);
+  // A lease needs followers that have heard from the leader since the round began.
+  const witness = state.leaseMs > 0 ? undefined : reads.onlyAsker;
+  const asked = fewestToAsk(state, witness);
+  if (asked) {
+    for (const id of asked) sendHeartbeat(state, id);
+    quickest.askedSome();
+  } else {
+    broadcastHeartbeat(state);
+  }
+  confirmReads(state, witness ?? state.id, reads.token);
+}
+
+/** Of the quickest followers, as many as a quorum needs (R27). Undefined if they are none. */
+function fewestToAsk(state: RaftState, witness: ServerId | undefined): readonly ServerId[] | undefined {
+  const { quickest, progress } = state.leadership!;
+  const confirming = new Set(witness === undefined ? [] : [witness]);
+  const asked: ServerId[] = [];
+  for (const id of quickest.ids ?? []) {
+    if (confirming.has(id) || !progress.has(id)) continue;
+    confirming.add(id);
+    asked.push(id);
+    if (isQuorum(state, confirming)) return asked;
+  }
+  return undefined;
 }
 
 /** `from` answered the round of this token. */
 export function confirmReads(state: RaftState, from: ServerId, token: number): void {
-  const confirmed = state.leadership!.reads.confirm(from, token, (confirmedBy) =>
-    hasQuorum(state.configuration, (id) => id === state.id || confirmedBy.has(id)),
-  );
-  if (!confirmed) return;
-  renewLease(state, confirmed.beganMs);
-  if (confirmed.reads.length > 0) {
-    state.facts.push({ kind: 'readsConfirmed', reads: confirmed.reads, index: confirmed.index });
-  }
+  const { reads, quickest } = state.leadership!;
+  const round = reads.confirm(from, token, (confirmedBy) => isQuorum(state, confirmedBy));
+  if (!round) return;
+  renewLease(state, round.beganMs);
+  quickest.confirmed(round.confirmedBy);
+  const own = round.reads.filter(isOwn);
+  if (own.length > 0) state.facts.push({ kind: 'readsConfirmed', reads: own, index: round.index });
+  for (const read of round.reads) if (!isOwn(read)) answer(state, read, round.index);
+}
+
+/** With the leader. */
+function isQuorum(state: RaftState, followers: ReadonlySet<ServerId>): boolean {
+  return hasQuorum(state.configuration, (id) => id === state.id || followers.has(id));
+}
+
+function answer(state: RaftState, { from, token }: ReadRequest, index: LogIndex): void {
+  state.send({ type: 'readAnswer', to: from, token, index });
 }

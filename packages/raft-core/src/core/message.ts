@@ -90,6 +90,8 @@ export interface Heartbeat extends Envelope {
   readonly recovery?: { readonly id: number; readonly upTo: LogIndex };
   /** The leader's clock stands still for this time, see `rest.ts`. */
   readonly restTicks?: number;
+  /** The receiver may send a {@link ReadRequest}. */
+  readonly answersReads?: boolean;
 }
 
 export interface HeartbeatResponse extends Envelope {
@@ -99,6 +101,19 @@ export interface HeartbeatResponse extends Envelope {
   readonly recoveryId: number;
   /** Absent from servers that know no rest. */
   readonly canRest?: boolean;
+}
+
+/** A follower asks for a read index, see `follower-reads.ts`. */
+export interface ReadRequest extends Envelope {
+  readonly type: 'readRequest';
+  readonly token: number;
+}
+
+/** `index` is committed, and its entry is of this term. */
+export interface ReadAnswer extends Envelope {
+  readonly type: 'readAnswer';
+  readonly token: number;
+  readonly index: LogIndex;
 }
 
 /** Announces a snapshot that was received, verified and synced. The data is sent on a separate stream. */
@@ -120,6 +135,8 @@ export type Message =
   | AppendRejected
   | Heartbeat
   | HeartbeatResponse
+  | ReadRequest
+  | ReadAnswer
   | InstallSnapshot
   | TimeoutNow;
 

@@ -28,6 +28,8 @@ export class Progress {
   recentlyActive = false;
   /** Ticks of the leader since the last answer. */
   silentTicks = 0;
+  /** A regular heartbeat was sent, and no heartbeat has been answered since (R16). */
+  isProbeDue = false;
   /** It has said that it understands a rest (R25). */
   canRest = false;
   /** Entries that are no longer in memory are being read from disk for this follower. */

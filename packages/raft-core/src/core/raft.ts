@@ -15,16 +15,18 @@ import type { PersistentState, RaftConfig } from './config';
 import { encodeConfiguration } from './configuration-codec';
 import { sizeOf } from './entry-cache';
 import { onAppend, onHeartbeat, onInstallSnapshot } from './follower';
+import { askLeader, mayAskLeader, onReadAnswer, tickReadRequests } from './follower-reads';
 import { appendOwn, tickLeader } from './leader';
 import { hasCommittedInTerm, type Role } from './role';
-import { beginReads, holdsLease } from './linearizable-reads';
+import { beginReads, holdsLease, onReadRequest } from './linearizable-reads';
 import type { MembershipChange } from './membership';
 import type { Configuration, Entry, LogIndex, Message, ServerId, Term } from './message';
 import { Persistence } from './persistence';
+import { LATE_TICKS } from './quickest-followers';
 import type { ReadContext } from './read-index';
 import type { LogLoad, Persist, Ready } from './ready';
 import { type ChangeStart, startChange } from './reconfiguration';
-import { onLoaded, replicate } from './replication';
+import { isQuorumNear, onLoaded, replicate } from './replication';
 import { RaftState } from './state';
 import { type RaftStatus, statusOf } from './status';
 import { startTransfer, type TransferStart } from './transfer';
@@ -81,8 +83,11 @@ export class Raft {
   /** Ticks until something is due. Those before it may come together, before the next input. */
   get ticksToSpare(): number {
     const { leadership, leaderId, electionElapsed, electionTicks, electionTimeout } = this.state;
-    if (leadership)
-      return leadership.progress.size === 0 ? Infinity : this.config.heartbeatTicks - leadership.heartbeatElapsed;
+    if (leadership) {
+      const untilHeartbeat = this.config.heartbeatTicks - leadership.heartbeatElapsed;
+      if (leadership.quickest.isBusy) return Math.min(untilHeartbeat, LATE_TICKS);
+      return leadership.progress.size === 0 ? Infinity : untilHeartbeat;
+    }
     if (leaderId === undefined) return 1;
     return (electionElapsed < electionTicks ? electionTicks : electionTimeout) - electionElapsed;
   }
@@ -126,6 +131,7 @@ export class Raft {
     if (this.persistence.isBusy && ++this.persistence.ticks === this.config.diskStallTicks) this.diskStalled();
     state.tickElection();
     if (state.leadership) return tickLeader(state);
+    tickReadRequests(state);
     if (state.electionElapsed < state.electionTimeout) return;
     // The only voter waits for its own disk: another election would only raise the term.
     if (state.isSoleVoter && state.role === 'candidate') return;
@@ -136,6 +142,11 @@ export class Raft {
   /** Monotonic time; must be set before each input. */
   timeIs(nowMs: number): void {
     this.state.nowMs = nowMs;
+  }
+
+  /** This server leads, and near followers are enough to commit (R18). */
+  get isQuorumNear(): boolean {
+    return isQuorumNear(this.state);
   }
 
   get holdsLease(): boolean {
@@ -179,6 +190,13 @@ export class Raft {
     return { kind: 'pending' };
   }
 
+  /** The same on any server: a follower asks its leader, if that one answers (R26). */
+  readIndexOfLeader(context: ReadContext): ReadIndexResult {
+    if (!mayAskLeader(this.state)) return this.readIndex(context);
+    this.state.readRequests.add(context);
+    return { kind: 'pending' };
+  }
+
   proposeConfChange(changes: readonly MembershipChange[]): ChangeStart | NotLeader {
     if (!this.state.leadership) return { kind: 'notLeader', leaderId: this.state.leaderId };
     return startChange(this.state, changes);
@@ -215,6 +233,7 @@ export class Raft {
     assert(!this.currentReady, 'advance comes before the next ready');
     const { state } = this;
     if (state.leadership) beginReads(state);
+    else askLeader(state);
     if (state.leadership) replicate(state);
     const persist = this.persistence.next();
     const apply = this.application.next();
@@ -332,6 +351,10 @@ export class Raft {
         return onAppendRejected(state, message);
       case 'heartbeatResponse':
         return onHeartbeatResponse(state, message);
+      case 'readRequest':
+        return onReadRequest(state, message);
+      case 'readAnswer':
+        return onReadAnswer(state, message);
       case 'timeoutNow':
         if (!state.leadership && state.mayCampaign) startElection(state, true);
     }

@@ -12,7 +12,7 @@ it('one round confirms all reads that waited when it began, at the commit index 
   reads.add(2);
   expect(reads.begin(7, 0)).toBe(true);
   reads.add(3);
-  expect(reads.confirm('b', reads.token, always)).toEqual({ index: 7, reads: [1, 2], beganMs: 0 });
+  expect(reads.confirm('b', reads.token, always)).toMatchObject({ index: 7, reads: [1, 2], beganMs: 0 });
   expect(reads.pending).toEqual([3]);
 });
 
@@ -24,7 +24,7 @@ it('a later read never joins the current round', () => {
   expect(reads.begin(9, 0)).toBe(false);
   reads.confirm('b', reads.token, always);
   expect(reads.begin(9, 0)).toBe(true);
-  expect(reads.confirm('b', reads.token, always)).toEqual({ index: 9, reads: [2], beganMs: 0 });
+  expect(reads.confirm('b', reads.token, always)).toMatchObject({ index: 9, reads: [2], beganMs: 0 });
 });
 
 it('answers with another token confirm nothing, and tokens are not reused', () => {

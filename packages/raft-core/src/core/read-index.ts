@@ -9,15 +9,20 @@
  * The token of a round is made here, strictly rising, never used again, not for a retry and not in another term: an
  * answer can only ever confirm the round that asked (etcd served stale reads from reused tokens until 2026).
  */
-import type { LogIndex, ServerId } from './message';
+import type { LogIndex, ReadRequest, ServerId } from './message';
 
 /** Chosen by the caller to identify the read. */
 export type ReadContext = number;
 
+/** One of the leader's own, or the request of a follower (R26). */
+export type Read = ReadContext | ReadRequest;
+
+export const isOwn = (read: Read): read is ReadContext => typeof read === 'number';
+
 interface Round {
   readonly token: number;
   readonly index: LogIndex;
-  readonly reads: readonly ReadContext[];
+  readonly reads: readonly Read[];
   readonly confirmedBy: Set<ServerId>;
   /** Not later than the time at which its first heartbeat was sent. */
   readonly beganMs: number;
@@ -25,12 +30,13 @@ interface Round {
 
 export interface ConfirmedReads {
   readonly index: LogIndex;
-  readonly reads: readonly ReadContext[];
+  readonly reads: readonly Read[];
+  readonly confirmedBy: ReadonlySet<ServerId>;
   readonly beganMs: number;
 }
 
 export class ReadIndexQueue {
-  private waiting: ReadContext[] = [];
+  private waiting: Read[] = [];
   private round: Round | undefined;
 
   /** `nextToken` is shared by all leaderships of this server. */
@@ -41,11 +47,17 @@ export class ReadIndexQueue {
     return this.round?.token ?? 0;
   }
 
-  get pending(): readonly ReadContext[] {
+  get pending(): readonly Read[] {
     return [...(this.round?.reads ?? []), ...this.waiting];
   }
 
-  add(read: ReadContext): void {
+  /** The follower whose request is all that the round is for, if there is one. */
+  get onlyAsker(): ServerId | undefined {
+    const reads = this.round?.reads ?? [];
+    return reads.length === 1 && !isOwn(reads[0]!) ? reads[0]!.from : undefined;
+  }
+
+  add(read: Read): void {
     this.waiting.push(read);
   }
 
@@ -75,8 +87,8 @@ export class ReadIndexQueue {
     if (!this.round || token !== this.round.token) return undefined;
     this.round.confirmedBy.add(from);
     if (!isQuorum(this.round.confirmedBy)) return undefined;
-    const { index, reads, beganMs } = this.round;
+    const confirmed = this.round;
     this.round = undefined;
-    return { index, reads, beganMs };
+    return confirmed;
   }
 }

@@ -1,8 +1,10 @@
 /** How a leader replicates its log. */
 import { hasCommittedInTerm } from './role';
+import type { RaftConfig } from './config';
 import { hasOpenRecovery } from './log-recovery';
 import type { Entry, ServerId } from './message';
 import type { Progress } from './progress';
+import { hasQuorum } from './quorum';
 import type { RaftState } from './state';
 
 /** From either on, appends are sent without waiting for answers. */
@@ -47,7 +49,15 @@ function sendAppend(state: RaftState, id: ServerId, follower: Progress): boolean
 function gathers({ log, leadership, config }: RaftState, follower: Progress): boolean {
   const waiting = log.lastIndex + 1 - follower.nextIndex;
   const areFew = waiting > 0 && waiting < GATHERED.entries && leadership!.uncommittedBytes < GATHERED.bytes;
-  return areFew && follower.awaitsAnswer && follower.fastestAnswerMs < (config.nearMs ?? 0);
+  return areFew && follower.awaitsAnswer && isNear(config, follower);
+}
+
+const isNear = ({ nearMs = 0 }: RaftConfig, follower?: Progress): boolean =>
+  (follower?.fastestAnswerMs ?? Infinity) < nearMs;
+
+export function isQuorumNear({ id, leadership, configuration, config }: RaftState): boolean {
+  if (!leadership) return false;
+  return hasQuorum(configuration, (voter) => voter === id || isNear(config, leadership.progress.get(voter)));
 }
 
 function send(state: RaftState, to: ServerId, follower: Progress, entries: readonly Entry[], isNotice = false): void {
@@ -84,10 +94,11 @@ export function onLoaded(state: RaftState, id: ServerId, entries: readonly Entry
 
 /**
  * A follower that answers but lags may have lost an append. An empty append after all that were sent detects it: it is
- * rejected if something is missing (R16).
+ * rejected if something is missing (R16). Once for each regular heartbeat: under load, a follower always lags.
  */
 export function probeIfLagging(state: RaftState, id: ServerId, follower: Progress): void {
-  const isLagging = follower.matchIndex < follower.nextIndex - 1;
+  const isLagging = follower.isProbeDue && follower.matchIndex < follower.nextIndex - 1;
+  follower.isProbeDue = false;
   if (follower.state !== 'replicate' || !isLagging || follower.loading) return;
   if (state.log.termAt(follower.nextIndex - 1) === undefined) requestSnapshot(state, id, follower);
   else send(state, id, follower, []);
@@ -95,13 +106,27 @@ export function probeIfLagging(state: RaftState, id: ServerId, follower: Progres
 
 export function broadcastHeartbeat(state: RaftState, restTicks = 0): void {
   const { progress, reads } = state.leadership!;
-  state.leadership!.heartbeatElapsed = 0;
   if ((state.leaseMs > 0 || hasOpenRecovery(state)) && hasCommittedInTerm(state))
     reads.beginRound(state.log.commitIndex, state.nowMs);
-  for (const [to, follower] of progress) {
-    const commitIndex = Math.min(follower.matchIndex, state.log.commitIndex);
-    const { id, upTo } = follower.recovery ?? {};
-    const recovery = id !== undefined && upTo !== undefined ? { id, upTo } : undefined;
-    state.send({ type: 'heartbeat', to, commitIndex, readToken: reads.token, recovery, restTicks });
-  }
+  for (const to of progress.keys()) sendHeartbeat(state, to, restTicks);
+}
+
+export function sendHeartbeat(state: RaftState, to: ServerId, restTicks = 0): void {
+  const { progress, reads } = state.leadership!;
+  const follower = progress.get(to)!;
+  const { id, upTo } = follower.recovery ?? {};
+  state.send({
+    type: 'heartbeat',
+    to,
+    commitIndex: Math.min(follower.matchIndex, state.log.commitIndex),
+    readToken: reads.token,
+    recovery: id !== undefined && upTo !== undefined ? { id, upTo } : undefined,
+    restTicks,
+    answersReads: answersReads(state, follower),
+  });
+}
+
+/** Whether this follower may ask for read indexes (R26). */
+export function answersReads(state: RaftState, follower: Progress): boolean {
+  return hasCommittedInTerm(state) && follower.isFullMember && !follower.isForeign;
 }

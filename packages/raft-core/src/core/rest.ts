@@ -13,8 +13,9 @@ export function beginRest(state: RaftState): number {
   const leadership = state.leadership!;
   const { lastIndex, commitIndex } = state.log;
   const { restTicks = 0, heartbeatTicks } = state.config;
-  const hadWork = leadership.work !== lastIndex + state.lastReadToken;
-  leadership.work = lastIndex + state.lastReadToken;
+  const work = lastIndex + state.lastReadToken + leadership.readRequests;
+  const hadWork = leadership.work !== work;
+  leadership.work = work;
   if (hadWork || commitIndex < lastIndex || leadership.transfer) return 0;
   const canRest = (follower: Progress): boolean =>
     follower.canRest &&
@@ -25,7 +26,7 @@ export function beginRest(state: RaftState): number {
   return (state.restTicks = restTicks);
 }
 
-/** The follower's side. It rests no longer than it would ask of others. */
+/** The follower's side. It rests no longer than it would ask of others, and not while it waits for an answer. */
 export function joinRest(state: RaftState, ticks = 0): void {
-  state.restTicks = Math.min(ticks, state.config.restTicks ?? 0);
+  state.restTicks = state.readRequests.isOpen ? 0 : Math.min(ticks, state.config.restTicks ?? 0);
 }

@@ -1,5 +1,6 @@
 import type { LogIndex, ServerId } from './message';
 import type { Progress } from './progress';
+import { QuickestFollowers } from './quickest-followers';
 import { ReadIndexQueue } from './read-index';
 
 /** A learner is a follower that is not among the voters; it has no role of its own. */
@@ -22,10 +23,13 @@ export class Leadership {
   /** Every server that receives the log, except this one: its own match index is `log.stableIndex`. */
   readonly progress = new Map<ServerId, Progress>();
   readonly reads: ReadIndexQueue;
+  readonly quickest = new QuickestFollowers();
+  /** How many followers have sent. */
+  readRequests = 0;
   transfer: Transfer | undefined;
   heartbeatElapsed = 0;
   quorumElapsed = 0;
-  /** Entries and rounds of reads, counted at the last regular heartbeat (R25). */
+  /** Entries, rounds and requests of reads, counted at the last regular heartbeat (R25). */
   work = 0;
   /** Of entries proposed in this term and not yet applied (R17). */
   uncommittedBytes = 0;

@@ -11,6 +11,8 @@ import { beginRecovery, type LogRecovery } from './log-recovery';
 import { ConfigurationHistory, isVoter, noConfiguration } from './membership';
 import type { Configuration, Entry, HardState, LogIndex, Message, ServerId, SnapshotMeta, Term } from './message';
 import { ElectionBackoff } from './election-backoff';
+import { isOwn, type ReadContext } from './read-index';
+import { ReadRequests } from './read-requests';
 import type { Fact, LogLoad } from './ready';
 
 /** A message as the roles create it; sender and term are added when it is sent. */
@@ -38,6 +40,12 @@ export class RaftState {
   leaderSilentTicks = 0;
   /** A rest that has begun, until the clock is told (R25). */
   restTicks = 0;
+  /** Reads that wait for an answer of the leader (R26). */
+  readonly readRequests = new ReadRequests(() => this.random.integer(2 ** 32 - 1) * 2 ** 20);
+  /** The term whose leader has said that it answers them. */
+  answeringTerm: Term | undefined;
+  /** The last read index that a leader has sent. It is committed, but its entry may still be on its way. */
+  answeredIndex: LogIndex = 0;
   /** Last known monotonic time. For leases, and to tell near followers. */
   nowMs = 0;
   /** Fast elections that remain after the leader's connection closed (R24). */
@@ -194,6 +202,7 @@ export class RaftState {
 
   private enterTerm(): void {
     this.votedFor = undefined;
+    this.giveUpReadRequests();
     if (!this.recovery) return;
     this.recovery.upTo = undefined;
     this.recovery.matchIndex = 0;
@@ -209,8 +218,13 @@ export class RaftState {
     if (leaderId !== undefined) this.endFastElections();
     if (this.leaderId === leaderId) return;
     this.leaderId = leaderId;
+    this.giveUpReadRequests();
     const isTransfer = leaderId !== undefined && this.term === this.transferTerm;
     this.facts.push({ kind: 'leaderChanged', leaderId, term: this.term, isTransfer });
+  }
+
+  giveUpReadRequests(): void {
+    this.loseReads(this.readRequests.giveUp());
   }
 
   tickElection(): void {
@@ -292,12 +306,16 @@ export class RaftState {
   }
 
   private endLeadership(): void {
-    const { reads } = this.leadership!;
-    if (reads.pending.length > 0) this.facts.push({ kind: 'readsLost', reads: reads.pending });
+    this.loseReads(this.leadership!.reads.pending.filter(isOwn));
     this.leadership = undefined;
   }
 
+  private loseReads(reads: readonly ReadContext[]): void {
+    if (reads.length > 0) this.facts.push({ kind: 'readsLost', reads });
+  }
+
   private address(message: Outgoing): Message {
-    return { term: this.term, ...message, from: this.id } as Message;
+    // Completed in place: V8 is slow to copy objects of many shapes.
+    return Object.assign(message, { from: this.id, term: message.term ?? this.term }) as Message;
   }
 }

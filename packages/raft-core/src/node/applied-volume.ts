@@ -26,7 +26,8 @@ export class AppliedVolume {
 
   /** The part of {@link total} up to `index`. */
   upTo(index: LogIndex): number {
-    return this.marks[this.countMarks(index) - 1]?.bytes ?? 0;
+    const count = this.countMarks(index);
+    return count === 0 ? 0 : this.marks[count - 1]!.bytes;
   }
 
   /** The number of marks at or before `index`. */

@@ -30,7 +30,6 @@ export class Applier {
     const last = entries.at(-1)!.index;
     stateMachine.appliedBatch?.(last);
     metrics.applySeconds.observe((clock.monotonicMs() - startedMs) / 1000);
-    metrics.appliedIndex.set(last);
     volume.applied(last, bytes);
     proposals.applied(entries, results, (waitedMs) => metrics.commitSeconds.observe(waitedMs / 1000));
   }

@@ -22,8 +22,8 @@ const TURN_BUDGET_MS = 8;
 
 /** The functions that do what the core asks for. Asynchronous results return as inputs. */
 export interface Workers {
-  /** A new turn begins. */
-  turnBegins(): void;
+  /** The core is about to act on its inputs. */
+  inputsEnd(): void;
   report(fact: Fact): void;
   send(message: Message): void;
   persist(batch: Persist, restore: SnapshotMeta | undefined): Promise<void>;
@@ -49,8 +49,6 @@ export class DriveLoop {
   /** Undefined before the start and after the stop. */
   raft: Raft | undefined;
   isRunning = false;
-  /** When the oldest input for the next turn arrived. */
-  dueSinceMs = 0;
   private workers!: Workers;
   private turnIsScheduled = false;
   /** Disk and network operations in progress. */
@@ -80,7 +78,6 @@ export class DriveLoop {
   wake(): void {
     if (this.turnIsScheduled || !this.isRunning) return;
     this.turnIsScheduled = true;
-    this.dueSinceMs = this.collaborators.clock.monotonicMs();
     this.collaborators.nextTurn(() => this.turn());
   }
 
@@ -92,9 +89,8 @@ export class DriveLoop {
     const nowMs = clock.monotonicMs();
     const deadline = nowMs + TURN_BUDGET_MS;
     this.core.timeIs(nowMs);
-    this.workers.turnBegins();
     try {
-      for (let ready = this.core.ready(); ready && this.isRunning; ready = this.core.ready()) {
+      for (let ready = this.nextReady(); ready && this.isRunning; ready = this.nextReady()) {
         this.perform(ready);
         if (clock.monotonicMs() >= deadline) return this.wake();
       }
@@ -120,6 +116,11 @@ export class DriveLoop {
   async end(): Promise<void> {
     await Promise.allSettled(this.work);
     this.raft = undefined;
+  }
+
+  private nextReady(): Ready | undefined {
+    this.workers.inputsEnd();
+    return this.core.ready();
   }
 
   /** The ordering contract; see the head of this file. */

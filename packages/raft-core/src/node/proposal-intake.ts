@@ -1,9 +1,11 @@
 import type { Clock } from '@tribune/platform';
+import type { LogIndex } from '../core/message';
 import type { DriveLoop } from './drive-loop';
 import { LogThrottle } from './log-throttle';
 import type { RaftNodeOptions } from './options';
 import type { ProposeOutcome } from './outcomes';
 import type { Answer, CountOutcomes, PendingProposals } from './pending-proposals';
+import { WriteGroups } from './write-groups';
 
 export interface ProposalIntakeCollaborators {
   readonly loop: DriveLoop;
@@ -14,24 +16,36 @@ export interface ProposalIntakeCollaborators {
   readonly count: CountOutcomes;
 }
 
+interface Write {
+  readonly command: Uint8Array;
+  readonly answer: Answer;
+  readonly proposedMs: number;
+}
+
 /** Checks all limits before a command enters the log. */
 export class ProposalIntake {
   private readonly throttle: LogThrottle;
+  private readonly groups: WriteGroups<Write>;
 
   constructor(
     private readonly options: Pick<RaftNodeOptions, 'commandBytesMax' | 'proposalsMax'>,
     private readonly collaborators: ProposalIntakeCollaborators,
   ) {
     this.throttle = new LogThrottle(collaborators.logIsTooLong, collaborators.clock);
+    this.groups = new WriteGroups({
+      clock: collaborators.clock,
+      enter: (write) => this.enter(write),
+      isQuorumNear: () => collaborators.loop.core.isQuorumNear,
+    });
   }
 
   propose(command: Uint8Array, answer: Answer): void {
     const refusal = this.refusalOf(command);
     if (refusal) return this.refuse(refusal, answer);
     const admission = this.throttle.admission(command.byteLength);
-    if (!admission) return this.enter(command, answer);
+    if (!admission) return this.admit(command, answer);
     void admission.then((isAdmitted) => {
-      if (isAdmitted) this.enter(command, answer);
+      if (isAdmitted) this.admit(command, answer);
       else this.refuse(refused('the log is too large: waiting for a snapshot'), answer);
     });
   }
@@ -41,18 +55,33 @@ export class ProposalIntake {
     this.throttle.release();
   }
 
+  /** The core is about to act on the commands that have entered. */
+  endTurn(): void {
+    this.groups.close();
+  }
+
+  applied(index: LogIndex): void {
+    this.groups.applied(index);
+    this.release();
+  }
+
   /** This server no longer leads. */
   end(): void {
+    this.groups.end();
     this.throttle.end();
   }
 
-  private enter(command: Uint8Array, answer: Answer): void {
+  private admit(command: Uint8Array, answer: Answer): void {
+    this.groups.add({ command, answer, proposedMs: this.collaborators.clock.monotonicMs() });
+  }
+
+  private enter({ command, answer, proposedMs }: Write): LogIndex | undefined {
     const { loop, proposals } = this.collaborators;
-    if (!loop.isRunning) return this.refuse(notRunning, answer);
-    const result = loop.core.propose([command]);
-    if (result.kind !== 'accepted') return this.refuse(result, answer);
+    const result = loop.isRunning ? loop.core.propose([command]) : notRunning;
+    if (result.kind !== 'accepted') return void this.refuse(result, answer);
     loop.wake();
-    proposals.wait(result.firstIndex, result.term, loop.dueSinceMs, answer);
+    proposals.wait(result.firstIndex, result.term, proposedMs, answer);
+    return result.firstIndex;
   }
 
   /** The command did not enter the log. */
@@ -68,7 +97,8 @@ export class ProposalIntake {
     if (!loop.isRunning) return notRunning;
     if (command.byteLength > commandBytesMax)
       return refused(`the command has ${command.byteLength} bytes, the limit is ${commandBytesMax}`, false);
-    if (proposals.count + this.throttle.count >= proposalsMax) return refused('too many pending writes');
+    if (proposals.count + this.throttle.count + this.groups.count >= proposalsMax)
+      return refused('too many pending writes');
     if (diskIsNearlyFull()) return refused('the disk of the leader is nearly full');
     return undefined;
   }

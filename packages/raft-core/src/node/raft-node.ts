@@ -143,6 +143,8 @@ export class RaftNode implements Startable {
       metrics.diskRequiredBytes.set(this.spaceGuard.requiredBytes);
     };
     Object.assign(metrics.diskFreeBytes, { collect });
+    for (const index of ['commitIndex', 'appliedIndex'] as const)
+      Object.assign(metrics[index], { collect: () => metrics[index].set(this.raft?.[index] ?? 0) });
   }
 
   /** Opens and verifies the log, restores the newest snapshot and starts. Throws if the data is unusable. */
@@ -201,8 +203,13 @@ export class RaftNode implements Startable {
     this.intake.propose(command, answer);
   }
 
-  /** A linearizable read index (R7). Synchronous when this server is the only voter. */
+  /** A linearizable read index (R7), only on the leader. Synchronous when this server is the only voter. */
   readIndex(): ReadIndexOutcome | Promise<ReadIndexOutcome> {
+    return this.raft?.role === 'leader' ? this.readIndexOfLeader() : { kind: 'notLeader', leaderId: this.leaderId };
+  }
+
+  /** The same on any server (R26). `notLeader`: the leader has to be asked in another way. */
+  readIndexOfLeader(): ReadIndexOutcome | Promise<ReadIndexOutcome> {
     const { loop } = this;
     const { reads } = this.waiting;
     if (!loop.isRunning) return { kind: 'notLeader' };
@@ -210,7 +217,7 @@ export class RaftNode implements Startable {
     if (shared) return shared;
     loop.core.timeIs(this.collaborators.clock.monotonicMs());
     const context = reads.nextContext();
-    const result = loop.core.readIndex(context);
+    const result = loop.core.readIndexOfLeader(context);
     if (result.kind !== 'pending') return result;
     loop.wake();
     return reads.wait(context);
@@ -219,6 +226,11 @@ export class RaftNode implements Startable {
   /** False before the start and after the stop; then there is no status. */
   get isStarted(): boolean {
     return this.raft !== undefined;
+  }
+
+  /** Cheaper than {@link status}. */
+  get leaderId(): ServerId | undefined {
+    return this.raft?.leaderId;
   }
 
   status(): NodeStatus {
@@ -310,9 +322,9 @@ export class RaftNode implements Startable {
     const log = new LogWork({ loop, logStore, transport, clock, metrics, restore, cleared });
     const applier = new Applier({ stateMachine, clock, proposals, volume: snapshots.volume, metrics });
     return {
-      turnBegins: () => {
+      inputsEnd: () => {
         reads.endTurn();
-        metrics.commitIndex.set(loop.core.commitIndex);
+        intake.endTurn();
       },
       report: (fact) => this.report(fact),
       send: (message) => transport.send(message),
@@ -322,7 +334,7 @@ export class RaftNode implements Startable {
       sendSnapshot: (to) => snapshotWork.send(to),
       compact: (upTo) => log.compact(upTo),
       applied: () => {
-        intake.release();
+        intake.applied(loop.core.appliedIndex);
         return snapshotWork.takeIfDue();
       },
       failed: (error) => this.failed(error),

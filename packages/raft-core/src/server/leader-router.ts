@@ -4,6 +4,7 @@ import type { NodeEvent, NodeStatus } from '../node/outcomes';
 
 /** What routing needs from consensus. */
 export interface LeaderSource {
+  readonly leaderId: string | undefined;
   status(): NodeStatus;
   on(listener: (event: NodeEvent) => void): () => void;
 }
@@ -80,7 +81,7 @@ export class LeaderRouter {
     const deadlineMs = clock.monotonicMs() + this.holdMs;
     for (;;) {
       const attempt = this.attempt(local, remote);
-      const result = await (repeatable ? this.untilChange(attempt) : attempt);
+      const result = await (repeatable ? this.untilChange(Promise.resolve(attempt)) : attempt);
       if (result !== undefined) return result;
       const leftMs = deadlineMs - clock.monotonicMs();
       if (leftMs <= 0 || this.stopped) return undefined;
@@ -108,7 +109,7 @@ export class LeaderRouter {
     this.wakeAll();
   }
 
-  private async attempt<T>(local: () => Attempt<T>, remote: (leader: StateApi) => Attempt<T>): Promise<T | undefined> {
+  private attempt<T>(local: () => Attempt<T>, remote: (leader: StateApi) => Attempt<T>): Attempt<T> {
     if (this.leads) return local();
     const leader = this.leader();
     return leader && remote(leader);
@@ -116,9 +117,9 @@ export class LeaderRouter {
 
   private leader(): StateApi | undefined {
     const { source, addressOf, security, clock, random, logger } = this.collaborators;
-    if (this.stopped) return undefined;
-    const { leaderId, leaderAddress } = source.status();
-    const address = leaderId === undefined ? undefined : (addressOf(leaderId) ?? leaderAddress);
+    const { leaderId } = source;
+    if (this.stopped || leaderId === undefined) return undefined;
+    const address = addressOf(leaderId) ?? source.status().leaderAddress;
     if (address === undefined) return undefined;
     if (this.link?.address !== address) {
       this.dropLink();

@@ -6,7 +6,10 @@ export type ServerMetrics = ReturnType<typeof serverMetrics>;
 export function serverMetrics(metrics: Metrics) {
   return {
     connections: metrics.tally('tribune_raft_core_connections_total', 'Connections of other agents'),
-    requests: metrics.tally('tribune_raft_core_requests_total', 'Commands and read fences that other agents have sent'),
+    requests: metrics.tally(
+      'tribune_raft_core_requests_total',
+      'Commands and read fences that other agents have sent to the state service',
+    ),
     proposals: metrics.tallies<'result'>('tribune_raft_core_proposals_total', 'Commands by result'),
     proposeSeconds: metrics.latency(
       'tribune_raft_core_propose_seconds',
@@ -24,7 +27,7 @@ export function serverMetrics(metrics: Metrics) {
       'tribune_raft_last_contact_seconds',
       'Time since the leader has heard from a follower, each second',
     ),
-    fences: metrics.counter('tribune_raft_core_read_fences_total', 'Read fences by result', ['result']),
+    fences: metrics.tallies<'result'>('tribune_raft_core_read_fences_total', 'Read fences by result'),
     divergences: metrics.counter('tribune_raft_core_divergences_total', 'State divergences between servers, by table', [
       'table',
     ]),

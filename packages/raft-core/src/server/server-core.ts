@@ -73,7 +73,7 @@ export class ServerCore {
       isTooMuch: (command) => processMemory.isFull && addsTo(replicated.machine.view, command),
       keyRules: this.keyRules,
     });
-    this.fence = new ReadFence(node, router, () => this.isAlone, metrics);
+    this.fence = new ReadFence(node, router, clock, metrics);
     const control = {
       status: () => node.status(),
       changeMembership: (changes: readonly MembershipChange[]) => node.changeMembership(changes),

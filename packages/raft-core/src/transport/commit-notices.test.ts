@@ -43,6 +43,17 @@ describe('CommitNotices', () => {
     expect(sent).toEqual([1, 2]);
   });
 
+  test('the commit of a single write is announced at once, and that of a steady flow after its end', async () => {
+    for (const message of [withEntries(1), append(2)]) commitNotices.offer(message);
+    for (const commitIndex of [3, 5, 7, 9]) {
+      await clock.advance(6);
+      for (const message of [withEntries(commitIndex), append(commitIndex + 1)]) commitNotices.offer(message);
+    }
+    expect(sent).toEqual([1, 2, 3, 5, 7, 9]);
+    await clock.advance(10);
+    expect(sent.at(-1)).toBe(10);
+  });
+
   test.each([
     ['replaces a delayed notice', true, 2, [1]],
     ['with an earlier commit index does not', true, 1, [1, 2]],

@@ -6,13 +6,15 @@ const INTERVAL_MS = 10;
 
 /**
  * Appends without entries to one peer. They carry a new commit index or probe the peer's log. Under load the next append has
- * entries and the same information, so one that follows the last too soon is delayed, and dropped when another append is
- * sent. With 64 writers this halves the number of messages. Consensus tolerates late and lost messages.
+ * entries and the same information, so one that follows the last too soon, or a steady flow of entries, is delayed, and
+ * dropped when another append is sent. Consensus tolerates late and lost messages.
  */
 export class CommitNotices {
   private held: Append | undefined;
   private timer: Timer | undefined;
-  private sentMs = -Infinity;
+  /** Nothing without entries is sent before. */
+  private quietUntilMs = -Infinity;
+  private entriesSentMs = -Infinity;
 
   constructor(
     private readonly clock: Clock,
@@ -20,15 +22,12 @@ export class CommitNotices {
   ) {}
 
   offer(message: Append): void {
-    if (message.entries.length > 0) {
-      this.held = undefined;
-      return this.send(message);
-    }
     const nowMs = this.clock.monotonicMs();
-    const waitMs = this.sentMs + INTERVAL_MS - nowMs;
-    if (waitMs <= 0) return this.sendNow(message, nowMs);
-    this.held = message;
-    this.timer ??= this.clock.setTimer(waitMs, () => this.due());
+    if (message.entries.length === 0) return this.sendOrHold(message, nowMs);
+    if (nowMs - this.entriesSentMs < INTERVAL_MS) this.quietUntilMs = nowMs + INTERVAL_MS;
+    this.entriesSentMs = nowMs;
+    this.held = undefined;
+    this.send(message);
   }
 
   /** A heartbeat has told the peer this commit index. */
@@ -42,15 +41,19 @@ export class CommitNotices {
     this.held = undefined;
   }
 
-  private due(): void {
-    this.timer = undefined;
-    const { held } = this;
-    if (held) this.sendNow(held, this.clock.monotonicMs());
+  private sendOrHold(message: Append, nowMs: number): void {
+    if (nowMs < this.quietUntilMs) {
+      this.held = message;
+      this.timer ??= this.clock.setTimer(Math.ceil(this.quietUntilMs - nowMs), () => this.due());
+    } else {
+      this.held = undefined;
+      this.quietUntilMs = nowMs + INTERVAL_MS;
+      this.send(message);
+    }
   }
 
-  private sendNow(message: Append, nowMs: number): void {
-    this.held = undefined;
-    this.sentMs = nowMs;
-    this.send(message);
+  private due(): void {
+    this.timer = undefined;
+    if (this.held) this.sendOrHold(this.held, this.clock.monotonicMs());
   }
 }

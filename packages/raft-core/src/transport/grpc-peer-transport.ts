@@ -1,6 +1,14 @@
 import { Metadata, status, type Client, type ClientWritableStream, type requestCallback } from '@grpc/grpc-js';
 import { messageOf, type Clock, type Logger, type Security } from '@tribune/platform';
-import { openClient, unary, type Implementation, type RaftProto, type Received, type Sent } from '@tribune/protocol';
+import {
+  openClient,
+  serveDirectly,
+  unary,
+  type Implementation,
+  type RaftProto,
+  type Received,
+  type Sent,
+} from '@tribune/protocol';
 import type { Message, ServerId } from '../core/message';
 import { CommitNotices } from './commit-notices';
 import { messageFromWire } from './message-wire';
@@ -168,6 +176,7 @@ export class GrpcPeerTransport implements PeerTransport {
     const metadata = new Metadata();
     metadata.set(PACKED_METADATA, '1');
     stream.sendMetadata(metadata);
+    serveDirectly(stream);
     stream.on('data', (wire: Received<RaftProto['PeerMessage']>) => this.deliver(from, wire, stream));
     const closed = (): void => {
       if (this.inbound.get(key) !== stream) return;

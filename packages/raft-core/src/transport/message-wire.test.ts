@@ -33,6 +33,9 @@ const messages: Message[] = [
     recovery: { id: 4_294_967_295, upTo: 7 },
   },
   { ...envelope, type: 'heartbeatResponse', readToken: 0, recoveryId: 4_294_967_295, canRest: true },
+  { ...envelope, type: 'heartbeat', commitIndex: 5, readToken: 0, restTicks: 0, answersReads: true },
+  { ...envelope, type: 'readRequest', token: 2 ** 52 + 1 },
+  { ...envelope, type: 'readAnswer', token: 2 ** 52 + 1, index: 9 },
   { ...envelope, type: 'timeoutNow' },
 ];
 

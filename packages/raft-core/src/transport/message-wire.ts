@@ -30,13 +30,17 @@ export function messageToWire(message: Message, form: EntriesForm = 'messages'):
     case 'appendRejected':
       return { from, to, term, appendRejected: message };
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, restTicks } = message;
-      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks } };
+      const { commitIndex, readToken, recovery, restTicks, answersReads } = message;
+      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks, answersReads } };
     }
     case 'heartbeatResponse': {
       const { readToken, recoveryId, canRest } = message;
       return { from, to, term, heartbeatResponse: { readToken, recoveryId, canRest } };
     }
+    case 'readRequest':
+      return { from, to, term, readRequest: message };
+    case 'readAnswer':
+      return { from, to, term, readAnswer: message };
     case 'timeoutNow':
       return { from, to, term, timeoutNow: {} };
     case 'installSnapshot':
@@ -104,7 +108,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
       };
     }
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, restTicks } = wire.heartbeat!;
+      const { commitIndex, readToken, recovery, restTicks, answersReads } = wire.heartbeat!;
       return {
         from,
         to,
@@ -114,6 +118,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         readToken: integer(readToken, 'readToken'),
         recovery: recovery ? { id: recovery.id, upTo: logIndex(recovery.upTo, 'recovery.upTo') } : undefined,
         restTicks,
+        answersReads: answersReads || undefined,
       };
     }
     case 'heartbeatResponse':
@@ -126,6 +131,12 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         recoveryId: wire.heartbeatResponse!.recoveryId,
         canRest: wire.heartbeatResponse!.canRest,
       };
+    case 'readRequest':
+      return { from, to, term, type: 'readRequest', token: integer(wire.readRequest!.token, 'token') };
+    case 'readAnswer': {
+      const { token, index } = wire.readAnswer!;
+      return { from, to, term, type: 'readAnswer', token: integer(token, 'token'), index: logIndex(index, 'index') };
+    }
     case 'timeoutNow':
       return { from, to, term, type: 'timeoutNow' };
     default:

@@ -1,6 +1,6 @@
 import { Metadata, type Client, type ClientDuplexStream } from '@grpc/grpc-js';
 import type { Clock } from '@tribune/platform';
-import type { RaftProto, Received, Sent } from '@tribune/protocol';
+import { callDirectly, type RaftProto, type Received, type Sent } from '@tribune/protocol';
 import type { Message } from '../core/message';
 import { messageToWire } from './message-wire';
 
@@ -83,6 +83,7 @@ export class PeerLane {
     const connection = this.connect();
     if (!connection) return undefined;
     const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata);
+    callDirectly(stream);
     this.connection = connection;
     this.stream = stream;
     this.queued = 0;

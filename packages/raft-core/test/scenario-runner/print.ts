@@ -24,6 +24,10 @@ function body(message: Message): string {
       return `heartbeat commit ${message.commitIndex}${message.readToken ? ` read ${message.readToken}` : ''}${message.recovery ? ` recover up to ${message.recovery.upTo}` : ''}`;
     case 'heartbeatResponse':
       return `heartbeat ok${message.readToken ? ` read ${message.readToken}` : ''}${message.recoveryId ? ', must recover' : ''}`;
+    case 'readRequest':
+      return 'read index?';
+    case 'readAnswer':
+      return `read index ${message.index}`;
     case 'installSnapshot':
       return `snapshot ${at(message.snapshot)}`;
     case 'timeoutNow':

@@ -111,7 +111,7 @@ export class ScenarioWorld {
     read: ([id]) => {
       const server = this.at(id!);
       server.raft!.timeIs(server.nowMs);
-      const result = server.raft!.readIndex(++server.reads);
+      const result = server.raft!.readIndexOfLeader(++server.reads);
       this.print(
         result.kind === 'confirmed' ? `read confirmed at ${result.index}` : `read ${server.reads} ${result.kind}`,
       );

@@ -76,7 +76,7 @@ export class SimServer {
     if (!this.raft) return;
     const before = this.world.checkers.highestAcknowledged;
     const context = ++this.nextRead;
-    const result = this.raft.readIndex(context);
+    const result = this.raft.readIndexOfLeader(context);
     if (result.kind === 'confirmed') this.world.checkers.reads(result.index, before);
     if (result.kind === 'pending') this.reads.set(context, before);
   }

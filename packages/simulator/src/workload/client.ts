@@ -1,4 +1,5 @@
 import type { Clock, Random } from '@tribune/platform';
+import type { ReadIndexOutcome } from '@tribune/raft-core';
 import { encodeCommand, type KvOperation as StoreOperation, type Outcome } from '@tribune/state-store';
 import type { Invariants } from '../checkers/invariants';
 import type { KvAction, KvAnswer, KvRow } from '../checkers/kv-history';
@@ -154,19 +155,26 @@ export class Client {
   }
 
   private async fence(server: SimServer): Promise<boolean> {
-    const { machine } = server;
-    const leader = leaderFor(server, this.world.servers);
-    if (!leader) return false;
-    if (leader !== server) await this.hop();
-    if (!leader.isServing) return false;
-    const fence = await this.within(Promise.resolve(leader.node!.readIndex()));
+    const { machine, node } = server;
+    const own = await this.within(Promise.resolve(node?.readIndexOfLeader()));
+    const fence = own?.kind === 'notLeader' ? await this.askLeader(server) : own;
     if (fence?.kind !== 'confirmed') return false;
-    if (leader !== server) await this.hop();
     for (let waited = 0; machine!.appliedIndex < fence.index; waited += POLL_MS) {
       if (waited > this.timeoutMs) return false;
       await this.wait(POLL_MS);
     }
     return true;
+  }
+
+  /** As a call beside consensus. */
+  private async askLeader(server: SimServer): Promise<ReadIndexOutcome | undefined> {
+    const leader = leaderFor(server, this.world.servers);
+    if (!leader) return undefined;
+    await this.hop();
+    if (!leader.isServing) return undefined;
+    const fence = await this.within(Promise.resolve(leader.node!.readIndex()));
+    await this.hop();
+    return fence;
   }
 
   private newValue(): string {
