@@ -20,8 +20,9 @@ export interface RecorderCollaborators {
   readonly count: (newest: ReadonlyMap<Entity, Place>) => Promise<void>;
 }
 
-/** Changes that arrive within this time are written together. */
-const DELAY_MS = 100;
+/** Changes that arrive within this time are written together, unless they fill a batch earlier. Readers do not wait for it. */
+const DELAY_MS = 400;
+const FULL_BYTES = 4 << 20;
 /** After a failed write. */
 const RETRY_MS = 1_000;
 const NO_STAMP = new Uint8Array(0);
@@ -49,6 +50,8 @@ export class Recorder {
   private writer = new ChangeWriter();
   private waiters: readonly Waiter[] = [];
   private timer: Timer | undefined;
+  /** The delay that the timer was set with. */
+  private timerMs = 0;
   private running: Promise<void> | undefined;
   private isClosed = false;
   private counted = new Map<Entity, Place>();
@@ -112,7 +115,12 @@ export class Recorder {
   }
 
   private writeSoon(): void {
-    this.timer ??= this.collaborators.clock.setTimer(DELAY_MS, () => {
+    const { queue } = this;
+    const delayMs = queue.length >= CHANGES_MAX || queue.bytes >= FULL_BYTES ? 0 : DELAY_MS;
+    if (this.timer && this.timerMs <= delayMs) return;
+    this.timer?.cancel();
+    this.timerMs = delayMs;
+    this.timer = this.collaborators.clock.setTimer(delayMs, () => {
       this.timer = undefined;
       this.write();
     });
