@@ -315,7 +315,8 @@ export class Dispatcher {
 
   /** Throws, or fails later, if the answer cannot be sent. */
   private write(response: ServerResponse, reply: Reply, style: Omit<WriteStyle, 'stalledMs'>): void {
-    const written = writeReply(response, reply, { ...style, stalledMs: this.stalledMs });
+    const { layout, gzip, headers } = style;
+    const written = writeReply(response, reply, { layout, gzip, headers, stalledMs: this.stalledMs });
     if (written instanceof Promise) written.catch((error: unknown) => this.fail(response.req, response, error));
   }
 

@@ -57,7 +57,8 @@ export class KvController {
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
     const topics = [{ kind: 'kvPrefix', prefix: key }, ...this.staged] as const;
-    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', ...read });
+    const { access, evaluate } = read;
+    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
       if (answering instanceof ParkedReply)
         void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });
@@ -98,22 +99,24 @@ export class KvController {
   }
 
   private readOf(query: Query, key: string): KeyRead {
-    // Only with `enable_key_list_policy`.
-    const listing = { access: { ...needs('key', 'list', key), isFiltered: true }, isPrefix: true };
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
-      return { ...listing, evaluate: (tables) => this.kv.keys(tables, key, separator) };
+      return listing(key, (tables) => this.kv.keys(tables, key, separator));
     }
-    if (query.has('recurse')) return { ...listing, evaluate: (tables) => this.kv.list(tables, key) };
+    if (query.has('recurse')) return listing(key, (tables) => this.kv.list(tables, key));
     requireKey(key);
-    const reading = { access: needs('key', 'read', key), isPrefix: false };
-    if (query.has('raw')) return { ...reading, evaluate: (tables) => this.kv.raw(tables, key) };
-    return { ...reading, evaluate: (tables) => this.kv.entry(tables, key) };
+    const form = query.has('raw') ? 'raw' : 'entry';
+    return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => this.kv[form](tables, key) };
   }
 
   private keyOf(call: Call): string {
     return kvKey(call.tail, !this.options.disableKvKeyValidation);
   }
+}
+
+/** The right to list is needed only with `enable_key_list_policy`. */
+function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {
+  return { access: { ...needs('key', 'list', prefix), isFiltered: true }, isPrefix: true, evaluate };
 }
 
 function requireKey(key: string): void {

@@ -291,7 +291,8 @@ function grantedRead(request: ReadRequest, grant: Grant, tables: ReadTables): Gr
     ? { scope: '', evaluate: queryOfPeer(call, spec.evaluate, grant) }
     : queryFor(spec.access, spec.evaluate, grant);
   const question = { key: scope === '' ? key : `${key}@${scope}`, layout: call.layout, evaluate };
-  return { ...request, grant, question, isPersonal: false };
+  // Named one by one: V8 is slow to spread an object and add to it.
+  return { call, spec, options: request.options, key, isHit: request.isHit, grant, question, isPersonal: false };
 }
 
 function personalRead(request: ReadRequest, grant: Grant): GrantedRead {
