@@ -45,6 +45,7 @@ export { firstProblem, isFirst, type KeyReader } from './staging/first-clients';
 export { hasStaged, StagedTables } from './staging/staged-tables';
 export { usageOf, type Usage } from './queries/usage';
 export { decodeDeltas, encodeDeltas } from './encoding/delta-codec';
+export { appliedResult, outcomeOf } from './encoding/applied-result';
 export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
 export { EncodingError } from './encoding/packer';
 export { decodeStamp, stampCommand, stampTimeMs } from './encoding/stamp';

@@ -1,6 +1,6 @@
 import { withinMemory, type Clock, type Count } from '@tribune/platform';
 import { ownChange, type ProposeResult } from '@tribune/protocol';
-import { encodeOutcome, forEarlierServers, type Command, type Outcome } from '@tribune/state-store';
+import { appliedResult, forEarlierServers, type Command, type Outcome } from '@tribune/state-store';
 import type { ProposeOutcome } from '../node/outcomes';
 import { CommandLatency } from './command-latency';
 import type { KeyRulesCheck } from './key-rules/key-rules';
@@ -39,8 +39,6 @@ const NOT_YET: ProposeResult = {
   retryable: false,
 };
 const noLeader: Otherwise = () => NO_LEADER;
-/** The most frequent outcomes, encoded once. */
-const DONE = { true: encodeOutcome({ kind: 'done', ok: true }), false: encodeOutcome({ kind: 'done', ok: false }) };
 
 /** Proposes commands, here or on the leader, and limits and counts them. */
 export class Proposer {
@@ -200,11 +198,7 @@ export class Proposer {
   private resultOf(outcome: ProposeOutcome, { token = '' }: Requester): ProposeResult | undefined {
     switch (outcome.kind) {
       case 'applied':
-        return {
-          kind: 'applied',
-          revision: outcome.index,
-          outcome: encoded(this.ports.access.visible(token, outcome.result as Outcome)),
-        };
+        return appliedResult(outcome.index, this.ports.access.visible(token, outcome.result as Outcome));
       case 'notLeader':
         return undefined;
       case 'refused':
@@ -234,6 +228,3 @@ export class Proposer {
 }
 
 const certain = (result: ProposeResult): ProposeResult | undefined => (result.kind === 'noLeader' ? undefined : result);
-
-const encoded = (outcome: Outcome): Uint8Array =>
-  outcome.kind === 'done' ? DONE[`${outcome.ok}`] : encodeOutcome(outcome);

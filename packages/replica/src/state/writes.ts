@@ -1,5 +1,5 @@
 import type { Origin, StateApi } from '@tribune/protocol';
-import { decodeOutcome, encodeCommand, type Command, type Outcome } from '@tribune/state-store';
+import { encodeCommand, outcomeOf, type Command, type Outcome } from '@tribune/state-store';
 import { LeaderHold } from './leader-hold';
 import { proposalError, StateError } from './state-error';
 
@@ -37,7 +37,7 @@ export class Writes {
     const bytes = encodeCommand(command);
     const result = await this.hold.answer(() => this.state.propose(bytes, token, origin));
     if (result.kind !== 'applied') throw proposalError(result);
-    const outcome = decodeOutcome(result.outcome);
+    const outcome = outcomeOf(result);
     if (outcome.kind === 'error')
       throw new StateError({ code: 'REFUSED' }, (REFUSAL_PREFIXES[command.type] ?? '') + outcome.message);
     return { revision: result.revision, outcome };

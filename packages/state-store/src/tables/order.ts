@@ -16,7 +16,8 @@ export function nameKey(name: string): string {
 export const SEPARATOR = '\0';
 
 export function compareKeys(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  // Equality is found sooner than order.
+  return a < b ? -1 : a === b ? 0 : 1;
 }
 
 // Two expressions: a global one keeps `lastIndex` between calls of `test`.
