@@ -101,5 +101,16 @@ async function withWaitingClients(clusters: readonly Cluster[], seconds: number,
     cpuUs.map(([first]) => first!),
     true,
   );
-  printRow(name, cpuUs.map(median), true);
+  const half = Math.floor(turns / 2);
+  if (half > 0)
+    printRow(
+      `${name}, first half`,
+      cpuUs.map((all) => median(all.slice(0, half))),
+      true,
+    );
+  printRow(
+    `${name}, second half`,
+    cpuUs.map((all) => median(all.slice(half))),
+    true,
+  );
 }
