@@ -58,6 +58,15 @@ it('holds fewer than 16 writes while a group is not committed', () => {
   expect(counts.at(-1)).toBe(0);
 });
 
+it('holds nothing after a group of many writes', () => {
+  const { groups, clock, add, waiting, entered } = afterGroup();
+  add(16);
+  clock.advance(3);
+  groups.applied(entered());
+  add(1);
+  expect(waiting()).toBe(0);
+});
+
 it('holds nothing after the leadership has ended', () => {
   const { groups, add, waiting } = afterGroup();
   add(2);

@@ -70,7 +70,7 @@ export class WriteGroups<Write extends { readonly command: Uint8Array }> {
     const nowMs = this.collaborators.clock.monotonicMs();
     const tookMs = nowMs - group.beganMs;
     this.group = index < lastIndex ? { beganMs: nowMs, firstIndex: index + 1, lastIndex, isOpen: false } : undefined;
-    this.mayHold = tookMs < GROUP_MS_MAX && this.collaborators.isQuorumNear();
+    this.mayHold = writes < WRITES_MAX && tookMs < GROUP_MS_MAX && this.collaborators.isQuorumNear();
     const waitMs = this.mayHold && writes >= WRITERS_MIN ? Math.min(tookMs, WAIT_MS_MAX) : 0;
     this.awaited = { writes, untilMs: nowMs + waitMs };
     if (!this.group && this.held.length > 0) this.releaseIfDue();
