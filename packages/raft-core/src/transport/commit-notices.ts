@@ -6,7 +6,7 @@ const INTERVAL_MS = 10;
 
 /**
  * Appends without entries to one peer. They carry a new commit index or probe the peer's log. Under load the next append has
- * entries and the same information, so one that follows the last too soon, or a steady flow of entries, is delayed, and
+ * entries and the same information, so one is delayed if it comes soon after the last, or during a steady flow of entries. It is
  * dropped when another append is sent. Consensus tolerates late and lost messages.
  */
 export class CommitNotices {
