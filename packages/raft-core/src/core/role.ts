@@ -24,7 +24,7 @@ export class Leadership {
   readonly progress = new Map<ServerId, Progress>();
   readonly reads: ReadIndexQueue;
   readonly quickest = new QuickestFollowers();
-  /** How many followers have sent. */
+  /** Requests for a read index that followers have sent in this term. */
   readRequests = 0;
   transfer: Transfer | undefined;
   heartbeatElapsed = 0;
