@@ -27,6 +27,7 @@ export class AppliedVolume {
   /** The part of {@link total} up to `index`. */
   upTo(index: LogIndex): number {
     const count = this.countMarks(index);
+    // V8 looks up the index -1 as a name, which is slow.
     return count === 0 ? 0 : this.marks[count - 1]!.bytes;
   }
 

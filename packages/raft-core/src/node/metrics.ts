@@ -1,4 +1,6 @@
 import { Metrics, type Tallies } from '@tribune/platform';
+import type { DriveLoop } from './drive-loop';
+import type { SpaceGuard } from './space-guard';
 
 type Gauge = ReturnType<Metrics['gauge']>;
 type Counter<L extends string = never> = ReturnType<typeof Metrics.prototype.counter<L>>;
@@ -67,4 +69,14 @@ export function raftMetrics(metrics: Metrics = new Metrics()): RaftMetrics {
       'A leader with less free space than this refuses writes',
     ),
   };
+}
+
+/** These gauges are read when metrics are asked for, not set with each change. */
+export function collectGauges(metrics: RaftMetrics, loop: DriveLoop, disk: SpaceGuard): void {
+  const collect = (gauge: Gauge, read: () => number): void =>
+    void Object.assign(gauge, { collect: () => gauge.set(read()) });
+  collect(metrics.commitIndex, () => loop.raft?.commitIndex ?? 0);
+  collect(metrics.appliedIndex, () => loop.raft?.appliedIndex ?? 0);
+  collect(metrics.diskFreeBytes, () => disk.availableBytes);
+  collect(metrics.diskRequiredBytes, () => disk.requiredBytes);
 }

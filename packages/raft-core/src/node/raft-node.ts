@@ -22,7 +22,7 @@ import { raftConfigOf } from './core-config';
 import { DriveLoop, type Workers } from './drive-loop';
 import { LogWork } from './log-work';
 import { nodeStatus } from './node-status';
-import { raftMetrics, type RaftMetrics } from './metrics';
+import { collectGauges, raftMetrics, type RaftMetrics } from './metrics';
 import { completeOptions, type RaftNodeOptions, type SnapshotPace } from './options';
 import type {
   MembershipOutcome,
@@ -138,13 +138,7 @@ export class RaftNode implements Startable {
           this.logger.error('disk full: deleted the ballast file to free space', { freeBytes }),
       },
     );
-    const collect = (): void => {
-      metrics.diskFreeBytes.set(this.spaceGuard.availableBytes);
-      metrics.diskRequiredBytes.set(this.spaceGuard.requiredBytes);
-    };
-    Object.assign(metrics.diskFreeBytes, { collect });
-    for (const index of ['commitIndex', 'appliedIndex'] as const)
-      Object.assign(metrics[index], { collect: () => metrics[index].set(this.raft?.[index] ?? 0) });
+    collectGauges(metrics, this.loop, this.spaceGuard);
   }
 
   /** Opens and verifies the log, restores the newest snapshot and starts. Throws if the data is unusable. */
