@@ -96,21 +96,12 @@ async function withWaitingClients(clusters: readonly Cluster[], seconds: number,
       cpuUs[i]!.push(((used() - before) * 1e6) / count);
     }
   const name = 'processor time of all agents for a request of 12 clients that wait, µs';
-  printRow(
-    `${name}, first turn`,
-    cpuUs.map(([first]) => first!),
-    true,
-  );
   const half = Math.floor(turns / 2);
-  if (half > 0)
-    printRow(
-      `${name}, first half`,
-      cpuUs.map((all) => median(all.slice(0, half))),
-      true,
-    );
-  printRow(
-    `${name}, second half`,
-    cpuUs.map((all) => median(all.slice(half))),
-    true,
-  );
+  const print = (part: string, from: number, to: number): void => {
+    const medians = cpuUs.map((all) => median(all.slice(from, to)));
+    printRow(`${name}, ${part}`, medians, true);
+  };
+  print('first turn', 0, 1);
+  if (half > 0) print('first half', 0, half);
+  print('second half', half, turns);
 }
