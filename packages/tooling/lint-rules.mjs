@@ -1,4 +1,6 @@
 // Lint rules that the linter does not include. oxlint.json says where they apply.
+import { dirname, relative, resolve, sep } from 'node:path';
+import { LAYERS } from './layers.mjs';
 
 const reportOn = (selectors, message) => ({
   create: (context) =>
@@ -45,11 +47,28 @@ const withoutImportOf = (name, message) => ({
 const ABOVE_CONSENSUS =
   /^@tribune\/(?!platform(\/|$)|protocol$|testkit$)|\/(leader-duties|server)\/|^\.\.(\/(index|main)?)?$/;
 
-/** What puts the parts of `catalog-api` together. */
-const WIRING = ['(app.module|core.module|catalog-api|collaborators|index|main)$'];
+/** The top-level folder of `src` that a path is in, or the name of a file directly in `src`. */
+const topOf = (source, path) =>
+  relative(source, path)
+    .split(sep)[0]
+    .replace(/\.tsx?$/, '') || 'index';
 
-/** Files and folders of `catalog-api` on a higher floor. */
-const above = (...paths) => new RegExp(`^(\\.\\./)+(${[...paths, ...WIRING].join('|')})`);
+/** A folder imports only from its own layer and those below it. Files directly in `src` are above all layers. */
+const layers = {
+  create: (context) => {
+    const [, source, name] = /^(.*\/packages\/([^/]+)\/src)\//.exec(context.filename) ?? [];
+    const folders = LAYERS[name];
+    if (!folders) return {};
+    const layerOf = (top) => folders.findIndex((layer) => layer.includes(top));
+    const own = topOf(source, context.filename);
+    if (dirname(context.filename) === source) return {};
+    if (layerOf(own) < 0)
+      return { Program: (node) => context.report({ node, message: `Give ${own} a layer in tooling/layers.mjs.` }) };
+    const isAbove = (path) =>
+      path.startsWith('.') && layerOf(topOf(source, resolve(dirname(context.filename), path))) < layerOf(own);
+    return withoutImportsOf({ test: isAbove }, `${own} must not import from a layer above it.`).create(context);
+  },
+};
 
 export default {
   meta: { name: 'tribune' },
@@ -59,9 +78,7 @@ export default {
       ABOVE_CONSENSUS,
       'Consensus does not know the state store or the server around it.',
     ),
-    'areas-floor': withoutImportsOf(above(), 'An area does not know what puts the areas together.'),
-    'http-floor': withoutImportsOf(above('areas/'), 'What answers and waits does not know the areas.'),
-    'watch-floor': withoutImportsOf(above('areas/', 'http/'), 'What follows the state does not know who asks for it.'),
+    layers,
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
     synchronous: ifAsync('A core must be synchronous.'),
   },

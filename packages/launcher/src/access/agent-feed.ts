@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import { ownTokenOf, permissionDeniedReason, type FeedEvent, type FeedStream, type StateApi } from '@tribune/protocol';
-import type { AgentTokenStore } from './agent-token-store';
+import type { AgentTokenStore } from '../composition/agent-token-store';
 
 /** An unknown token is tried again after this time: it may have been created meanwhile. Milliseconds. */
 const RETRY_MS = 30_000;

@@ -1,5 +1,5 @@
 import type { CatalogApi } from '@tribune/protocol';
-import { dnsTokenOf, type AgentTokenStore } from './agent-token-store';
+import { dnsTokenOf, type AgentTokenStore } from '../composition/agent-token-store';
 
 /** The catalog for DNS queries, which have no tokens of their own: with `acl.tokens.dns`, else with the default token. */
 export function catalogForDns(

@@ -3,8 +3,8 @@ import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { throughServers, type RemoteCatalogs } from '@tribune/federation';
 import type { Security } from '@tribune/platform';
 import { connectAnsweringServers, type PublicClient } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
-import type { ServerList } from '../agent/server-list';
+import type { CompositionInput } from '../composition/composition';
+import type { ServerList } from './server-list';
 import { RemoteAccess } from './remote-access';
 import { askForToken } from './token-question';
 

@@ -10,28 +10,28 @@ import {
 } from '@tribune/platform';
 import type { AgentControl } from '@tribune/catalog-api';
 import { ownTokenOf, type AgentTokenName, type ControlApi } from '@tribune/protocol';
-import { AgentTokenStore } from '../access/agent-token-store';
+import { AgentTokenStore } from '../composition/agent-token-store';
 import type { AgentConfig } from '../config/agent-config';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../telemetry/certificate-metric';
 import { MetricsPush } from '../telemetry/metrics-push';
-import { telemetryOptionsOf } from '../telemetry/telemetry-settings';
-import type { OwningAgent } from '../processes/owning-agent';
+import { telemetryOptionsOf } from '../config/telemetry-settings';
+import type { OwningAgent } from '../channel/owning-agent';
 import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';
 import { WatchRunner } from '../watches/watch-runner';
-import type { AgentPorts, Composition, CompositionInput, Listening } from './composition';
-import type { AgentIdentity } from './identity';
+import type { AgentPorts, Composition, CompositionInput, Listening } from '../composition/composition';
+import type { AgentIdentity } from '../options/identity';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
 import { Daily } from './daily';
 import { joinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
-import { ownApi, type ApiAddress } from './own-api';
-import { advertisedRpcHost } from './own-rpc';
-import { AgentSecurity } from './security';
+import { ownApi, type ApiAddress } from '../composition/own-api';
+import { advertisedRpcHost } from '../config/own-rpc';
+import { AgentSecurity } from '../composition/security';
 
 export interface AgentHooks {
   /** With `auto_config`: what the servers gave this agent before it started. */

@@ -3,9 +3,9 @@ import type { QueryLimit } from '@tribune/dns-gateway';
 import { Metrics, type Startable } from '@tribune/platform';
 import { vouchedSender, type Topic } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
-import { dnsTokenOf } from '../access/agent-token-store';
+import { dnsTokenOf } from '../composition/agent-token-store';
 import { InlineComponent } from '../components/component';
-import type { Composition, CompositionInput } from './composition';
+import type { Composition, CompositionInput } from '../composition/composition';
 
 const TOPICS = LIMIT_KINDS.map((of): Topic => ({ kind: 'entries', of }));
 

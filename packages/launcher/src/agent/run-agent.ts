@@ -19,13 +19,13 @@ import { loadConfig } from '../config/load-config';
 import { ConfigError, problemLine } from '../config/schema/problem';
 import { Agent } from './agent';
 import { banner } from './banner';
-import { composeAgent } from './composition';
-import { ConfigWatcher } from './config-watcher';
-import { openDataFolder } from './data-folder';
+import { composeAgent } from './compose-agent';
+import { ConfigWatcher } from '../host/config-watcher';
+import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
-import { LastSeen } from './last-seen';
-import { logDestination, logTo, openLog } from './log-output';
-import { notifySystemd } from './systemd';
+import { LastSeen } from '../host/last-seen';
+import { logDestination, logTo, openLog } from '../host/log-output';
+import { notifySystemd } from '../host/systemd';
 
 /** Limit for a graceful leave, as in Consul. */
 const LEAVE_TIMEOUT_MS = 15_000;

@@ -1,5 +1,5 @@
 import { testMachine } from '../../test/machine';
-import { debugConfigOf } from '../agent/options/debug-config';
+import { debugConfigOf } from '../options/debug-config';
 import type { AgentConfig } from './agent-config';
 import { parseFlags } from './load/flags';
 import { loadConfig } from './load-config';

@@ -9,9 +9,8 @@ import type { LogLevel, RotatingFileOptions, TlsSettings } from '@tribune/platfo
 import type { SegmentConfig } from './build/segments';
 import type { DecodedAgent } from './schema/agent-fields';
 import type { PieceName } from './schema/pieces';
-import type { MetricsPushOptions } from '../telemetry/metrics-push';
-import type { TelemetrySettings } from '../telemetry/telemetry-settings';
-import type { WatchPlan } from '../watches/watch-plan';
+import type { TelemetrySettings } from './telemetry-settings';
+import type { WatchPlan } from './watch-plan';
 
 /** A TCP address or a Unix socket to listen on. */
 export type ListenAddress = { readonly host: string; readonly port: number } | { readonly path: string };
@@ -293,4 +292,12 @@ export interface JoinPlan {
   readonly intervalMs: number;
   /** 0: no limit. */
   readonly attemptsMax: number;
+}
+
+/** Where metrics are sent to. */
+export interface MetricsPushOptions {
+  readonly statsd?: HostPort;
+  readonly statsite?: HostPort;
+  readonly dogstatsd?: HostPort | { readonly path: string };
+  readonly dogstatsdTags: readonly string[];
 }

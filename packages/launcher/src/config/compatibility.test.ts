@@ -1,7 +1,7 @@
-import { gossipOptionsOf } from '../agent/options/gossip-options';
-import { healthOptionsOf } from '../agent/options/health-options';
-import { httpOptionsOf } from '../agent/options/http-options';
-import { raftOptionsOf } from '../agent/options/raft-options';
+import { gossipOptionsOf } from '../options/gossip-options';
+import { healthOptionsOf } from '../options/health-options';
+import { httpOptionsOf } from '../options/http-options';
+import { raftOptionsOf } from '../options/raft-options';
 import type { AgentConfig } from './agent-config';
 import { testMachine } from '../../test/machine';
 import { parseFlags } from './load/flags';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { debugConfigOf } from '../agent/options/debug-config';
+import { debugConfigOf } from '../options/debug-config';
 import { loadConfig } from './load-config';
 import { parseFlags } from './load/flags';
 import { agentFields, leavesOf } from './schema/agent-fields';

@@ -1,6 +1,6 @@
 import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
 import type { View } from '@tribune/state-store';
-import type { AgentSecurity } from '../agent/security';
+import type { AgentSecurity } from '../composition/security';
 import type { AgentConfig } from '../config/agent-config';
 
 export const issuesCertificates = ({ autoEncrypt, autoConfig }: AgentConfig): boolean =>

@@ -12,14 +12,14 @@ import {
   type MembershipApi,
   type PublicClient,
 } from '@tribune/protocol';
-import { dnsTokenOf } from '../access/agent-token-store';
-import { auditFiles } from '../agent/audit-files';
-import type { CompositionInput } from '../agent/composition';
-import { consulTunnel } from '../agent/consul-agents';
-import { dnsOptionsOf, dnsRulesOf } from '../agent/options/dns-options';
-import { httpOptionsOf } from '../agent/options/http-options';
-import type { PublicGrpc } from '../agent/public-grpc';
-import { withSocketRights } from '../agent/socket-rights';
+import { dnsTokenOf } from '../composition/agent-token-store';
+import { auditFiles } from '../host/audit-files';
+import type { CompositionInput } from '../composition/composition';
+import { consulTunnel } from './consul-agents';
+import { dnsOptionsOf, dnsRulesOf } from '../options/dns-options';
+import { httpOptionsOf } from '../options/http-options';
+import type { PublicGrpc } from './grpc-listeners';
+import { withSocketRights } from '../host/socket-rights';
 import { InlineComponent } from '../components/component';
 import { ownPublicApi } from './own-public-api';
 import { peeringIdentity } from './peering-identity';

@@ -1,5 +1,5 @@
-import type { Composition, CompositionInput } from '../agent/composition';
-import { gatewayFederation } from '../agent/gateway-federation';
+import type { Composition, CompositionInput } from '../composition/composition';
+import { gatewayFederation } from './gateway-federation';
 import type { Step } from '../supervisor/supervisor';
 import type { PieceName } from '../config/schema/pieces';
 import type * as CatalogModule from './catalog-api';

@@ -1,8 +1,8 @@
 import { createDnsGateway, type DnsGateway } from '@tribune/dns-gateway';
 import { DNS_SERVICE, dnsService, unavailable, type DnsApi, type PublicClient } from '@tribune/protocol';
 import { catalogForDns } from '../access/dns-catalog';
-import type { CompositionInput } from '../agent/composition';
-import { dnsOptionsOf, dnsSettingsOf } from '../agent/options/dns-options';
+import type { CompositionInput } from '../composition/composition';
+import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
 import { InlineComponent } from '../components/component';
 import type { DnsPiece } from './piece';
 

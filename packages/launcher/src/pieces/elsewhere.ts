@@ -23,7 +23,7 @@ import {
 } from '@tribune/protocol';
 import { messageOf, Metrics } from '@tribune/platform';
 import { createReplica, TokenUseReport } from '@tribune/replica';
-import type { CompositionInput } from '../agent/composition';
+import type { CompositionInput } from '../composition/composition';
 import { InlineComponent, type Component } from '../components/component';
 import type { PieceName } from '../config/schema/pieces';
 import { trustIssued } from '../enrolment/trust-issued';

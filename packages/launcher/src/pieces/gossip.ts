@@ -1,8 +1,8 @@
 import { createGossip, type FarMembers, type Gossip } from '@tribune/gossip';
 import { CodedError } from '@tribune/platform';
 import { FOR_SERVERS, MembershipService, refused, type MembershipApi } from '@tribune/protocol';
-import { gossipOptionsOf } from '../agent/options/gossip-options';
-import type { CompositionInput } from '../agent/composition';
+import { gossipOptionsOf } from '../options/gossip-options';
+import type { CompositionInput } from '../composition/composition';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
 import type { GossipPiece } from './piece';

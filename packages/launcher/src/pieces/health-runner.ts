@@ -1,8 +1,8 @@
 import { serverSecret } from '@tribune/acl';
 import { createHealthRunner, type HealthRunner } from '@tribune/health-runner';
 import { AgentService, FOR_SERVERS, refused, type AgentApi } from '@tribune/protocol';
-import type { CompositionInput, DataPlane } from '../agent/composition';
-import { healthOptionsOf } from '../agent/options/health-options';
+import type { CompositionInput, DataPlane } from '../composition/composition';
+import { healthOptionsOf } from '../options/health-options';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
 import type { HealthPiece } from './piece';

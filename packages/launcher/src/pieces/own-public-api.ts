@@ -1,7 +1,7 @@
 import { createPublicApi, publicApiDefaults, type Watches } from '@tribune/catalog-api';
 import type { Peers, RemoteCatalogs } from '@tribune/federation';
 import { latest, type MembershipApi, type PublicClient } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
+import type { CompositionInput } from '../composition/composition';
 import type { StatePiece } from './piece';
 
 export interface PublicApiNeeds {

@@ -1,6 +1,6 @@
 import type { Security } from '@tribune/platform';
-import type { CompositionInput } from '../agent/composition';
-import type { AgentSecurity } from '../agent/security';
+import type { CompositionInput } from '../composition/composition';
+import type { AgentSecurity } from '../composition/security';
 import type { AgentConfig } from '../config/agent-config';
 import { isLocal } from '../config/build/pieces';
 import type { PieceName } from '../config/schema/pieces';

@@ -1,6 +1,6 @@
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
+import type { CompositionInput } from '../composition/composition';
 import { InlineComponent, type Component } from '../components/component';
 import { isLocal } from '../config/build/pieces';
 import type { PieceName } from '../config/schema/pieces';

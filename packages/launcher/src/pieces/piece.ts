@@ -10,7 +10,7 @@ import type {
   Pool,
   PublicClient,
 } from '@tribune/protocol';
-import type { ClientPlane, DataPlane, Listening } from '../agent/composition';
+import type { ClientPlane, DataPlane, Listening } from '../composition/composition';
 import type { Component } from '../components/component';
 import type { AgentConfig } from '../config/agent-config';
 

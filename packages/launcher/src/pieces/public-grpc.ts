@@ -10,8 +10,8 @@ import {
   type GrpcServer,
   type PublicClient,
 } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
-import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from '../agent/public-grpc';
+import type { CompositionInput } from '../composition/composition';
+import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from './grpc-listeners';
 import type { ListenAddress } from '../config/agent-config';
 import type { CatalogNeeds } from './catalog-api';
 

@@ -3,9 +3,9 @@ import { connectAuthority, connectJournal, connectState, ServersChannel, type Me
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
-import type { CompositionInput } from '../agent/composition';
-import { failWithoutServers } from '../agent/known-servers';
-import { ServerList } from '../agent/server-list';
+import type { CompositionInput } from '../composition/composition';
+import { failWithoutServers } from './known-servers';
+import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
 import type { StatePiece } from './piece';
 

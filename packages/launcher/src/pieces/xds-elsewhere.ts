@@ -1,5 +1,5 @@
 import { DISCOVERY_SERVICE, openClient, type RelayOptions } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
+import type { CompositionInput } from '../composition/composition';
 import type { Component } from '../components/component';
 import { securityAt } from './piece-channel';
 

@@ -1,6 +1,6 @@
 import type { AuditSink } from '@tribune/catalog-api';
-import type { CompositionInput } from '../agent/composition';
-import type { AgentCalls } from './process-calls';
+import type { CompositionInput } from '../composition/composition';
+import type { AgentCalls } from '../channel/process-calls';
 
 type OfProcess = 'order' | 'connections' | 'takeServerRequest' | 'followLog' | 'unfollowLog' | 'logged';
 

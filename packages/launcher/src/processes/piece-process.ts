@@ -7,8 +7,8 @@ import type { Clock, Readiness } from '@tribune/platform';
 import { endChild, exitError, withoutDebugger } from '../components/child-process';
 import type { Component } from '../components/component';
 import type { PieceName } from '../config/schema/pieces';
-import type { AgentCalls, PieceCalls } from './process-calls';
-import { ProcessChannel, type ArgumentsOf, type Remote } from './process-channel';
+import type { AgentCalls, PieceCalls } from '../channel/process-calls';
+import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
 
 export interface PieceProcessOptions {
   readonly piece: PieceName;
@@ -25,7 +25,7 @@ export interface PieceProcessOptions {
 
 const BUNDLED = join(__dirname, 'piece.js');
 /** Tests run the sources, and start what was compiled from them. */
-const PROGRAM = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../dist/processes/piece-main.js');
+const PROGRAM = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../dist/agent/piece-main.js');
 /** After SIGTERM; then SIGKILL. */
 const STOP_TIMEOUT_MS = 2_800;
 

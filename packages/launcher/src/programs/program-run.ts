@@ -14,9 +14,9 @@ import {
   type Startable,
 } from '@tribune/platform';
 import { connectControl, type ControlApi } from '@tribune/protocol';
-import { AgentTokenStore } from '../access/agent-token-store';
-import type { Composition } from '../agent/composition';
-import { AgentSecurity } from '../agent/security';
+import { AgentTokenStore } from '../composition/agent-token-store';
+import type { Composition } from '../composition/composition';
+import { AgentSecurity } from '../composition/security';
 import type { AgentConfig, HostPort } from '../config/agent-config';
 import { connectPieces } from '../pieces/connect-pieces';
 import { securityAt } from '../pieces/piece-channel';

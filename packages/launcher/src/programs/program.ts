@@ -6,7 +6,7 @@ import {
   type OptionSpec,
   type tlsSpecs,
 } from '@tribune/platform';
-import type { Listening } from '../agent/composition';
+import type { Listening } from '../composition/composition';
 import type { AgentConfig, HostPort, ProgramConfig } from '../config/agent-config';
 import { parseFlags } from '../config/load/flags';
 import { loadConfig } from '../config/load-config';

@@ -1,5 +1,5 @@
 import { createLogger, readOptions, runService, type LogLevel } from '@tribune/platform';
-import { keepHeapSmall } from '../agent/heap-size';
+import { keepHeapSmall } from '../host/heap-size';
 import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program } from './program';
 import { ProgramRun } from './program-run';

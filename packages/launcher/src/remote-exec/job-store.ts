@@ -1,6 +1,6 @@
 import type { ApiPath } from '@tribune/http-api';
 import { posix } from 'node:path';
-import { requestOwnApi, type ApiAddress } from '../agent/own-api';
+import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 
 interface Response {
   readonly status: number;

@@ -2,7 +2,7 @@ import type * as CatalogApiModule from '@tribune/catalog-api';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import type { AgentApi, MembershipApi, UserEvent } from '@tribune/protocol';
 import { parseJobSpec, runJob, type JobSpec } from './job';
-import type { ApiAddress } from '../agent/own-api';
+import type { ApiAddress } from '../composition/own-api';
 import { JobStore } from './job-store';
 
 export interface RemoteExecCollaborators {

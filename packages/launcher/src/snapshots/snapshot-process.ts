@@ -9,7 +9,7 @@ import {
   type Readiness,
   type Timer,
 } from '@tribune/platform';
-import type { ApiAddress } from '../agent/own-api';
+import type { ApiAddress } from '../composition/own-api';
 import type { Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
 import type { AgentConfig } from '../config/agent-config';

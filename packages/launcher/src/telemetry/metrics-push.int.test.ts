@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { Metrics, Telemetry, TELEMETRY_DEFAULTS } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
-import { MetricsPush, type MetricsPushOptions } from './metrics-push';
+import type { MetricsPushOptions } from '../config/agent-config';
+import { MetricsPush } from './metrics-push';
 
 const OPTIONS: MetricsPushOptions = { dogstatsdTags: ['env:test'] };
 const NAMING = {

@@ -8,17 +8,9 @@ import {
   type Telemetry,
   type Timer,
 } from '@tribune/platform';
-import type { HostPort } from '../config/agent-config';
+import type { HostPort, MetricsPushOptions } from '../config/agent-config';
 import { Measurements, type Measurement } from './measurements';
 import { TcpSink, UdpSink, UnixSink, type Outcome, type Sink } from './sinks';
-
-/** Where metrics are sent to. */
-export interface MetricsPushOptions {
-  readonly statsd?: HostPort;
-  readonly statsite?: HostPort;
-  readonly dogstatsd?: HostPort | { readonly path: string };
-  readonly dogstatsdTags: readonly string[];
-}
 
 /** As statsd itself, which adds up counters for this time. */
 const INTERVAL_MS = 10_000;

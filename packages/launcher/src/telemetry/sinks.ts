@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { connect, isIPv6, type Socket } from 'node:net';
 import type { HostPort } from '../config/agent-config';
-import { UnixDatagram } from '../agent/unix-datagram';
+import { UnixDatagram } from '../host/unix-datagram';
 
 /** Takes lines and never waits: what its receiver is too slow for is dropped. */
 export interface Sink {

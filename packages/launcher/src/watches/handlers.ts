@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { urlToHttpOptions } from 'node:url';
 import { sendRequest, throughProxy } from '@tribune/platform/http';
-import type { WatchHandler } from './watch-plan';
+import type { WatchHandler } from '../config/watch-plan';
 
 /** Bytes of a handler's output that are worth a log line. */
 const OUTPUT_MAX = 4096;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RecordingLogger } from '@tribune/testkit';
 import { systemClock, type PlainObject } from '@tribune/platform';
-import { readWatchPlan, type WatchPlan } from './watch-plan';
+import { readWatchPlan, type WatchPlan } from '../config/watch-plan';
 import { WatchRunner } from './watch-runner';
 
 const plan = (entry: PlainObject): WatchPlan =>

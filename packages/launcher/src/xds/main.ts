@@ -1,5 +1,5 @@
 import { createLogger, readOptions, runService, type OnShutdown } from '@tribune/platform';
-import { keepHeapSmall } from '../agent/heap-size';
+import { keepHeapSmall } from '../host/heap-size';
 import { commandLineSpecs, readCommandLine } from './command-line';
 import { createXdsProcess } from './xds-process';
 

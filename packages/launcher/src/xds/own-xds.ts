@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RelayOptions } from '@tribune/protocol';
-import type { CompositionInput } from '../agent/composition';
-import { makeSocketFolder } from '../agent/temporary-folder';
+import type { CompositionInput } from '../composition/composition';
+import { makeSocketFolder } from '../host/temporary-folder';
 import { InlineComponent, type Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
 import { xdsArguments } from './process-arguments';

@@ -1,4 +1,4 @@
-import { dnsOptionsOf } from '../agent/options/dns-options';
+import { dnsOptionsOf } from '../options/dns-options';
 import type { AgentConfig } from '../config/agent-config';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;

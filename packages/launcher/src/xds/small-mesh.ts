@@ -1,8 +1,8 @@
 import type { LocalAccessControl } from '@tribune/acl';
 import type { Startable } from '@tribune/platform';
 import { connectAnsweringServers, GrpcServer, unavailable } from '@tribune/protocol';
-import type { CompositionInput, DataPlane } from '../agent/composition';
-import { dnsOptionsOf } from '../agent/options/dns-options';
+import type { CompositionInput, DataPlane } from '../composition/composition';
+import { dnsOptionsOf } from '../options/dns-options';
 import { isSmallMesh } from './mesh-size';
 import type * as ProxyServicesModule from './proxy-services';
 

@@ -13,7 +13,7 @@ import { buildEnrolment } from './enrolment';
 import { definitionWarnings, lastOfEachId, readDefinitions } from './definitions';
 import { systemInterfaces, type InterfaceAddress } from '../sockaddr/interfaces';
 import { warningsOf } from './warnings';
-import { readWatchPlan } from '../../watches/watch-plan';
+import { readWatchPlan } from '../watch-plan';
 import { checkListeners, checkRules, checkSocketRights } from './rules';
 import { buildFeatureGates, featureGateWarnings } from './feature-gates';
 import { buildGatewayFederation } from './gateway-federation';

@@ -1,5 +1,5 @@
 import { tagsProblem } from '@tribune/gossip';
-import { gossipTags } from '../../agent/options/gossip-options';
+import { gossipTags } from '../gossip-tags';
 import type { AgentConfig, HostPort } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { complete } from '../schema/combine';

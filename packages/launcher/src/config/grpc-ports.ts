@@ -1,4 +1,4 @@
-import type { AgentConfig } from '../../config/agent-config';
+import type { AgentConfig } from './agent-config';
 
 /** The first port of each public gRPC listener; -1: there is none, or it is no port. */
 export function grpcPortsOf({ grpc, grpcTls }: AgentConfig): { readonly plaintext: number; readonly tls: number } {

@@ -9,13 +9,13 @@ import {
   type LogRecord,
   type LogSource,
 } from '@tribune/platform';
-import { Agent } from '../agent/agent';
-import { composeAgent } from '../agent/composition';
-import { keepHeapSmall } from '../agent/heap-size';
+import { Agent } from './agent';
+import { composeAgent } from './compose-agent';
+import { keepHeapSmall } from '../host/heap-size';
 import type { AgentConfig } from '../config/agent-config';
-import { OwningAgent } from './owning-agent';
-import type { AgentCalls, PieceCalls, PieceOrder } from './process-calls';
-import { ProcessChannel } from './process-channel';
+import { OwningAgent } from '../channel/owning-agent';
+import type { AgentCalls, PieceCalls, PieceOrder } from '../channel/process-calls';
+import { ProcessChannel } from '../channel/process-channel';
 
 /** Shorter than the time after which the agent ends this process. */
 const STOP_TIMEOUT_MS = 2_500;

@@ -1,12 +1,12 @@
 import { catalogApiDefaults, type CatalogApiSettings } from '@tribune/catalog-api';
-import type { AgentConfig } from '../../config/agent-config';
-import type { AgentIdentity } from '../identity';
+import type { AgentConfig } from '../config/agent-config';
+import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { debugConfigOf } from './debug-config';
 import { dnsOptionsOf, dnsRulesOf } from './dns-options';
-import { grpcPortsOf } from './grpc-ports';
+import { grpcPortsOf } from '../config/grpc-ports';
 import { rpcRateOf } from './rpc-rate';
-import { telemetryOptionsOf } from '../../telemetry/telemetry-settings';
+import { telemetryOptionsOf } from '../config/telemetry-settings';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
   const { limits, httpConfig } = config;

@@ -3,13 +3,13 @@ import { dirname, join } from 'node:path';
 
 /** Imports of every form, types included. */
 const IMPORTED = /\b(?:from|import|require)\s*\(?\s*'(\.[^']*)'/g;
-/** Their folders are floors, and contain the folders that count. */
-const FLOORS = new Set(['areas', 'http']);
+/** These layers of `catalog-api` contain the folders that count. */
+const LAYERS = new Set(['areas', 'http']);
 
 /** A folder; a file that is in none, as it puts the folders together. */
 function folderOf(file: string): string {
   const parts = file.split('/');
-  return parts.slice(0, Math.max(1, Math.min(parts.length - 1, FLOORS.has(parts[0]!) ? 2 : 1))).join('/');
+  return parts.slice(0, Math.max(1, Math.min(parts.length - 1, LAYERS.has(parts[0]!) ? 2 : 1))).join('/');
 }
 
 /** The folders of a package that cannot be put in an order: each of them imports another one. */
@@ -34,7 +34,7 @@ function ringIn(name: string): readonly string[] {
   return [...imports.keys()];
 }
 
-test.each(['catalog-api', 'consul-data', 'federation', 'replica'])(
+test.each(['catalog-api', 'consul-data', 'federation', 'launcher', 'replica'])(
   'the folders of %s can be read in an order: no imports lead back',
   (name) => expect(ringIn(name)).toEqual([]),
 );

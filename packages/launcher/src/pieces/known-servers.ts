@@ -1,5 +1,5 @@
 import { ReplicaError } from '@tribune/replica';
-import type { DataPlane } from './composition';
+import type { DataPlane } from '../composition/composition';
 
 /**
  * The data plane for requests of users: they fail at once while the agent knows no server, as in Consul. The agent's own work

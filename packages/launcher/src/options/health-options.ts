@@ -1,6 +1,6 @@
 import type { HealthRunnerOptions } from '@tribune/health-runner';
-import type { AgentConfig } from '../../config/agent-config';
-import { localNodeOf, type AgentIdentity } from '../identity';
+import type { AgentConfig } from '../config/agent-config';
+import { localNodeOf, type AgentIdentity } from './identity';
 
 const NS_PER_MS = 1e6;
 

@@ -1,6 +1,6 @@
 import type { Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
 import type { AgentTokenName, ControlApi } from '@tribune/protocol';
-import type { AgentIdentity } from '../agent/identity';
+import type { AgentIdentity } from '../options/identity';
 import type { AgentConfig } from '../config/agent-config';
 
 /** What a process is to run: some pieces of its agent, with the configuration that is in force. */

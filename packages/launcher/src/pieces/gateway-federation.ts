@@ -4,8 +4,8 @@ import type { FarConnection } from '@tribune/gossip';
 import { GOSSIP_PROTOCOLS } from '@tribune/model';
 import type { GrpcServer } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
-import type { CompositionInput } from './composition';
-import { dnsOptionsOf } from './options/dns-options';
+import type { CompositionInput } from '../composition/composition';
+import { dnsOptionsOf } from '../options/dns-options';
 
 export interface GatewayFederationPart {
   readonly routes: GatewayRoutes;

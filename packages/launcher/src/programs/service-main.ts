@@ -1,18 +1,20 @@
 import { basename } from 'node:path';
 import { restartWithinMemoryLimit } from '@tribune/platform/memory-limit';
 import { endProcess, outliveReaders } from '@tribune/platform/process';
-import type * as LauncherModule from '..';
+import type * as LauncherModule from '../agent/agent-main';
 import type { PieceName } from '../config/schema/pieces';
-import type * as ProgramModule from '../programs/run-program';
-import { usesAgentFiles } from '../programs/uses-agent-files';
+import type * as ProgramModule from './run-program';
+import { usesAgentFiles } from './uses-agent-files';
 
 /** `gossip.js`, `raft-core.js`, …: with the agent's configuration, the same as `tribune agent -pieces=NAME`. */
 function main(name: PieceName, argv: readonly string[]): void {
   if (!usesAgentFiles(name, argv, process.env))
-    return (require('../programs/run-program') as typeof ProgramModule).runProgram(name);
+    return (require('./run-program') as typeof ProgramModule).runProgram(name);
   restartWithinMemoryLimit();
   outliveReaders();
-  void (require('..') as typeof LauncherModule).runAgent([`-pieces=${name}`, ...argv]).then(endProcess);
+  void (require('../agent/agent-main') as typeof LauncherModule)
+    .runAgent([`-pieces=${name}`, ...argv])
+    .then(endProcess);
 }
 
 main(basename(process.argv[1]!, '.js') as PieceName, process.argv.slice(2));

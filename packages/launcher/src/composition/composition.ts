@@ -17,15 +17,11 @@ import type {
   StateApi,
 } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import type * as PiecesModule from '../pieces/connect-pieces';
-import type * as ProcessesModule from '../processes/agent-processes';
-import type { OwningAgent } from '../processes/owning-agent';
+import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
-import type { AgentTokenStore } from '../access/agent-token-store';
+import type { AgentTokenStore } from './agent-token-store';
 import type { AgentConfig } from '../config/agent-config';
-import type { PieceName } from '../config/schema/pieces';
-import type { AgentIdentity } from './identity';
-import type * as LimitsModule from './limited-clients';
+import type { AgentIdentity } from '../options/identity';
 import type { AgentSecurity } from './security';
 
 /** Clock, random source, logger and metrics, shared by all components. */
@@ -121,20 +117,4 @@ export interface Listening {
   readonly serverRpc: number;
   /** Where the first piece of this process serves the others. */
   readonly pieces: number;
-}
-
-/** Connects the pieces of the agent: those of this process, those in processes that it starts, and those elsewhere. */
-export function composeAgent(input: CompositionInput): Composition {
-  const { mode, pieces } = input.config;
-  const isHere = (name: PieceName): boolean => pieces.here.includes(name) && !pieces.processes[name];
-  if (mode !== 'server' || !(isHere('catalog-api') || isHere('dns-gateway'))) return composePieces(input);
-  const { withLimitedClients } = require('./limited-clients') as typeof LimitsModule;
-  return withLimitedClients(input, isHere('catalog-api'), composePieces);
-}
-
-function composePieces(input: CompositionInput): Composition {
-  const { processes } = input.config.pieces;
-  if (Object.keys(processes).length > 0)
-    return (require('../processes/agent-processes') as typeof ProcessesModule).composeProcesses(input);
-  return (require('../pieces/connect-pieces') as typeof PiecesModule).connectPieces(input);
 }

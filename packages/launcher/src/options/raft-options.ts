@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { joinHostPort } from '@tribune/platform';
 import type { RaftServerOptions } from '@tribune/raft-core';
-import type { AgentConfig } from '../../config/agent-config';
-import { taggedAddressesOf, type AgentIdentity } from '../identity';
-import { advertisedRpcHost } from '../own-rpc';
+import type { AgentConfig } from '../config/agent-config';
+import { taggedAddressesOf, type AgentIdentity } from './identity';
+import { advertisedRpcHost } from '../config/own-rpc';
 
 export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): RaftServerOptions {
   const { host, port } = config.serverRpc;

@@ -1,5 +1,5 @@
-import { parseFlags } from '../../config/load/flags';
-import { loadConfig } from '../../config/load-config';
+import { parseFlags } from '../config/load/flags';
+import { loadConfig } from '../config/load-config';
 import { debugConfigOf } from './debug-config';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };

@@ -1,4 +1,4 @@
-import { grpcTarget, isOfThisMachine } from './public-grpc';
+import { grpcTarget, isOfThisMachine } from './grpc-listeners';
 
 describe('addresses for gRPC', () => {
   it.each([

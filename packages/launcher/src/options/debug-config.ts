@@ -1,6 +1,6 @@
 import { formatGoDuration, joinHostPort, type TlsSettings } from '@tribune/platform';
-import type { AgentConfig, HostPort, ListenAddress } from '../../config/agent-config';
-import { taggedAddressesOf } from '../identity';
+import type { AgentConfig, HostPort, ListenAddress } from '../config/agent-config';
+import { taggedAddressesOf } from './identity';
 
 type Shown = Readonly<Record<string, unknown>>;
 const HIDDEN = 'hidden';

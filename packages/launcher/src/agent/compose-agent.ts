@@ -1,0 +1,21 @@
+import type { Composition, CompositionInput } from '../composition/composition';
+import type { PieceName } from '../config/schema/pieces';
+import type * as PiecesModule from '../pieces/connect-pieces';
+import type * as ProcessesModule from '../processes/agent-processes';
+import type * as LimitsModule from './limited-clients';
+
+/** Connects the pieces of the agent: those of this process, those in processes that it starts, and those elsewhere. */
+export function composeAgent(input: CompositionInput): Composition {
+  const { mode, pieces } = input.config;
+  const isHere = (name: PieceName): boolean => pieces.here.includes(name) && !pieces.processes[name];
+  if (mode !== 'server' || !(isHere('catalog-api') || isHere('dns-gateway'))) return composePieces(input);
+  const { withLimitedClients } = require('./limited-clients') as typeof LimitsModule;
+  return withLimitedClients(input, isHere('catalog-api'), composePieces);
+}
+
+function composePieces(input: CompositionInput): Composition {
+  const { processes } = input.config.pieces;
+  if (Object.keys(processes).length > 0)
+    return (require('../processes/agent-processes') as typeof ProcessesModule).composeProcesses(input);
+  return (require('../pieces/connect-pieces') as typeof PiecesModule).connectPieces(input);
+}

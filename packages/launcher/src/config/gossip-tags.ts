@@ -1,0 +1,62 @@
+import {
+  ANY_CASE_TAG,
+  FEATURE_GATES_TAG,
+  KEY_RULES_TAG,
+  PEER_STREAMS_TAG,
+  READ_REPLICA_TAGS,
+  segmentAddressTag,
+} from '@tribune/model';
+import { CONSUL_VERSION, formatGoDuration, joinHostPort, usesTls } from '@tribune/platform';
+import type { AgentConfig } from './agent-config';
+import { grpcPortsOf } from './grpc-ports';
+import { advertisedRpcHost } from './own-rpc';
+
+/** The tags that Consul's agents read of one another (agent/consul/server_serf.go, client_serf.go). */
+export function gossipTags(config: AgentConfig, nodeId: string): Readonly<Record<string, string>> {
+  const common = {
+    dc: config.datacenter,
+    segment: config.segment,
+    id: nodeId,
+    vsn: '2',
+    vsn_min: '2',
+    vsn_max: '3',
+    build: `${CONSUL_VERSION}:tribune`,
+    acls: config.accessControl.isEnabled ? '1' : '0',
+  };
+  const reconnectMs = config.gossip.advertisedReconnectMs;
+  if (config.mode === 'client')
+    return { ...common, role: 'node', ...(reconnectMs > 0 && { rc_tm: formatGoDuration(reconnectMs * 1e6) }) };
+  const rpcHost = advertisedRpcHost(config);
+  return {
+    ...common,
+    role: 'consul',
+    port: String(config.serverRpc.port),
+    ...(rpcHost !== config.advertiseHost && { rpc_addr: joinHostPort(rpcHost, config.serverRpc.port) }),
+    raft_vsn: '3',
+    [ANY_CASE_TAG]: '1',
+    [FEATURE_GATES_TAG]: '1',
+    [PEER_STREAMS_TAG]: '1',
+    [KEY_RULES_TAG]: '1',
+    // For servers of Consul in other datacenters: this one has federation states, and intentions as configuration entries.
+    ...{ ft_fs: '1', ft_si: '1' },
+    ...grpcPortTags(config),
+    // For agents of Consul: without it, they speak gRPC in plain text.
+    ...(usesTls(config.tls.internalRpc) && { use_tls: '1' }),
+    ...(config.isReadReplica && Object.fromEntries(READ_REPLICA_TAGS.map((tag) => [tag, '1']))),
+    ...(config.bootstrap ? { bootstrap: '1' } : {}),
+    ...(config.bootstrapExpect > 0 ? { expect: String(config.bootstrapExpect) } : {}),
+    ...(config.serfWan ? { wan_join_port: String(config.serfWan.port) } : {}),
+    ...Object.fromEntries(config.segments.map(segmentTag)),
+  };
+}
+
+const segmentTag = ({ name, advertiseHost, bind }: AgentConfig['segments'][number]): readonly [string, string] => [
+  segmentAddressTag(name),
+  joinHostPort(advertiseHost, bind.port),
+];
+
+/** Where the public gRPC API is, for those who read it from the server's metadata. */
+function grpcPortTags(config: AgentConfig): Readonly<Record<string, string>> {
+  const { plaintext, tls } = grpcPortsOf(config);
+  return { ...(plaintext > 0 && { grpc_port: String(plaintext) }), ...(tls > 0 && { grpc_tls_port: String(tls) }) };
+}
