@@ -139,6 +139,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -200,6 +203,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -338,6 +344,21 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
+  packages/client-limits:
+    dependencies:
+      '@tribune/config-entry':
+        specifier: workspace:*
+        version: link:../config-entry
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      '@tribune/state-store':
+        specifier: workspace:*
+        version: link:../state-store
+
   packages/config-entry:
     dependencies:
       '@tribune/http-api':
@@ -397,9 +418,6 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
-      '@tribune/consul-data':
-        specifier: workspace:*
-        version: link:../consul-data
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -425,6 +443,9 @@ importers:
 
   packages/dns-gateway:
     dependencies:
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -481,9 +502,9 @@ importers:
 
   packages/gossip:
     dependencies:
-      '@tribune/consul-data':
+      '@tribune/http-api':
         specifier: workspace:*
-        version: link:../consul-data
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -503,6 +524,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -558,6 +582,9 @@ importers:
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -690,9 +717,6 @@ importers:
 
   packages/platform:
     dependencies:
-      '@tribune/http-api':
-        specifier: workspace:*
-        version: link:../http-api
       asn1js:
         specifier: 3.1.0
         version: 3.1.0
@@ -735,6 +759,9 @@ importers:
       '@tribune/authority':
         specifier: workspace:*
         version: link:../authority
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -778,6 +805,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -852,6 +882,9 @@ importers:
 
   packages/testkit:
     dependencies:
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -934,6 +967,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/mesh':
         specifier: workspace:*
         version: link:../mesh

@@ -14,7 +14,10 @@ export default defineConfig({
   worker: { format: 'es' },
   // The editor of policies has the server's own parser, which uses a few functions of a package for Node.
   resolve: {
-    alias: { '@tribune/platform': fileURLToPath(new URL('src/pages/access/rules/platform.ts', import.meta.url)) },
+    alias: {
+      '@tribune/platform': fileURLToPath(new URL('src/pages/access/rules/platform.ts', import.meta.url)),
+      '@tribune/http-api/text': fileURLToPath(new URL('../http-api/src/text/quote-go.ts', import.meta.url)),
+    },
   },
   build: {
     outDir: '../dist',

@@ -1,5 +1,6 @@
 import { createPublicKey } from 'node:crypto';
-import { formatTime, TransportSecurity, type Clock, type Random, type Security } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
+import { TransportSecurity, type Clock, type Random, type Security } from '@tribune/platform';
 import type { CertificateContent } from '@tribune/platform/x509';
 import {
   agentIdentity,

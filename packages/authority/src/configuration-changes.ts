@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf, quoteGo, sleep, type Clock } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
+import { messageOf, sleep, type Clock } from '@tribune/platform';
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { formatTime, type Clock, type Random } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
+import type { Clock, Random } from '@tribune/platform';
 import { crossSign, keyKindOf, newAuthorityKey, selfSign, subjectKeyIdOf } from '@tribune/platform/x509';
 import {
   authoritySettings,

@@ -16,7 +16,7 @@ import {
   SingleTasks,
   TokenLookup,
 } from '@tribune/federation';
-import { ClientLimits } from '@tribune/config-entry';
+import { ClientLimits } from '@tribune/client-limits';
 import { askedState, Fence, serverRequests } from '@tribune/replica';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import type { Caller } from './http/caller';

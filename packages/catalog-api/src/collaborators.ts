@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
-import type { ClientLimits } from '@tribune/config-entry';
+import type { ClientLimits } from '@tribune/client-limits';
 import type { Datacenters, Peers, RemoteCatalogs } from '@tribune/federation';
 import type {
   Clock,

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { ChainError, type DiscoveryChain } from './chain/chain';
 import { compileChain } from './chain/compile';
 import { isHttpLike } from './settings/protocol';

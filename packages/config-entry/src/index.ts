@@ -70,8 +70,7 @@ export { locationProblem, namespaceProblem, parseQualifiedName, type QualifiedNa
 export type { Entry, FilterProblem, Kind, Stored } from './kind';
 export { isSameName, nameKey, oneNamed } from './name';
 export { KIND_NAMES, kindNamed, relatedServices } from './kinds';
-export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits/client-limits';
-export { LIMIT_KINDS } from './client-limits/limit-rules';
+export { limitRules, LIMIT_KINDS, type LimitRule } from './limit-rules';
 export type { RequestCategory } from '@tribune/http-api';
 export { apiGateway, type ApiGateway } from './kinds/api-gateway';
 export { fileSystemCertificate } from './kinds/file-system-certificate';

@@ -4,7 +4,7 @@
  */
 import type * as ConsulStateModule from './folder/consul-state';
 
-export { ArchiveError } from './message-pack/archive-error';
+export { ArchiveError } from './archive/archive-error';
 export {
   isConsulArchive,
   readArchive,

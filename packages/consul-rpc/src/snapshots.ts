@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { MsgpackWriter, unpackFirst } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { firstEvent, messageOf } from '@tribune/platform';
 import type { ConsulAgent } from './consul-agent';
 import type { ServerApi } from './http/server-api';

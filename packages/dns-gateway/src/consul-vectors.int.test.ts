@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import type { JsonObject } from '@tribune/model';
 import type { CatalogRegistration } from '@tribune/protocol';
 import { dnsSettingsDefaults, type DnsSettings } from './options';

@@ -40,16 +40,6 @@ export { certificatesIn, leadsTo } from './x509/chain';
 export { newPrivateKey, publicKeyOf } from './x509/private-key';
 export { TransportSecurity, type IssuedCertificate, type Security } from './tls/transport-security';
 export { BUILD, CONSUL_VERSION, TRIBUNE_VERSION } from './version/version';
-export {
-  formatGoDuration,
-  formatTime,
-  goDurationProblem,
-  parseGoDuration,
-  parseTime,
-  quoteGo,
-  schema,
-  type JsonSchema,
-} from '@tribune/http-api';
 export { HclError, placeOf, type Place } from './hcl/hcl-error';
 export { hclItems, jsonItems, type HclItem, type HclNode } from './hcl/syntax';
 export { fileText, REPLACEMENT, type FileText } from './hcl/file-text';

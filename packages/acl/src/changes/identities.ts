@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { ObjectError } from '../objects/object-error';
 import type { NodeIdentity, ServiceIdentity } from '../objects/objects';
 

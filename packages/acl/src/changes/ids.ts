@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { ObjectError } from '../objects/object-error';
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;

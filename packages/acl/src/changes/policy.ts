@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import { parseRules } from '../rules/parse-rules';
 import { builtinPolicy } from '../objects/builtin-policies';

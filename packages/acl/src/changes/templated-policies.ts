@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { identityNameProblem, type Owner } from './identities';
 import { ObjectError } from '../objects/object-error';
 import type { TemplatedPolicy, TemplateVariables } from '../objects/objects';

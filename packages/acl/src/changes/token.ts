@@ -1,4 +1,4 @@
-import { formatGoDuration, formatTime, parseTime, quoteGo } from '@tribune/platform';
+import { formatGoDuration, formatTime, parseTime, quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import { checkTokenId, isUuid } from './ids';
 import { linksTo, ROLE, type GivenLink } from '../objects/links';

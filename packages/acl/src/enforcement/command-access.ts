@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT } from '@tribune/model';
 import {
   changesNode,

@@ -1,4 +1,4 @@
-import { formatTime } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
 import type { Command, ReadTables } from '@tribune/state-store';
 import { ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING } from '../kinds';
 import { BUILTIN_POLICIES, MANAGEMENT_POLICY } from './builtin-policies';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { policyNamed, policyWithId, roleNamed, roleWithId } from './lookup';
 import { ObjectError } from './object-error';

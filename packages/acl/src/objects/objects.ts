@@ -1,4 +1,4 @@
-import { parseTime } from '@tribune/platform';
+import { parseTime } from '@tribune/http-api';
 import type { EntryRow } from '@tribune/state-store';
 
 /** A policy or role by its id. Stored without the name, which can change; answers have both. */

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api/text';
 import type { Resource } from '../authorizer';
 
 /** What a rule grants: `write` includes `list`, which includes `read`. Only keys have `list`. */

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api/text';
 import type { Rule } from './rule';
 
 /** A key at the top level of a policy. */

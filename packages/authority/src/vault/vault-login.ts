@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { VaultLogin } from '@tribune/model';
 
 /** Where Kubernetes puts the token of the service account. */

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
-import { encodeJson, type JsonLayout } from '@tribune/http-api';
-import { formatGoDuration, messageOf, Networks, type Logger } from '@tribune/platform';
+import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
+import { messageOf, Networks, type Logger } from '@tribune/platform';
 import { announcesBody, percentDecode, Query, STALLED_READER_MS } from '@tribune/platform/http';
 import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
 import type { RequestTokens } from './request-tokens';

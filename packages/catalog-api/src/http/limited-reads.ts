@@ -1,4 +1,5 @@
-import type { ClientLimits, RequestCategory } from '@tribune/config-entry';
+import type { ClientLimits } from '@tribune/client-limits';
+import type { RequestCategory } from '@tribune/config-entry';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { Caller } from './caller';
 import type { Shortcut } from './dispatcher';

@@ -1,3 +1,5 @@
+import { parseGoDuration } from '@tribune/http-api/duration';
+
 /** An invalid flag, with the error text of Go's `flag` package. */
 export class FlagError extends Error {
   override readonly name = 'FlagError';
@@ -115,7 +117,6 @@ export const duration = (help: string, placeholder = 'duration'): Flag<number | 
   initial: undefined,
   isSwitch: false,
   add: (_, given) => {
-    const { parseGoDuration } = require('@tribune/platform') as typeof import('@tribune/platform');
     const nanoseconds = parseGoDuration(given);
     if (nanoseconds === undefined) throw new Error(durationFault(given));
     return nanoseconds;

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { Entries } from '../entries';
 import { kindNamed } from '../kinds';
 import { apiGateway, type ApiGateway } from '../kinds/api-gateway';

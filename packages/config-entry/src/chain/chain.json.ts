@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
 import { route } from '../kinds/service-router';

@@ -1,4 +1,4 @@
-import { schema, type JsonSchema } from '@tribune/platform';
+import { schema, type JsonSchema } from '@tribune/http-api';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
 import { route } from '../kinds/service-router';

@@ -1,5 +1,4 @@
-import { record, text } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo, record, text } from '@tribune/http-api';
 import { listOf } from '../kind';
 import { checkOf, present } from './arguments';
 

@@ -1,5 +1,4 @@
-import { anything, bool, list, MapReading, record, text, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { anything, bool, list, MapReading, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { listOf } from '../kind';
 import type { ArgumentsCheck } from './arguments';
 import { patchProblem } from './envoy-patch';

@@ -1,5 +1,13 @@
-import { list, optional, record, text, type ValueOf } from '@tribune/http-api';
-import { goDurationProblem, parseGoDuration, quoteGo } from '@tribune/platform';
+import {
+  goDurationProblem,
+  list,
+  optional,
+  parseGoDuration,
+  quoteGo,
+  record,
+  text,
+  type ValueOf,
+} from '@tribune/http-api';
 import { present } from './arguments';
 
 export const serviceName = record('CompoundServiceName', { Name: text, Namespace: text, Partition: text });

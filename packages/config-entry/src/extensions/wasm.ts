@@ -1,5 +1,15 @@
-import { anything, int, list, map, record, text, type ValueOf } from '@tribune/http-api';
-import { goDurationProblem, parseGoDuration, quoteGo } from '@tribune/platform';
+import {
+  anything,
+  goDurationProblem,
+  int,
+  list,
+  map,
+  parseGoDuration,
+  quoteGo,
+  record,
+  text,
+  type ValueOf,
+} from '@tribune/http-api';
 import { listOf } from '../kind';
 import { uriProblem } from '../settings/uri';
 import { checkOf, present } from './arguments';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { listOf, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Entry } from '../kind';
 import {
   emptySource,

@@ -1,5 +1,4 @@
-import { int, jwtRequirement, list, optional, record, text, uint32, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { int, jwtRequirement, list, optional, quoteGo, record, text, uint32, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { gatewayTls, gatewayTlsProblem, secretDiscovery } from '../settings/gateway-tls';
 import { hasInnerWildcard } from '../settings/host-name';

@@ -1,5 +1,4 @@
-import { list, map, record, text, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { list, map, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, meta, type Kind } from '../kind';
 import { reference, type Reference } from '../settings/resource';
 

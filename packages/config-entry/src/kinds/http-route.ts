@@ -9,13 +9,13 @@ import {
   nullable,
   omitEmpty,
   optional,
+  quoteGo,
   record,
   text,
   uint32,
   unprinted,
   type ValueOf,
 } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { routeSecretProblem, serviceTls } from '../settings/gateway-tls';
 import { isDomainName } from '../settings/host-name';

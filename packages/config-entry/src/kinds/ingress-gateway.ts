@@ -1,5 +1,4 @@
-import { int, list, omitEmpty, optional, record, text, uint32, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { int, list, omitEmpty, optional, quoteGo, record, text, uint32, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, WILDCARD, type Kind } from '../kind';
 import { hasInnerWildcard, isDomainName } from '../settings/host-name';
 import { gatewayTls, gatewayTlsProblem, secretDiscovery, serviceTls, type GatewayTls } from '../settings/gateway-tls';

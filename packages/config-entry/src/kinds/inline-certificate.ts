@@ -1,6 +1,5 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { record, text, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { isDomainName } from '../settings/host-name';
 import { pemBlocks, type PemBlock } from '../settings/pem';

@@ -1,5 +1,4 @@
-import { bool, duration, int, list, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { bool, duration, int, list, omitEmpty, optional, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { uriProblem } from '../settings/uri';
 

@@ -6,12 +6,12 @@ import {
   omitEmpty,
   optional,
   permission,
+  quoteGo,
   record,
   text,
   time,
   type ValueOf,
 } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
 import { firstProblem, head, listOf, meta, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Kind } from '../kind';
 import { jwtProblem, permissionProblem } from '../settings/permission';
 

@@ -2,6 +2,7 @@ import {
   bool,
   duration,
   durationText,
+  formatGoDuration,
   list,
   map,
   omitEmpty,
@@ -12,7 +13,6 @@ import {
   uint32,
   type ValueOf,
 } from '@tribune/http-api';
-import { formatGoDuration } from '@tribune/platform';
 import { firstProblem, head, listOf, meta, metaProblems, type FilterProblem, type Kind } from '../kind';
 import { loadBalancerProblem } from './load-balancer';
 

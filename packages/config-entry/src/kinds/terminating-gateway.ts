@@ -1,5 +1,4 @@
-import { bool, list, omitEmpty, record, text, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { bool, list, omitEmpty, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 
 const service = record('LinkedService', {

@@ -1,4 +1,4 @@
-import { schema, type JsonSchema } from '@tribune/platform';
+import { schema, type JsonSchema } from '@tribune/http-api';
 import type { Kind } from '../kind';
 import { KIND_NAMES, kindNamed } from '../kinds';
 

@@ -1,5 +1,4 @@
-import type { jwtRequirement, permission, ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo, type jwtRequirement, type permission, type ValueOf } from '@tribune/http-api';
 import { listOf } from '../kind';
 import { methodsProblem } from './protocol';
 

@@ -1,5 +1,4 @@
-import { list, nullable, record, text, time, type ValueOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { list, nullable, quoteGo, record, text, time, type ValueOf } from '@tribune/http-api';
 
 /** Names another entry, or a part of it. */
 export const reference = record('ResourceReference', { Kind: text, Name: text, SectionName: text });

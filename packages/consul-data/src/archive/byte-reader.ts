@@ -1,4 +1,4 @@
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 
 /** Reads exact numbers of bytes from a stream with chunks of any size. */
 export class ByteReader {

@@ -1,5 +1,6 @@
-import { ArchiveError } from '../message-pack/archive-error';
-import { unpackAt, type PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from './archive-error';
+import { unpackAt } from './unpack';
+import type { PackedValue } from '@tribune/platform/msgpack';
 
 /** One object of Consul's state. */
 export interface ConsulRecord {

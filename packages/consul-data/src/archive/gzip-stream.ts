@@ -1,7 +1,7 @@
 import { pipeline, Readable, type Duplex } from 'node:stream';
 import { constants, createGunzip, createGzip } from 'node:zlib';
 import { messageOf } from '@tribune/platform';
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 
 /** On zlib's threads; the fastest level still halves keys and small values. */
 export function gzipped(bytes: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 
 /**
  * The end of a snapshot file: an empty gzip member whose comment is the SHA-256 of all bytes before it. gzip and tar ignore it. It

@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 import { ByteReader } from './byte-reader';
 import { CONSUL_STATE_START, consulRecords, type ConsulRecord } from './consul-records';
 import { gunzipped, gzipped } from './gzip-stream';

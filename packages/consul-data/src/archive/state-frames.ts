@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 import { ByteReader } from './byte-reader';
 
 /**

@@ -1,4 +1,4 @@
-import { ArchiveError } from '../message-pack/archive-error';
+import { ArchiveError } from './archive-error';
 import type { ByteReader } from './byte-reader';
 
 /** One plain file in an archive. */

@@ -1,4 +1,5 @@
-import { unpackFirst, type PackedMap } from '../message-pack/packed-value';
+import { unpackFirst } from '../archive/unpack';
+import type { PackedMap } from '@tribune/platform/msgpack';
 import { ConsulFolderError } from './consul-folder-error';
 import { VarintReader } from './varint-reader';
 

@@ -10,7 +10,7 @@ import {
   type ObjectEntry,
 } from '@tribune/acl';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '../message-pack/packed-value';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { ACL_OBJECTS } from './consul-acl';
 import { indexOf, membersOf, textOf } from './consul-json';
 

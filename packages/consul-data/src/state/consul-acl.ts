@@ -12,7 +12,7 @@ import {
 } from '@tribune/acl';
 import { authMethodRecord, bindingRuleRecord, givenPolicy, givenRole, givenToken, type Type } from '@tribune/http-api';
 import type { SettingRow } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '../message-pack/packed-value';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { plainJson } from './consul-config-entry';
 import { bytesOf, indexOf, jsonOf, membersOf, readAs, textOf } from './consul-json';
 

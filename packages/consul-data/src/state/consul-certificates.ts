@@ -10,8 +10,8 @@ import {
   type SigningAuthority,
 } from '@tribune/model';
 import type { Command, ReadTables } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import type { PackedMap, PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { plainJson } from './consul-config-entry';
 import { membersOf, textOf, uint64Of } from './consul-json';
 

@@ -1,8 +1,9 @@
 import { kindNamed, textOf as entryText } from '@tribune/config-entry';
 import { MapReading } from '@tribune/http-api';
 import type { EntryRow } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import { unpackFirst, type PackedMap, type PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import { unpackFirst } from '../archive/unpack';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { bytesOf, indexOf, membersOf, textOf } from './consul-json';
 import { textOrTime } from './consul-time';
 

@@ -1,7 +1,7 @@
 import { FEATURE_GATE_SETTING, gateChoices } from '@tribune/model';
 import { StateMachine } from '@tribune/state-store';
-import { MsgpackWriter } from '../message-pack/msgpack-writer';
-import { unpackFirst } from '../message-pack/packed-value';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { unpackFirst } from '../archive/unpack';
 import { featureGatesOf } from './consul-feature-gates';
 import { ConsulReplay } from './consul-log';
 import { ConsulRows } from './consul-rows';

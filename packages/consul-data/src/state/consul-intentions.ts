@@ -10,8 +10,8 @@ import {
 } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { Command, ReadTables } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import type { PackedMap } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import type { PackedMap } from '@tribune/platform/msgpack';
 import { plainJson } from './consul-config-entry';
 import { textOf } from './consul-json';
 

@@ -1,6 +1,6 @@
 import { JsonReading, NumberLiteral, type ParsedJson, type ParsedObject, type Type } from '@tribune/http-api';
-import { ArchiveError } from '../message-pack/archive-error';
-import { type PackedMap, type PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { textOrTime } from './consul-time';
 
 /** A value as parsed JSON, for the decoders of requests. Every Buffer in it must be a text or a time. */

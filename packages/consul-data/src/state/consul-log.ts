@@ -8,8 +8,9 @@ import {
   type StateMachine,
   type TxnOperation,
 } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import { unpackFirst, type PackedMap, type PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import { unpackFirst } from '../archive/unpack';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { aclCommands, isAclRequest } from './consul-acl-log';
 import { certificateCommands } from './consul-certificates';
 import { configEntryRequestOf, type ConfigEntryRequest } from './consul-config-entry';

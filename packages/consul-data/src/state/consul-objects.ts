@@ -20,8 +20,8 @@ import {
   type Session,
 } from '@tribune/model';
 import type { CoordinateRow, EntryRow, SettingRow } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import type { PackedMap, PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { bytesOf, indexesOf, indexOf, jsonOf, membersOf, objectOf, readAs, textOf, uint64Of } from './consul-json';
 
 /** Consul's `DirEntry`. Undefined: the key is not text, so that no request could name it here. */

@@ -1,8 +1,8 @@
 import { PEERING } from '@tribune/model';
 import { loadService } from '@tribune/protocol';
 import type { Command, Delta, ReadTables } from '@tribune/state-store';
-import { ArchiveError } from '../message-pack/archive-error';
-import type { PackedValue } from '../message-pack/packed-value';
+import { ArchiveError } from '../archive/archive-error';
+import type { PackedValue } from '@tribune/platform/msgpack';
 
 /** Types of records, and of requests in the log. */
 const WRITE = 35;

@@ -10,7 +10,7 @@ import {
   type Registration,
   type Unindexed,
 } from '@tribune/state-store';
-import type { PackedValue } from '../message-pack/packed-value';
+import type { PackedValue } from '@tribune/platform/msgpack';
 import { objectOf, readAs } from './consul-json';
 
 /** What is written into the catalog, as Consul's servers keep it: it was checked when it was accepted, perhaps by rules of an earlier version. */

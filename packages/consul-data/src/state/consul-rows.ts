@@ -1,6 +1,6 @@
 import { encodeChunks, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
-import type { PackedValue } from '../message-pack/packed-value';
+import type { PackedValue } from '@tribune/platform/msgpack';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';

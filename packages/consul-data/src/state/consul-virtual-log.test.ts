@@ -1,6 +1,6 @@
 import { CHOSEN_ADDRESSES } from '@tribune/model';
 import { aNode, aService, Harness } from '@tribune/state-store/testing';
-import type { PackedValue } from '../message-pack/packed-value';
+import type { PackedValue } from '@tribune/platform/msgpack';
 import { virtualCommands } from './consul-virtual-log';
 
 const packed = (members: object): PackedValue => new Map(Object.entries(members)) as never;

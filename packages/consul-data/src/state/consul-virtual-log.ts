@@ -1,6 +1,6 @@
 import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Command, ReadTables } from '@tribune/state-store';
-import type { PackedValue } from '../message-pack/packed-value';
+import type { PackedValue } from '@tribune/platform/msgpack';
 import { membersOf, textOf } from './consul-json';
 import { chosenAddressesOf } from './consul-objects';
 

@@ -1,5 +1,6 @@
 import { Metadata, status, type handleUnaryCall, type ServerUnaryCall } from '@grpc/grpc-js';
-import { messageOf, parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import { messageOf } from '@tribune/platform';
 import { RefusedCall } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
 

@@ -1,5 +1,5 @@
 import type { Question } from '../http/server-api';
-import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/consul-data/msgpack';
+import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { entryForm } from '../structures/entries';
 import { bytes, flag, integer, list, sealed, structure, text, type Form } from '../structures/form';
 import { configEntryDeleteResponse, configEntryListAllRequest, configEntryQuery } from '../structures/mesh';

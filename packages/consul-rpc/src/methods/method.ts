@@ -1,6 +1,6 @@
 import type { ConsulAgent } from '../consul-agent';
 import type { ApiAnswer, Asker, Parameters, Question, ServerApi } from '../http/server-api';
-import { MsgpackWriter, type PackedValue } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
 import type { Form } from '../structures/form';
 import type { Meta, ReadOptions } from '../structures/read-options';
 import type { LocalState } from './local-state';

@@ -1,5 +1,5 @@
 import type { MembershipApi } from '@tribune/protocol';
-import { unpackFirst } from '@tribune/consul-data/msgpack';
+import { unpackFirst } from '@tribune/platform/msgpack';
 import { bytes, structure, text, texts } from '../structures/form';
 
 type Event = Parameters<MembershipApi['fireEvent']>[0];

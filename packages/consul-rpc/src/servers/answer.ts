@@ -1,5 +1,5 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { percentDecode, Query } from '@tribune/platform/http';
 import type { Meta } from '../structures/read-options';
 import { reads } from './reads';

@@ -7,6 +7,7 @@ import {
   keyRecord,
   list,
   nodeRecord,
+  parseGoDuration,
   serviceHealthRecord,
   serviceNodeRecord,
   sortedMap,
@@ -15,7 +16,6 @@ import {
   type OperationName,
   type Type,
 } from '@tribune/http-api';
-import { parseGoDuration } from '@tribune/platform';
 import { aggregatedStatus, indexedCheck, indexedNode, type CheckServiceNode } from '@tribune/model';
 import { checkOf, healthOf, nodeOf } from '@tribune/state-store';
 import { encodeBody } from '../http/request-body';

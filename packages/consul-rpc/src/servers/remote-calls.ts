@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import type { Form } from '../structures/form';
 import { MessageEnd } from '../transport/message-end';
 import { YamuxSession } from '../transport/yamux-session';

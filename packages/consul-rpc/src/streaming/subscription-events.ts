@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 
 type Json = Readonly<Record<string, unknown>>;
 

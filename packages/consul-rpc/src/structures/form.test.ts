@@ -1,4 +1,4 @@
-import { MsgpackWriter, unpackFirst } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { registerRequest } from './catalog';
 import { anything, bytes, duration, exactText, list, map, sealed, structure, text, time } from './form';
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { MsgpackWriter, unpackFirst, type PackedValue } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter, unpackFirst, type PackedValue } from '@tribune/platform/msgpack';
 import { MessageEnd } from '../transport/message-end';
 import { encodeHeader, FLAG, FrameReader, TYPE, type FrameHeader } from '../transport/yamux-frame';
 

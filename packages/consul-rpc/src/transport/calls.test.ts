@@ -1,5 +1,5 @@
 import { duplexPair } from 'node:stream';
-import { unpackFirst } from '@tribune/consul-data/msgpack';
+import { unpackFirst } from '@tribune/platform/msgpack';
 import { method } from '../methods/method';
 import { flag } from '../structures/form';
 import { indexedDirEntries, keyRequest, kvsRequest } from '../structures/keys';

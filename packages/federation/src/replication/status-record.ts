@@ -1,4 +1,5 @@
-import { formatTime, messageOf, parseTime, type Clock, type Logger } from '@tribune/platform';
+import { formatTime, parseTime } from '@tribune/http-api';
+import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { REPLICATION_STATUS } from '@tribune/model';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { ServerWrites } from './server-writes';

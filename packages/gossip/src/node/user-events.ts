@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { UserEvent } from '@tribune/protocol';
 import { Fields } from '../transport/codec/fields';
 import type { EventMessage } from '../serf/serf-messages';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { addressBytes, addressText } from '../transport/codec/address';
 import { Fields, UINT16_MAX, UINT32_MAX, UINT8_MAX } from '../transport/codec/fields';
 import { MsgpackReader, type Value } from '../transport/codec/msgpack-reader';

@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import type { Member, MemberStatus } from '@tribune/model';
 import type { MemberRecord } from '../core/member-table';
 import type { LamportClock } from './lamport-clock';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { Fields } from '../transport/codec/fields';
 import { META_BYTES_MAX } from '../transport/codec/message-types';
 import { MsgpackReader } from '../transport/codec/msgpack-reader';

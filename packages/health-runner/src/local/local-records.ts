@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import type { CheckDefinition, HealthCheck, ServiceDefinition } from '@tribune/model';
 import type { CheckState } from '../core/check-state';
 import { targetOf } from './exposed-checks';

@@ -1,8 +1,7 @@
 import type { Agent } from 'node:http';
 import { AccessError, ANONYMOUS_SECRET } from '@tribune/acl';
 import { askJson } from '@tribune/federation';
-import type { ApiPath } from '@tribune/http-api';
-import { parseTime } from '@tribune/platform';
+import { parseTime, type ApiPath } from '@tribune/http-api';
 import { NOT_CONTROLLED, type KnownToken } from './remote-access';
 
 interface ExpandedToken {

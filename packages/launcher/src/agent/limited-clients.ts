@@ -1,4 +1,5 @@
-import { ClientLimits, LIMIT_KINDS } from '@tribune/config-entry';
+import { ClientLimits } from '@tribune/client-limits';
+import { LIMIT_KINDS } from '@tribune/config-entry';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import { Metrics, type Startable } from '@tribune/platform';
 import { vouchedSender, type Topic } from '@tribune/protocol';

@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { AgentControl } from '@tribune/catalog-api';
-import type { ClientLimits } from '@tribune/config-entry';
+import type { ClientLimits } from '@tribune/client-limits';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
 import type { Clock, LogSource, Metrics, Random, Telemetry } from '@tribune/platform';

@@ -6,7 +6,8 @@ import {
   READ_REPLICA_TAGS,
   segmentAddressTag,
 } from '@tribune/model';
-import { CONSUL_VERSION, formatGoDuration, joinHostPort, usesTls } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import type { AgentConfig } from './agent-config';
 import { grpcPortsOf } from './grpc-ports';
 import { advertisedRpcHost } from './own-rpc';

@@ -1,7 +1,7 @@
 /** `CONFIGURATION=update npx jest config/reference` writes docs/configuration.md again. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import { agentFields, leavesOf, type PathedLeaf } from './schema/agent-fields';
 
 const PAGE = join(__dirname, '../../../../docs/configuration.md');

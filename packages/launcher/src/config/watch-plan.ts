@@ -1,5 +1,5 @@
-import type { ApiPath } from '@tribune/http-api';
-import { parseGoDuration, type PlainObject, type PlainValue } from '@tribune/platform';
+import { parseGoDuration, type ApiPath } from '@tribune/http-api';
+import type { PlainObject, PlainValue } from '@tribune/platform';
 
 /** One entry of `watches`: a query, and a handler for its changes. */
 export interface WatchPlan {

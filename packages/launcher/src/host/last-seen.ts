@@ -1,6 +1,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CodedError, formatGoDuration, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { CodedError, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
 
 class ServerTooOldError extends CodedError<{ code: 'SERVER_OFFLINE_TOO_LONG' }> {}
 

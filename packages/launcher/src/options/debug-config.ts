@@ -1,4 +1,5 @@
-import { formatGoDuration, joinHostPort, type TlsSettings } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { joinHostPort, type TlsSettings } from '@tribune/platform';
 import type { AgentConfig, HostPort, ListenAddress } from '../config/agent-config';
 import { taggedAddressesOf } from './identity';
 

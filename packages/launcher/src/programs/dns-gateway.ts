@@ -1,4 +1,5 @@
-import { LOG_LEVELS, logJsonSpec, parseGoDuration, tlsSpecs, type LogLevel, type OptionSpec } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import { LOG_LEVELS, logJsonSpec, tlsSpecs, type LogLevel, type OptionSpec } from '@tribune/platform';
 import { parseLocality } from '@tribune/model';
 import { dnsGatewayDefaults, type DnsGatewayOptions } from '@tribune/dns-gateway';
 import { listOf, refuse, type Program } from './program';

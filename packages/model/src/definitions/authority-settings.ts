@@ -1,5 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { formatGoDuration, messageOf } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { messageOf } from '@tribune/platform';
 import type { AuthorityConfiguration } from '../certificate-authority';
 import { SettingValues } from './setting-values';
 import { awsAuthoritySettings } from './aws-settings';

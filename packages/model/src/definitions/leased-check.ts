@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { formatGoDuration, joinHostPort } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { joinHostPort } from '@tribune/platform';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServiceInstance } from '../catalog';
 import { EMPTY_CHECK_DEFINITION } from '../check-definition';

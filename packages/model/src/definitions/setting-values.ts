@@ -1,4 +1,4 @@
-import { goDurationProblem, parseGoDuration } from '@tribune/platform';
+import { goDurationProblem, parseGoDuration } from '@tribune/http-api';
 
 /** The settings of a provider. As in Consul, the case of names does not matter, and numbers may be texts. */
 export class SettingValues {

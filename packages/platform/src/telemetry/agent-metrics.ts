@@ -1,4 +1,3 @@
-import type { ApiPattern } from '@tribune/http-api';
 import type { ConsulMetric } from './series';
 import { counter, gauge, NODE, of, sample, type Extra } from './row';
 
@@ -20,7 +19,7 @@ const CLIENT: readonly ConsulMetric[] = [
 const HTTP = 'tribune_catalog_api_requests_total';
 const DNS = 'tribune_dns_gateway_queries_total';
 /** What Consul counts by name, and its route. */
-const ENDPOINTS: Readonly<Record<string, ApiPattern>> = {
+const ENDPOINTS: Readonly<Record<string, string>> = {
   catalog_register: '/v1/catalog/register',
   catalog_deregister: '/v1/catalog/deregister',
   catalog_datacenters: '/v1/catalog/datacenters',

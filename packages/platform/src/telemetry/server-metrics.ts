@@ -1,4 +1,3 @@
-import type { ApiPattern } from '@tribune/http-api';
 import type { ConsulMetric, Labels } from './series';
 import { counter, DATACENTER, gauge, of, sample } from './row';
 
@@ -126,7 +125,7 @@ const WRITES = Object.entries(COMMANDS).map(([name, command]) =>
 
 const HTTP = 'tribune_catalog_api_requests_total';
 /** What servers do for a request, and its route. */
-const REQUESTS: Readonly<Record<string, Labels & { readonly route: ApiPattern }>> = {
+const REQUESTS: Readonly<Record<string, Labels>> = {
   'session.renew': { route: '/v1/session/renew/' },
   'prepared-query.execute': { route: '/v1/query/', method: 'GET' },
   'discovery_chain.get': { route: '/v1/discovery-chain/' },

@@ -1,4 +1,4 @@
-import { formatGoDuration, parseGoDuration } from '@tribune/platform';
+import { formatGoDuration, parseGoDuration } from '@tribune/http-api';
 import { setting, type ReadTables } from '@tribune/state-store';
 
 /** Consul's autopilot configuration. */

@@ -1,4 +1,5 @@
-import { parseGoDuration, type Timer } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import type { Timer } from '@tribune/platform';
 import type { Session } from '@tribune/model';
 import type { Delta } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';

@@ -1,5 +1,5 @@
 import { ACL_KINDS, tokenEntry } from '@tribune/acl';
-import { formatTime } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
 import { DutyWorld } from '../testing/duty-world';
 import { ExpireTokens } from './expire-tokens';
 

@@ -1,5 +1,6 @@
 import { ACL_KINDS, tokenOf } from '@tribune/acl';
-import { parseTime, type Timer } from '@tribune/platform';
+import { parseTime } from '@tribune/http-api';
+import type { Timer } from '@tribune/platform';
 import type { Delta, EntryRow } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';
 

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { certificatesIn, formatTime, type Random } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
+import { certificatesIn, type Random } from '@tribune/platform';
 import {
   authoritySettings,
   CERTIFICATE_ROOT,

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { ACL_KINDS, BOOTSTRAP_SETTING, TOKEN_USES } from '@tribune/acl';
 import {
   CERTIFICATE_ROOT,

@@ -1,5 +1,6 @@
 import { ACL_KINDS } from '@tribune/acl';
-import { ClientLimits, KIND_NAMES, LIMIT_KINDS, type RequestCategory } from '@tribune/config-entry';
+import { ClientLimits } from '@tribune/client-limits';
+import { KIND_NAMES, LIMIT_KINDS, type RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
 import { FEDERATION_STATE, PEERING, PREPARED_QUERY } from '@tribune/model';
 import { RETRY_ELSEWHERE, RETRY_LATER, type Sender } from '@tribune/protocol';

@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import type { Member } from '@tribune/model';
 import type { NodeStatus, WriteLatency } from '../node/outcomes';
 

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { formatTime } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
 import type { IssuedLeaf } from '@tribune/protocol';
 
 /** Whose certificate it is. */

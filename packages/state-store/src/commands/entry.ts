@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { VIRTUAL_ADDRESS_POOL, VIRTUAL_NETWORK } from '@tribune/model';
 import { entryIndexName } from '../tables/indexes';
 import type { Transaction } from '../transaction/transaction';

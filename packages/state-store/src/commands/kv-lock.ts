@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { Transaction } from '../transaction/transaction';
 import type { KvEffect } from './outcome';
 import { storeEntry, type KvWrite } from './kv-set';

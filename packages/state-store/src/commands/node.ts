@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { indexedNode, isLeasedNode, type Node, SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { indexedNode } from '@tribune/model';
 import type { ReadTables } from '../tables/tables';
 import type { Transaction } from '../transaction/transaction';

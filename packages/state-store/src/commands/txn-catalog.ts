@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { Transaction } from '../transaction/transaction';
 import { ensureCheck, removeCheck } from './check';
 import type { TxnOperation } from './command';

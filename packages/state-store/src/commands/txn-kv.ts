@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import type { Transaction } from '../transaction/transaction';
 import type { KvOperation, KvTxnRead } from './command';

@@ -1,4 +1,5 @@
-import { assert, quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
+import { assert } from '@tribune/platform';
 import type { ReadTables, Tables } from '../tables/tables';
 import { Transaction } from '../transaction/transaction';
 import type { TxnOperation } from './command';

@@ -1,4 +1,5 @@
-import { parseGoDuration, type Clock, type Timer } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import type { Clock, Timer } from '@tribune/platform';
 import { LEASED_NODE, type LeaseKey, type LeaseRenewal, type ServiceInstance } from '@tribune/model';
 import type { Command, Delta, View } from '@tribune/state-store';
 

@@ -1,5 +1,5 @@
 import { ANONYMOUS_ACCESSOR, lastUse, TOKEN_USES, tokenOf, unusedSinceMs } from '@tribune/acl';
-import { formatTime, parseTime, quoteGo } from '@tribune/platform';
+import { formatTime, parseTime, quoteGo } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';

@@ -9,7 +9,8 @@ import {
   tokenJson,
   tokenWithSecret,
 } from '@tribune/acl';
-import { formatTime, type Clock, type Logger, type Random } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
+import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';

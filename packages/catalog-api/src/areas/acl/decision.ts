@@ -1,5 +1,5 @@
 import { RESOURCES, type Authorizer, type Permission, type Resource } from '@tribune/acl';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 
 const PERMISSIONS: readonly Permission[] = ['read', 'write'];

@@ -7,8 +7,7 @@ import {
   variablesProblem,
   type Template,
 } from '@tribune/acl';
-import { sortedMap, templateVariables } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo, sortedMap, templateVariables } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';

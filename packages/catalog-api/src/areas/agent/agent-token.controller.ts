@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { agentToken } from '@tribune/http-api';
-import { messageOf, quoteGo } from '@tribune/platform';
+import { agentToken, quoteGo } from '@tribune/http-api';
+import { messageOf } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
 import { AGENT_TOKENS, type AgentTokenName } from '@tribune/protocol';
 import { RequestTokens } from '../../http/request-tokens';

@@ -1,5 +1,5 @@
-import { sortedMap } from '@tribune/http-api';
-import { BUILD, formatGoDuration, TRIBUNE_VERSION } from '@tribune/platform';
+import { formatGoDuration, sortedMap } from '@tribune/http-api';
+import { BUILD, TRIBUNE_VERSION } from '@tribune/platform';
 import type { CatalogApiOptions } from '../../http/options';
 
 /** Members whose values are redacted, at any depth. Consul prints `hidden` too. */

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { parseGoDuration, type Clock, type Random } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import type { Clock, Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';

@@ -20,8 +20,7 @@ import {
   externalIn,
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
-import { intentionRecord, intentionRequest, selectorsOf } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { intentionRecord, intentionRequest, quoteGo, selectorsOf } from '@tribune/http-api';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
 import { RequestTokens } from '../../http/request-tokens';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { momentOf as timeOf } from '../journal/moment';
 

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { momentOf, revisionOf } from './moment';

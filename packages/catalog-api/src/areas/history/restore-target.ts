@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { Requester } from '@tribune/replica';
 import { HistoryError } from '../../http/history-error';
 import type { Moment } from './moment';

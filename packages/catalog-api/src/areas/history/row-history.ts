@@ -1,4 +1,4 @@
-import { formatTime, quoteGo } from '@tribune/platform';
+import { formatTime, quoteGo } from '@tribune/http-api';
 import type { JournalApi, JournalPage } from '@tribune/protocol';
 import type { Fence } from '@tribune/replica';
 import { frozenTables, type ReadTables, type Rows } from '@tribune/state-store';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { JournalApi, JournalPage, JournalQuery } from '@tribune/protocol';
 import { HistoryError } from '../../http/history-error';
 import type { PastTable, RowNames, RowSubject } from './past-table';

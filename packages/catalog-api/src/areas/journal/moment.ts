@@ -1,4 +1,4 @@
-import { parseGoDuration, parseTime, quoteGo } from '@tribune/platform';
+import { parseGoDuration, parseTime, quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 
 const DAYS = /^(\d+(?:\.\d+)?)d/;

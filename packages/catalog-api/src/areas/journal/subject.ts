@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { LEASED_NODE, leaseRegistrationFromJson, type LeaseKey, type ServiceInstance } from '@tribune/model';
 import { ApiError, type Topic } from '@tribune/protocol';

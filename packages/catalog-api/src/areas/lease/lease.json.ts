@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import { LEASED_NODE, type ServiceInstance } from '@tribune/model';
 import type { LeasedInstance } from '@tribune/protocol';
 

@@ -1,4 +1,4 @@
-import type { JsonSchema } from '@tribune/platform';
+import type { JsonSchema } from '@tribune/http-api';
 import { escapeHtml } from '../../http/path';
 import type { OpenApiDocument, OperationObject, ParameterObject, ResponseObject } from './document';
 

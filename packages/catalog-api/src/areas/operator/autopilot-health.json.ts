@@ -1,5 +1,5 @@
 import { failureTolerance } from '@tribune/model';
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import type { LeaderStatus } from '@tribune/protocol';
 import type { ServerHealth } from './operator.service';
 

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { LIMITED_METRIC } from '@tribune/config-entry';
+import { LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/federation';
 import type { Metrics } from '@tribune/platform';
 import type { Call } from '../../http/call';

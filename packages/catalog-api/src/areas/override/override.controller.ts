@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { Grant } from '@tribune/acl';
-import { overrideRequest } from '@tribune/http-api';
-import { quoteGo, type Clock } from '@tribune/platform';
+import { overrideRequest, quoteGo } from '@tribune/http-api';
+import type { Clock } from '@tribune/platform';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import { overrideKind } from '@tribune/model';
 import { Writes } from '@tribune/replica';

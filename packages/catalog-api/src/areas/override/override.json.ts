@@ -1,5 +1,4 @@
-import { OverrideRequest } from '@tribune/http-api';
-import { formatTime, parseGoDuration, parseTime } from '@tribune/platform';
+import { formatTime, OverrideRequest, parseGoDuration, parseTime } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { weightsProblem, type Override } from '@tribune/model';
 import type { OverrideCommand } from '@tribune/state-store';

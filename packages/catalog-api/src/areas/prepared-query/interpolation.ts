@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 
 /** What `${…}` can name in the texts of a query template. */
 export interface Scope {

@@ -1,6 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { parseGoBool, preparedQuery, type PreparedQuery } from '@tribune/http-api';
-import { quoteGo } from '@tribune/platform';
+import { parseGoBool, preparedQuery, quoteGo, type PreparedQuery } from '@tribune/http-api';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { FILTERED } from '../../http/answers/read-access';
 import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';

@@ -1,5 +1,4 @@
-import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
-import { goDurationProblem, parseGoDuration } from '@tribune/platform';
+import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
 import { isTemplate } from './definition';
 

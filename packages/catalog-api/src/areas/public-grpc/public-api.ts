@@ -1,5 +1,5 @@
 import { NO_ACCESS_CONTROL, type AccessControl } from '@tribune/acl';
-import type { ClientLimits } from '@tribune/config-entry';
+import type { ClientLimits } from '@tribune/client-limits';
 import {
   acrossDatacenters,
   noRemoteCatalogs,

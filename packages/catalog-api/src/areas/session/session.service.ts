@@ -1,6 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { sessionRecord, type SessionRequest } from '@tribune/http-api';
-import { formatGoDuration, goDurationProblem, parseGoDuration, type Random } from '@tribune/platform';
+import {
+  formatGoDuration,
+  goDurationProblem,
+  parseGoDuration,
+  sessionRecord,
+  type SessionRequest,
+} from '@tribune/http-api';
+import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { StateApi } from '@tribune/protocol';

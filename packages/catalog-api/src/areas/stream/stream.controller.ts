@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { goDurationProblem, parseGoDuration } from '@tribune/platform';
+import { goDurationProblem, parseGoDuration } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import type { ClientLimits } from '@tribune/config-entry';
+import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';

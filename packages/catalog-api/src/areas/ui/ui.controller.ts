@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { nodeInfoRecord, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
-import { quoteGo, type Logger } from '@tribune/platform';
+import { nodeInfoRecord, quoteGo, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
+import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';

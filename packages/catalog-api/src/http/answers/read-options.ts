@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../call';
 

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { addressOf } from '@tribune/http-api/address';
-import { formatGoDuration, makeFolder } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
+import { makeFolder } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError } from '../../errors/command-error';
 import { duration, text, texts, toggle } from '../../flags/flag';

@@ -1,5 +1,4 @@
-import type { AnswerOf, HttpApi } from '@tribune/http-api';
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration, type AnswerOf, type HttpApi } from '@tribune/http-api';
 import { CommandError, withContext } from '../../errors/command-error';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { duration, type Flag, optionalToggle, optionalUint, text } from '../../flags/flag';

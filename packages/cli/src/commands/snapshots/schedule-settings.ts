@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseGoDuration } from '@tribune/http-api/duration';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError } from '../../errors/command-error';
@@ -165,7 +166,6 @@ function countOf(place: string, given: unknown): number {
 }
 
 function millisecondsOf(place: string, given: string): number {
-  const { parseGoDuration } = require('@tribune/platform') as typeof import('@tribune/platform');
   const nanoseconds = given === '0' ? 0 : parseGoDuration(given);
   if (nanoseconds !== undefined && nanoseconds >= 0) return nanoseconds / 1e6;
   throw new CommandError(`${place} must be a duration such as 1h, not ${JSON.stringify(given)}`);

@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { serviceTtl } from '../../options';
 import { soaRecord, type ResolveName, type ResolverContext } from '../context';
 import type { DomainQuestion } from '../question';

@@ -1,4 +1,5 @@
-import { formatTime, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
+import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
 import { maxIndex, serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';

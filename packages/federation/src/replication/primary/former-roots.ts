@@ -1,4 +1,4 @@
-import { formatTime } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
 import type { CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow } from '@tribune/state-store';
 

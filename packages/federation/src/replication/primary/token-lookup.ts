@@ -10,7 +10,8 @@ import {
   type Role,
   type Token,
 } from '@tribune/acl';
-import { formatTime, messageOf, parseTime, sleep, type Clock, type Logger } from '@tribune/platform';
+import { formatTime, parseTime } from '@tribune/http-api';
+import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { Asker } from '../../relay/passed-call';
 import { Datacenters } from '../../datacenters/datacenters';
 import { PrimaryDatacenter } from '../../datacenters/primary-datacenter';

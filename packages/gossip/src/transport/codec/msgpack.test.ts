@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { seededRandom, type Random } from '@tribune/platform';
 import { ValueScanner } from './msgpack-head';
 import { MsgpackReader, type Value } from './msgpack-reader';

@@ -1,5 +1,5 @@
 import { createCipheriv } from 'node:crypto';
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { Message } from '../../core/messages';
 import { Keyring } from '../keyring/keyring';
 import { encodeMessage } from './message-codec';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/consul-data/msgpack';
+import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { PushedState, StateExchange } from '../../core/messages';
 import type { Keyring } from '../keyring/keyring';
 import { addressBytes } from './address';

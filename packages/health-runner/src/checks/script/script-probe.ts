@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
 import { critical, passing, warning, type Probe } from '../probe';

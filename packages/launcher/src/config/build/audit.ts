@@ -1,4 +1,5 @@
-import { parseGoDuration, type PlainObject, type PlainValue, type RotatingFileOptions } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import type { PlainObject, PlainValue, RotatingFileOptions } from '@tribune/platform';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isObject } from '../schema/kinds';
 import type { Report } from './addresses';

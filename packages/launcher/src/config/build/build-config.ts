@@ -1,7 +1,8 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { nameProblem, PROFILES, type ProfileName } from '@tribune/gossip';
-import { parseGoDuration, type LogLevel, type TlsSettings } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
+import type { LogLevel, TlsSettings } from '@tribune/platform';
 import type { AgentConfig, HostPort, ListenAddress } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { buildAccessControl } from './access-control';

@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@tribune/platform';
+import { formatGoDuration } from '@tribune/http-api';
 import { agentFields, leavesOf, type PathedLeaf } from '../schema/agent-fields';
 
 /** A command's help, as the command line prints it. */

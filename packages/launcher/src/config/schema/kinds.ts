@@ -1,4 +1,5 @@
-import { formatGoDuration, parseGoDuration, type PlainObject, type PlainValue } from '@tribune/platform';
+import { formatGoDuration, parseGoDuration } from '@tribune/http-api';
+import type { PlainObject, PlainValue } from '@tribune/platform';
 import type { Leaf, Reading } from './field';
 
 export interface LeafOptions {

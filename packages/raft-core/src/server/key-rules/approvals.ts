@@ -8,7 +8,7 @@ import {
   type KeyChange,
   type KeyWrite,
 } from '@tribune/model';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { KvOperation, ReadTables, View } from '@tribune/state-store';
 import type { StoredRules } from './stored-rules';
 

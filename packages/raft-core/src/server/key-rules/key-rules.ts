@@ -1,6 +1,6 @@
 import { serverSecret } from '@tribune/acl';
 import { KEY_PROPOSAL, KEY_RULES, KEY_RULES_OBEYED, keyChangeIn, STAGED_KEY } from '@tribune/model';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { ProposeResult } from '@tribune/protocol';
 import {
   commandKind,

@@ -1,6 +1,6 @@
 import type { ExtensionNamed } from '@tribune/config-entry';
 import type { ProxyState, Upstream } from '@tribune/mesh';
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { resolverClusters } from '../cluster/chain-clusters';
 import { ONLY_HTTP2 } from '../cluster/http-options';
 import { seconds, socketAddress, type Message } from '../message';

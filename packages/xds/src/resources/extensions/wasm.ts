@@ -1,6 +1,6 @@
 import type { ExtensionNamed } from '@tribune/config-entry';
 import type { ProxyState } from '@tribune/mesh';
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { extension, seconds, typed, type Message } from '../message';
 import type { ResourceLists } from '../resource-lists';
 import { BEFORE_TCP_PROXY, inserted, withFilters, withHttpFilter } from './filters';

@@ -1,8 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, type AuthMethod } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
-import { authMethodRecord } from '@tribune/http-api';
-import { formatGoDuration, messageOf, quoteGo } from '@tribune/platform';
+import { authMethodRecord, formatGoDuration, quoteGo } from '@tribune/http-api';
+import { messageOf } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../../http/caller';

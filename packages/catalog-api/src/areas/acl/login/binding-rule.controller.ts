@@ -1,8 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import { ACL_KINDS, authMethodNamed, isUuid, ruleOf, rulesOf, type BindingRule } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
-import { bindingRuleRecord } from '@tribune/http-api';
-import { quoteGo, type Random } from '@tribune/platform';
+import { bindingRuleRecord, quoteGo } from '@tribune/http-api';
+import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { filterProblem } from '../../../http/queries/filter/filter';

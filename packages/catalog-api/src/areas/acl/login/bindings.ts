@@ -9,7 +9,7 @@ import {
   type BindingRule,
   type GivenToken,
 } from '@tribune/acl';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import { compileFilter } from '../../../http/queries/filter/filter';
 import { parseInterpolation } from '../../prepared-query/interpolation';

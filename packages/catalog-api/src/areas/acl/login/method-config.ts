@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import type { JsonValue } from '@tribune/model';
 
 export interface JwtConfig {

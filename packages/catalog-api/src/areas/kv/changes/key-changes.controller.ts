@@ -1,8 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadEntry } from '@tribune/acl';
-import { indexFrom } from '@tribune/http-api';
+import { indexFrom, quoteGo } from '@tribune/http-api';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
-import { quoteGo } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
 import { FILTERED, needs } from '../../../http/answers/read-access';

@@ -1,7 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { personOf } from '@tribune/acl';
 import { KEY_PROPOSAL, STAGED_KEY, type KeyChange } from '@tribune/model';
-import { quoteGo, type Clock } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
+import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
 import { MESSAGE_BYTES_MAX, type Topic } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';

@@ -2,7 +2,7 @@ import { tokenOf, tokenWithAccessor, type Authorizer } from '@tribune/acl';
 import { concernsKey, keyRules, type KeyRules } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY, type KeyChange, type KvEntry } from '@tribune/model';
-import { formatTime } from '@tribune/platform';
+import { formatTime } from '@tribune/http-api';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 
 /** What the changes of keys depend on, besides the keys. */

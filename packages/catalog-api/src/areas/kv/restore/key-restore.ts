@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { denied, enforce } from '@tribune/acl';
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { frozenTables } from '@tribune/state-store';
 import type { Caller } from '../../../http/caller';

@@ -1,4 +1,4 @@
-import { quoteGo } from '@tribune/platform';
+import { quoteGo } from '@tribune/http-api';
 import { HttpError } from '@tribune/platform/http-error';
 import { COMMAND_BYTES_MAX } from '@tribune/protocol';
 import { encodeCommand, type Command } from '@tribune/state-store';

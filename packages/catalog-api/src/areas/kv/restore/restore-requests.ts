@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { indexFrom } from '@tribune/http-api';
-import { quoteGo, type Clock } from '@tribune/platform';
+import { indexFrom, quoteGo } from '@tribune/http-api';
+import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { RowSubject } from '../../history/past-table';
 import { restoreAim, writtenSince } from '../../history/restore-aim';

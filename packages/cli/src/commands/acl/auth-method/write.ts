@@ -1,3 +1,4 @@
+import { formatGoDuration } from '@tribune/http-api/duration';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
 import { duration, text, toggle } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
@@ -68,7 +69,6 @@ export const methodCreate = command({
 
 function ttlText(nanoseconds: number | undefined): string {
   if (nanoseconds === undefined || nanoseconds <= 0) return '';
-  const { formatGoDuration } = require('@tribune/platform') as typeof import('@tribune/platform');
   return formatGoDuration(nanoseconds);
 }
 

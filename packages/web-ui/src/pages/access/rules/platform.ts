@@ -2,4 +2,3 @@
 export { CodedError } from '../../../../../platform/src/errors/coded-error';
 export { HclError, placeOf, type Place } from '../../../../../platform/src/hcl/hcl-error';
 export { hclItems, jsonItems, type HclItem, type HclNode } from '../../../../../platform/src/hcl/syntax';
-export { quoteGo } from '../../../../../http-api/src/text/quote-go';

@@ -1,4 +1,4 @@
-import { ArchiveError } from './archive-error';
+import { MsgpackError } from './msgpack-error';
 
 /**
  * MessagePack as Consul writes it. Texts and bytes have the same form there, so both are Buffers, which are views of the
@@ -34,7 +34,7 @@ export function unpackFirst(bytes: Buffer, count: number): readonly PackedValue[
   const values: PackedValue[] = [];
   for (let at = 0; values.length < count;) {
     const read = unpackAt(bytes, at);
-    if (typeof read === 'number') throw new ArchiveError('a value is cut off');
+    if (typeof read === 'number') throw new MsgpackError('a value is cut off');
     values.push(read.value);
     at = read.end;
   }
@@ -55,7 +55,7 @@ class Unpacker {
   ) {}
 
   value(depth: number): PackedValue {
-    if (depth > DEPTH_MAX) throw new ArchiveError(`a value has more than ${DEPTH_MAX} levels`);
+    if (depth > DEPTH_MAX) throw new MsgpackError(`a value has more than ${DEPTH_MAX} levels`);
     const type = this.bytes[this.pass(1)]!;
     if (type <= 0x7f) return type;
     if (type <= 0x8f) return this.map(type & 0x0f, depth);
@@ -103,7 +103,7 @@ class Unpacker {
       case 0xdf:
         return this.map(this.uint(2 << (type - 0xde)), depth);
       default:
-        throw new ArchiveError(`no value starts with the byte 0x${type.toString(16)}`);
+        throw new MsgpackError(`no value starts with the byte 0x${type.toString(16)}`);
     }
   }
 
@@ -139,14 +139,14 @@ class Unpacker {
 
   private count(members: number): void {
     this.members += members;
-    if (this.members > MEMBERS_MAX) throw new ArchiveError(`a value has more than ${MEMBERS_MAX} members`);
+    if (this.members > MEMBERS_MAX) throw new MsgpackError(`a value has more than ${MEMBERS_MAX} members`);
   }
 
   /** Moves behind the next `count` bytes and returns where they start. */
   private pass(count: number): number {
     const from = this.at;
     this.needed = from + count - this.start;
-    if (this.needed > BYTES_MAX) throw new ArchiveError(`a value has more than ${BYTES_MAX} bytes`);
+    if (this.needed > BYTES_MAX) throw new MsgpackError(`a value has more than ${BYTES_MAX} bytes`);
     if (from + count > this.bytes.length) throw INCOMPLETE;
     this.at = from + count;
     return from;
@@ -157,7 +157,7 @@ class Unpacker {
 function keyOf(value: PackedValue): string {
   const key = value instanceof Map ? ((value as PackedMap).get('Name') ?? null) : value;
   if (Buffer.isBuffer(key) || typeof key === 'number' || typeof key === 'bigint') return String(key);
-  throw new ArchiveError('a key is neither text nor number');
+  throw new MsgpackError('a key is neither text nor number');
 }
 
 /** A number where it is exact, a bigint where it would not be. */

@@ -1,5 +1,5 @@
-import { seededRandom } from '@tribune/platform';
-import { ArchiveError } from './archive-error';
+import { seededRandom } from '../random/random';
+import { MsgpackError } from './msgpack-error';
 import { unpackAt, unpackFirst, type PackedValue } from './packed-value';
 
 const read = (hex: string): PackedValue => unpackFirst(Buffer.from(hex.replaceAll(' ', ''), 'hex'), 1)[0]!;
@@ -59,7 +59,7 @@ test.each([
 
 test('many lists that are short count together', () => {
   const lists = Buffer.concat([Buffer.from('dc0010', 'hex'), Buffer.alloc(100, 0xdd)]);
-  expect(() => unpackFirst(lists, 1)).toThrow(ArchiveError);
+  expect(() => unpackFirst(lists, 1)).toThrow(MsgpackError);
   const half = Buffer.concat([Buffer.from('dd0007a120', 'hex'), Buffer.alloc(500_000, 0x90)]);
   expect(() => unpackFirst(Buffer.concat([Buffer.from([0x93]), half, half, half]), 1)).toThrow('members');
 });
@@ -71,7 +71,7 @@ test('any bytes give a value, a length or an error', () => {
     try {
       unpackAt(bytes, 0);
     } catch (error) {
-      expect(error).toBeInstanceOf(ArchiveError);
+      expect(error).toBeInstanceOf(MsgpackError);
     }
   }
 });

@@ -1,8 +1,8 @@
 import { REQUEST_CATEGORIES, type RequestCategory } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
-import { controlPlaneRequestLimit, type ControlPlaneRequestLimit } from '../kinds/control-plane-request-limit';
-import { rateLimit, type GlobalRateLimit } from '../kinds/rate-limit';
-import { StoredEntries } from '../stored-entries';
+import { controlPlaneRequestLimit, type ControlPlaneRequestLimit } from './kinds/control-plane-request-limit';
+import { rateLimit, type GlobalRateLimit } from './kinds/rate-limit';
+import { StoredEntries } from './stored-entries';
 
 type Op = 'read' | 'write';
 

@@ -1,7 +1,7 @@
+import { limitRules, LIMIT_KINDS, type LimitRule } from '@tribune/config-entry';
 import { isLocalClient, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import type { RequestCategory } from '@tribune/http-api';
-import { limitRules, LIMIT_KINDS, type LimitRule } from './limit-rules';
 
 /** A request of a client. */
 export interface LimitedRequest {
