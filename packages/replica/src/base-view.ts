@@ -13,6 +13,8 @@ interface RequireWaiter {
 }
 
 const REQUIRE_TIMEOUT_MS = 10_000;
+/** Servers send progress every 5 s, so a healthy feed confirms its view before this time has passed. */
+const CONFIRMED_MS = 6_500;
 
 /** Common parts of full and partial views: a replica and its feed. */
 export abstract class BaseView implements FeedView {
@@ -20,6 +22,8 @@ export abstract class BaseView implements FeedView {
   protected readonly metrics: ReplicaMetrics;
   /** On the monotonic clock; undefined while connected. */
   private disconnectedSinceMs: number | undefined;
+  /** When the server last heard from a leader, on the monotonic clock of this process. */
+  private confirmedMs = -Infinity;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -54,6 +58,10 @@ export abstract class BaseView implements FeedView {
   get disconnectedMs(): number {
     const { disconnectedSinceMs } = this;
     return disconnectedSinceMs === undefined ? 0 : this.collaborators.clock.monotonicMs() - disconnectedSinceMs;
+  }
+
+  get isUnconfirmed(): boolean {
+    return this.collaborators.clock.monotonicMs() - this.confirmedMs > CONFIRMED_MS;
   }
 
   abstract require(topics: readonly Topic[]): Promise<void> | undefined;
@@ -103,11 +111,15 @@ export abstract class BaseView implements FeedView {
     if (event.kind === 'snapshot' && event.first) this.metrics.snapshots.inc();
     if (this.disconnectedSinceMs !== undefined) this.metrics.connected.set(1);
     this.disconnectedSinceMs = undefined;
-    if (event.kind === 'progress') this.progress();
+    if (event.kind !== 'progress') return;
+    const isShown = this.revision >= event.revision;
+    if (isShown) this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
+    this.progress();
   }
 
   protected lose(): void {
     this.disconnectedSinceMs ??= this.collaborators.clock.monotonicMs();
+    this.confirmedMs = -Infinity;
     this.metrics.connected.set(0);
     this.replica.abandonPending();
   }

@@ -73,7 +73,12 @@ export type FeedEvent =
     }
   | { readonly kind: 'deltas'; readonly id: number; readonly revision: number; readonly rows: Uint8Array }
   /** Everything up to `revision` has been sent, on every subscription of the stream whose snapshot is complete. */
-  | { readonly kind: 'progress'; readonly revision: number };
+  | {
+      readonly kind: 'progress';
+      readonly revision: number;
+      /** The server's {@link LeaderStatus.lastContactMs}. Older servers do not send it. */
+      readonly lastContactMs?: number;
+    };
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {
   send(request: FeedRequest): void;

@@ -51,6 +51,10 @@ export class ServerChoice<Stub extends Client = StateStub> {
     return this.current;
   }
 
+  get hasAlternative(): boolean {
+    return this.options.servers().length > 1;
+  }
+
   /** The server cannot be reached: the next `get` returns another one. Current calls can still complete. */
   failed(server: ChosenServer<Stub>): void {
     this.failures.set(server.address, this.clock.monotonicMs());

@@ -10,6 +10,8 @@ import type { ChosenServer, ServerChoice } from './server-choice';
 
 /** Servers send at least every 5 s on a feed; after three missed messages the connection is considered dead. */
 const SILENCE_MS = 15_000;
+/** A server that has had no leader for this long, while this feed was open, may be in a minority: another server is tried. */
+const LEADERLESS_MS = 3_000;
 
 /** The feed of one server over gRPC. HTTP/2 flow control limits a server that sends faster than events are read. */
 export class GrpcFeedStream implements FeedStream {
@@ -49,10 +51,17 @@ export class GrpcFeedStream implements FeedStream {
   };
 
   async *[Symbol.asyncIterator](): AsyncIterator<FeedEvent> {
+    const openedMs = this.lastMessageMs;
     try {
       for await (const message of this.call) {
         this.lastMessageMs = this.ports.clock.monotonicMs();
-        yield feedEventFromWire(message as Received<StateProto['FeedEvent']>);
+        const event = feedEventFromWire(message as Received<StateProto['FeedEvent']>);
+        yield event;
+        if (event.kind !== 'progress') continue;
+        const leaderlessMs = Math.min(event.lastContactMs ?? 0, this.lastMessageMs - openedMs);
+        if (leaderlessMs < LEADERLESS_MS || !this.ports.choice.hasAlternative) continue;
+        this.call.cancel();
+        throw new RpcError(status.UNAVAILABLE, 'the server has no leader');
       }
     } catch (error) {
       if (this.closed) return;

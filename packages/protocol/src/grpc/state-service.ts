@@ -181,7 +181,8 @@ export class StateService {
     call.on('error', release);
     try {
       for await (const event of stream) {
-        if (call.write(wire.feedEventToWire(event)) || abort.signal.aborted) continue;
+        const lastContactMs = event.kind === 'progress' ? (await api.status()).lastContactMs : undefined;
+        if (call.write(wire.feedEventToWire(event, lastContactMs)) || abort.signal.aborted) continue;
         await new Promise<void>((resolve) => (resume = resolve));
       }
       call.end();

@@ -118,14 +118,15 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
   return { kind: 'subscribe', id, topic: topicFromWire(topic), fromRevision: from };
 }
 
-export function feedEventToWire(event: FeedEvent): Sent<StateProto['FeedEvent']> {
+/** A progress event also tells how long ago the server heard from a leader. */
+export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<StateProto['FeedEvent']> {
   switch (event.kind) {
     case 'snapshot':
       return { snapshot: { ...event, checksum: snapshotChecksum(event) } };
     case 'deltas':
       return { deltas: event };
     case 'progress':
-      return { progress: event };
+      return { progress: { revision: event.revision, lastContactMs: lastContactMs && contactToWire(lastContactMs) } };
   }
 }
 
@@ -135,7 +136,10 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    return { kind: 'progress', revision: indexFromWire(String(wire.progress.revision), 'progress.revision') };
+    const { lastContactMs } = wire.progress;
+    const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
+    if (lastContactMs === undefined) return { kind: 'progress', revision };
+    return { kind: 'progress', revision, lastContactMs: contactFromWire(lastContactMs) };
   }
   if (!wire.snapshot) throw invalid('event', 'is of an unknown kind');
   const { id, rows, first, last, checksum } = wire.snapshot;
@@ -150,9 +154,12 @@ function snapshotChecksum({ rows, first, last }: { rows: Uint8Array; first: bool
   return crc32(rows, crc32(Uint8Array.of(Number(first) + 2 * Number(last))));
 }
 
+const contactToWire = (ms: number): number => (Number.isFinite(ms) ? ms : -1);
+const contactFromWire = (ms: number): number => (ms < 0 ? Infinity : ms);
+
 export const statusToWire = (status: LeaderStatus): Sent<StateProto['StatusResponse']> => ({
   ...status,
-  lastContactMs: Number.isFinite(status.lastContactMs) ? status.lastContactMs : -1,
+  lastContactMs: contactToWire(status.lastContactMs),
 });
 
 export const statusFromWire = (wire: Received<StateProto['StatusResponse']>): LeaderStatus => ({
@@ -160,7 +167,7 @@ export const statusFromWire = (wire: Received<StateProto['StatusResponse']>): Le
   term: indexFromWire(String(wire.term), 'term'),
   commitIndex: indexFromWire(String(wire.commitIndex), 'commit_index'),
   appliedIndex: indexFromWire(String(wire.appliedIndex), 'applied_index'),
-  lastContactMs: wire.lastContactMs < 0 ? Infinity : wire.lastContactMs,
+  lastContactMs: contactFromWire(wire.lastContactMs),
 });
 
 export const configurationToWire = (info: RaftConfigurationInfo): Sent<StateProto['RaftConfigurationResponse']> => ({

@@ -12,6 +12,8 @@ export interface View {
   readonly revision: number;
   /** Time without a connection to any server, so that `tables` may be outdated; 0 while connected. */
   readonly disconnectedMs: number;
+  /** A replica has no recent sign that its server follows a leader. The view of a state machine does not have this member. */
+  readonly isUnconfirmed?: boolean;
   /** It has the rows of the topics that are read, and no others. */
   readonly isPartial?: boolean;
   /**

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { sleep, type Clock } from '@tribune/platform';
 import type { JournalQuery } from '@tribune/protocol';
+import { LeaderWatch } from '@tribune/replica';
 import type { View, WatchKey } from '@tribune/state-store';
 import type { Call } from '../../http/call';
 import { tooManyQueries } from '../../http/http-error';
@@ -22,6 +23,7 @@ export class EventWait {
 
   constructor(
     private readonly journal: JournalReads,
+    private readonly leader: LeaderWatch,
     @Inject(VIEW) private readonly view: View,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -32,17 +34,32 @@ export class EventWait {
     for (const end of this.waits) end();
   }
 
-  /** Resolves when there is a change above `index`, after `limitMs`, or when the client has left. */
-  async above(index: number, query: JournalQuery, limitMs: number, { caller, signal }: Waiting): Promise<void> {
+  /** Resolves when there is a change above `index`, after `limitMs`, or when the client has left. Unless `isStale`, it rejects when the leader is lost. */
+  async above(
+    index: number,
+    query: JournalQuery,
+    limitMs: number,
+    { caller, signal }: Waiting,
+    isStale: boolean,
+  ): Promise<void> {
     if (this.waits.size >= this.options.limits.blockingQueriesMax) throw tooManyQueries();
     const over = new AbortController();
     const end = (): void => over.abort();
     const timer = this.clock.setTimer(limitMs, end);
     signal.addEventListener('abort', end, { once: true });
     this.waits.add(end);
+    let failure: Error | undefined;
+    const unwatch = isStale
+      ? undefined
+      : this.leader.add((error) => {
+          failure = error;
+          end();
+        });
     try {
       await this.search(index, { ...query, order: 'oldestFirst', limit: 1 }, caller.token, over.signal);
+      if (failure) throw failure;
     } finally {
+      unwatch?.();
       this.waits.delete(end);
       signal.removeEventListener('abort', end);
       timer.cancel();

@@ -44,7 +44,13 @@ export class EventsController {
     const query = asStored(given, this.view.tables);
     // Later pages are about the past.
     if (index > 0 && query.cursor === undefined)
-      await this.wait.above(index, query, waitLimitMs(waitMs, this.options, this.random), call);
+      await this.wait.above(
+        index,
+        query,
+        waitLimitMs(waitMs, this.options, this.random),
+        call,
+        consistency === 'stale',
+      );
     const { revision } = this.view;
     const page = await this.search(query, call.caller.token);
     const newest = Math.max(1, revision, page.entries[0]?.revision ?? 0);

@@ -57,6 +57,19 @@ describe('the public API over a partial view', () => {
     await journal.stop();
   });
 
+  test('a watch fails when no leader can be reached, and gives the known state again', async () => {
+    const open = () => api.catalogFor(ANYBODY).watchServices({}, aborter.signal)[Symbol.asyncIterator]();
+    const watch = open();
+    const first = watch.next();
+    await clock.elapse(100);
+    expect((await first).value).toMatchObject({ kind: 'snapshot' });
+    state.setLeading(false);
+    const failed = expect(watch.next()).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+    for (let step = 0; step < 100; step++) await clock.elapse(100);
+    await failed;
+    expect((await open().next()).value).toMatchObject({ kind: 'snapshot' });
+  });
+
   /** The feed travels in turns of the event loop: they have to pass for anything to arrive. */
   async function arriving<T>(promise: Promise<T>): Promise<T> {
     let isHere = false;

@@ -29,7 +29,7 @@ import {
   type Sender,
   type StateApi,
 } from '@tribune/protocol';
-import { EntryWrites, Fence, LeaderHold, Writes } from '@tribune/replica';
+import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import { catalogApiDefaults } from '../../http/options';
@@ -88,6 +88,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const { remote = noRemoteCatalogs(datacenter) } = collaborators;
   const hold = new LeaderHold(clock, random, options);
   const fence = new Fence(state, view, hold);
+  const leader = new LeaderWatch(state, view, fence, clock, options);
   const writes = new Writes(state, hold);
   const resources = createQueryResources(catalogApiDefaults.limits);
   const remoteWatches = new SharedWatches();
@@ -112,7 +113,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const leases = new Leases(writes, renewals, fence, view, random, options, membership);
   const own: Sender = { node: options.nodeName, address: '' };
   const stateFor = (token: () => string, sender = own): PublicState =>
-    new PublicState({ fence, writes, watches, access, waits }, token, sender);
+    new PublicState({ fence, leader, writes, watches, access, waits }, token, sender);
   const gauge = metrics.gauge('tribune_catalog_api_watches', 'Watches of the public API', ['kind']);
   const collect = (): void => {
     gauge.set({ kind: 'watchers' }, watches.counts.watchers);

@@ -20,7 +20,7 @@ import {
   type WatchOptions,
 } from '@tribune/protocol';
 import type { KvEntry } from '@tribune/model';
-import { ReplicaError, StateError, type Committed, type Fence, type Writes } from '@tribune/replica';
+import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
 import { hasStaged, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
 import { Caller } from '../../http/caller';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
@@ -70,6 +70,7 @@ export async function withApiErrors<T>(use: () => T | Promise<T>): Promise<T> {
 
 export interface PublicStateCollaborators {
   readonly fence: Fence;
+  readonly leader: LeaderWatch;
   readonly writes: Writes;
   readonly watches: Watches;
   readonly access: AccessControl;
@@ -170,7 +171,7 @@ export class PublicState {
     options: WatchOptions,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
-    const { watches, waits } = this.collaborators;
+    const { watches, waits, leader } = this.collaborators;
     const grant = await withApiErrors(async () => {
       const own = await this.grant();
       if (requires) enforce(own, requires);
@@ -179,6 +180,11 @@ export class PublicState {
     const leave = watches.admit();
     const changed = new AbortController();
     const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);
+    let failure: StateError | undefined;
+    const unwatch = leader.add((error) => {
+      failure = error;
+      changed.abort();
+    });
     const either = AbortSignal.any([signal, changed.signal]);
     try {
       const { authorizer } = grant;
@@ -193,10 +199,12 @@ export class PublicState {
       try {
         if (fromRevision > 0) await subject.recall(fromRevision);
         for await (const event of watchSubject(subject, fromRevision, either)) yield { ...event, history };
+        if (failure) throw new ApiError({ code: 'UNAVAILABLE' }, failure.message, { cause: failure });
       } finally {
         release();
       }
     } finally {
+      unwatch();
       forget();
       leave();
     }

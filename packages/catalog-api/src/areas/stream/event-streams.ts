@@ -4,10 +4,12 @@ import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tr
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
+import { LeaderWatch } from '@tribune/replica';
 import type { Caller } from '../../http/caller';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import type { Call } from '../../http/call';
 import { acceptsGzip } from '../../http/gzip';
+import { noClusterLeader } from '../../http/http-error';
 import type { Reply } from '../../http/reply';
 import { JournalReads } from '../journal/journal-reads';
 import { countWatcher } from '../kv/watchers/watching-clients';
@@ -57,6 +59,7 @@ export class EventStreams {
     @Inject(STATE) private readonly state: StateApi,
     private readonly watches: Watches,
     private readonly journal: JournalReads,
+    private readonly leader: LeaderWatch,
     @Inject(ACCESS) access: AccessControl,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
@@ -82,6 +85,7 @@ export class EventStreams {
     const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.queue);
     this.add(connection, grant);
     call.onClose(() => this.remove(connection));
+    call.onClose(this.leader.add(() => connection.end(noClusterLeader().message, this.retryMs())));
     for (const { keyPrefix: name } of topics)
       if (name !== undefined) void countWatcher(watches.keyWatchers, call, { name, isPrefix: true });
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
@@ -94,8 +98,11 @@ export class EventStreams {
 
   /** Clients resume on another server. */
   endAll(): void {
-    for (const connection of this.connections)
-      connection.end('This agent is stopping', Math.round(this.random.next() * RETRY_MS));
+    for (const connection of this.connections) connection.end('This agent is stopping', this.retryMs());
+  }
+
+  private retryMs(): number {
+    return Math.round(this.random.next() * RETRY_MS);
   }
 
   private add(connection: Connection, grant: Grant): void {

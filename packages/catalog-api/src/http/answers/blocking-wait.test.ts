@@ -3,7 +3,7 @@ import { reaches } from '@tribune/http-api';
 import { assert, seededRandom } from '@tribune/platform';
 import { Query } from '@tribune/platform/http';
 import { ownChange } from '@tribune/protocol';
-import { Fence, LeaderHold } from '@tribune/replica';
+import { Fence, LeaderHold, LeaderWatch } from '@tribune/replica';
 import { LocalState, SimClock } from '@tribune/testkit';
 import type { Call } from '../call';
 import { ParkedReply } from '../reply';
@@ -38,7 +38,16 @@ async function waitedMs(query: string, share: number, stepMs = 1): Promise<numbe
   );
   const options = { ...catalogApiDefaults, http: [], nodeName: 'n', nodeId: '' };
   const fence = new Fence(state, state.view, new LeaderHold(clock, random, { leaderHoldMs: 0 }));
-  const reads = new Reads(options, new SharedStatus(state, state.view), state.view, fence, parking, random, TOKENS);
+  const reads = new Reads(
+    options,
+    new SharedStatus(state, state.view),
+    state.view,
+    fence,
+    new LeaderWatch(state, state.view, fence, clock, { leaderHoldMs: 0 }),
+    parking,
+    random,
+    TOKENS,
+  );
   const call = {
     layout: 'compact',
     path: '/v1/kv/a',

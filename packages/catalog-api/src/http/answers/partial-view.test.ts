@@ -3,7 +3,7 @@ import { reaches } from '@tribune/http-api';
 import { seededRandom } from '@tribune/platform';
 import { Query } from '@tribune/platform/http';
 import { ownChange } from '@tribune/protocol';
-import { Fence, LeaderHold, ReplicaError } from '@tribune/replica';
+import { Fence, LeaderHold, LeaderWatch, ReplicaError } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import type { Call } from '../call';
@@ -28,7 +28,16 @@ function readsOver(parts: Partial<View>): Reads {
   const fence = new Fence(state, view, new LeaderHold(clock, random, { leaderHoldMs: 0 }));
   const parking = new Parking(view, LIMITS, createQueryResources(LIMITS), clock, () => undefined);
   const options = { ...catalogApiDefaults, http: [], nodeName: 'n', nodeId: '' };
-  return new Reads(options, new SharedStatus(state, view), view, fence, parking, random, TOKENS);
+  return new Reads(
+    options,
+    new SharedStatus(state, view),
+    view,
+    fence,
+    new LeaderWatch(state, view, fence, clock, { leaderHoldMs: 0 }),
+    parking,
+    random,
+    TOKENS,
+  );
 }
 
 const call = {

@@ -5,7 +5,7 @@ import { asksForPeer, type KnownReach } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
-import { Fence } from '@tribune/replica';
+import { Fence, LeaderWatch } from '@tribune/replica';
 import { hasStaged, StagedTables, type ReadTables, type View } from '@tribune/state-store';
 import { RequestTokens } from '../request-tokens';
 import type { Call } from '../call';
@@ -110,6 +110,7 @@ export class Reads {
     private readonly status: SharedStatus,
     @Inject(VIEW) private readonly view: View,
     private readonly fence: Fence,
+    private readonly leader: LeaderWatch,
     private readonly parking: Parking,
     @Inject(RANDOM) private readonly random: Random,
     { access }: RequestTokens,
@@ -217,13 +218,23 @@ export class Reads {
     const above = options.index;
     call.closeRequestBody();
     return new ParkedReply((send) => {
-      let forget = (): void => undefined;
+      let failure: Error | undefined;
+      let forget = NOTHING;
+      let unwatch = NOTHING;
       const release = this.parking.park(question, answer, above, waitMs + jitterMs, call, (final) => {
         forget();
-        if (request.grant.isCurrent && !this.isStagedSince(request)) send(replyOf(request, final, freshness));
+        unwatch();
+        if (failure) send(failureReply(request, failure));
+        else if (request.grant.isCurrent && !this.isStagedSince(request)) send(replyOf(request, final, freshness));
         else void this.askAgain(request).then(send);
       });
+      if (call.isOver) return;
       forget = this.granted.add(request.grant, release);
+      if (options.consistency === 'stale' || options.cached) return;
+      unwatch = this.leader.add((error) => {
+        failure = error;
+        release();
+      });
     });
   }
 
@@ -308,6 +319,7 @@ function personalRead(request: ReadRequest, grant: Grant): GrantedRead {
   return { ...request, grant, question, isPersonal: true };
 }
 
+const NOTHING = (): void => undefined;
 const NO_BODY = { kind: 'none' } as const;
 
 /** `dc` must be empty or this datacenter. */
@@ -342,8 +354,16 @@ export const queryMetaJson = (index: number, freshness: Freshness, consistency: 
 const NOTHING_KNOWN = indexHeaders(1, { knownLeader: false, lastContactMs: 0 });
 
 function fail(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): never {
+  throw readError(family, thrown, reach) ?? thrown;
+}
+
+function readError(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): HttpError | undefined {
   const error = httpErrorOf(thrown);
-  if (!error) throw thrown;
-  if (family === 'kv' || (error.status !== 404 && reach?.refusesWithoutIndex)) throw error;
-  throw new HttpError(error.status, error.message, { ...error.detail, cause: error.cause, headers: NOTHING_KNOWN });
+  if (!error || family === 'kv' || (error.status !== 404 && reach?.refusesWithoutIndex)) return error;
+  return new HttpError(error.status, error.message, { ...error.detail, cause: error.cause, headers: NOTHING_KNOWN });
+}
+
+function failureReply({ call, spec }: ReadRequest, thrown: Error): Reply {
+  const { status, message, detail } = readError(spec.family, thrown, call.reach) ?? serverError(thrown.message);
+  return text(status, message, detail.headers);
 }
