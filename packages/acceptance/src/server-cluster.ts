@@ -8,6 +8,8 @@ export interface ClusterOptions {
   /** The network between the servers. `none`: loopback without the possibility to cut links. */
   readonly network?: 'none' | 'proxied' | 'namespaces';
   readonly configuration?: Record<string, unknown>;
+  /** The number of client agents. In `links` they come after the servers. */
+  readonly clients?: number;
   /** Before the first start. */
   readonly prepare?: (servers: readonly AgentProcess[]) => void;
 }
@@ -17,31 +19,39 @@ export class ServerCluster {
   private constructor(
     readonly servers: readonly AgentProcess[],
     readonly links: Links | undefined,
+    readonly clients: readonly AgentProcess[],
   ) {}
 
   static async start(
     count: number,
-    { network = 'none', configuration = {}, prepare }: ClusterOptions = {},
+    { network = 'none', configuration = {}, clients = 0, prepare }: ClusterOptions = {},
   ): Promise<ServerCluster> {
     const proxied = network === 'proxied' ? new ProxiedLinks() : undefined;
-    const links = network === 'namespaces' ? new NamespaceLinks(count) : proxied;
-    const ports = await Promise.all(Array.from({ length: count }, () => AgentProcess.choosePorts()));
-    const advertised = ports.map((port, i) => `${links?.place(i).advertise ?? '127.0.0.1'}:${port.serf_lan}`);
-    const servers: AgentProcess[] = [];
+    const links = network === 'namespaces' ? new NamespaceLinks(count + clients) : proxied;
+    const ports = await Promise.all(Array.from({ length: count + clients }, () => AgentProcess.choosePorts()));
+    const advertised = ports
+      .slice(0, count)
+      .map((port, i) => `${links?.place(i).advertise ?? '127.0.0.1'}:${port.serf_lan}`);
+    const agents: AgentProcess[] = [];
     for (const [i, port] of ports.entries()) {
       const place = links?.place(i);
       const where = place ? { bind_addr: place.bind, advertise_addr: place.advertise } : {};
       const client = network === 'namespaces' ? { client_addr: place!.bind } : {};
-      const shape = { server: true, bootstrap_expect: count, retry_join: advertised, retry_interval: '1s' };
+      const role = i < count ? { server: true, bootstrap_expect: count } : {};
+      const shape = { ...role, retry_join: advertised, retry_interval: '1s' };
       const chosen = { ports: { ...port, serf_wan: -1, grpc: -1, grpc_tls: -1 }, log_level: 'info' };
       const agent = { ...shape, ...chosen, ...where, ...client, ...configuration };
-      servers.push(await AgentProcess.create(`s${i}`, agent, port as AgentPorts, place?.prefix));
+      agents.push(
+        await AgentProcess.create(i < count ? `s${i}` : `c${i - count}`, agent, port as AgentPorts, place?.prefix),
+      );
     }
+    const servers = agents.slice(0, count);
     prepare?.(servers);
-    await proxied?.open(servers.map((server) => ({ pid: () => pidOf(server), ports: server.ports })));
-    const cluster = new ServerCluster(servers, links);
-    for (const server of servers) server.start();
+    await proxied?.open(agents.map((agent) => ({ pid: () => pidOf(agent), ports: agent.ports })));
+    const cluster = new ServerCluster(servers, links, agents.slice(count));
+    for (const agent of agents) agent.start();
     await cluster.ready();
+    await Promise.all(cluster.clients.map((client) => client.ready()));
     return cluster;
   }
 
@@ -73,7 +83,7 @@ export class ServerCluster {
   }
 
   async dispose(): Promise<void> {
-    await Promise.all(this.servers.map((server) => server.dispose()));
+    await Promise.all([...this.servers, ...this.clients].map((agent) => agent.dispose()));
     await this.links?.close();
   }
 

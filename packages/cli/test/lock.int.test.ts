@@ -85,6 +85,25 @@ test('a lost lock terminates the child', async () => {
   );
 });
 
+test('what a shell leaves behind ends, too, even if it ignores SIGTERM', async () => {
+  const pidFile = agent.path('stubborn');
+  const script = `sh -c 'trap "" TERM; echo $$ > ${pidFile}; while :; do sleep 0.1; done'; true`;
+  const { terminal, ended } = agent.begin('lock', '-verbose', 'stubborn', script);
+  await agent.until(() => text(pidFile).endsWith('\n'));
+  terminal.pressCtrlC();
+  expect(await ended).toBe(0);
+  expect(terminal.stdout).toContain('Child did not exit after grace period');
+  await agent.until(() => !/\) [^Z]/.test(text(`/proc/${text(pidFile).trim()}/stat`)));
+});
+
+test('more monitor retries extend the TTL and the lock delay', async () => {
+  const holder = agent.begin('lock', '-monitor-retry=13', 'patient', `touch ${agent.path('patient')}; exec sleep 60`);
+  await agent.until(() => existsSync(agent.path('patient')));
+  expect(await sessions()).toMatchObject([{ TTL: '25s', LockDelay: 25e9 }]);
+  holder.terminal.pressCtrlC();
+  expect(await holder.ended).toBe(0);
+});
+
 test('an interrupt terminates the child and releases the lock', async () => {
   const { terminal, ended } = agent.begin('lock', '-verbose', 'stop', `touch ${agent.path('started')}; exec sleep 60`);
   await agent.until(() => existsSync(agent.path('started')));

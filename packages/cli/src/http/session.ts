@@ -4,9 +4,15 @@ import { HttpFailure } from './failure';
 import type { HttpClient } from './http-client';
 
 /** Consul's: long enough for a leader election, short enough for a crashed holder. */
-const TTL_MS = 15_000;
-const RENEW_RETRY_MS = 1_000;
+export const SESSION_TTL_MS = 15_000;
+const RENEW_RETRY_MS = 500;
 const NOT_FOUND = 404;
+
+export interface SessionTiming {
+  readonly ttlMs: number;
+  /** The time between two renewals. */
+  readonly intervalMs: number;
+}
 
 /** A session with a TTL that is renewed until `end`. */
 export class RenewedSession {
@@ -16,6 +22,8 @@ export class RenewedSession {
     readonly id: string,
     private readonly client: HttpClient,
     private readonly clock: Clock,
+    /** When the last successful request was sent: the session existed later than that, and its TTL started later. */
+    private confirmedMs: number,
   ) {}
 
   /** `entry` is the body for `/v1/session/create`, without the TTL. */
@@ -23,30 +31,54 @@ export class RenewedSession {
     client: HttpClient,
     clock: Clock,
     entry: Readonly<Record<string, Json>>,
+    { ttlMs, intervalMs }: SessionTiming = { ttlMs: SESSION_TTL_MS, intervalMs: SESSION_TTL_MS / 2 },
   ): Promise<RenewedSession> {
-    const body = printJson({ ...entry, TTL: `${TTL_MS / 1000}s` });
+    const body = printJson({ ...entry, TTL: `${ttlMs / 1000}s` });
+    const sentMs = clock.monotonicMs();
     const { ID } = await client.ask('PUT /v1/session/create', {}, { body });
-    const session = new RenewedSession(ID, client, clock);
-    void session.keepAlive();
+    const session = new RenewedSession(ID, client, clock, sentMs);
+    void session.keepAlive(intervalMs);
     return session;
+  }
+
+  /** The time since the servers last confirmed the session. */
+  get unconfirmedMs(): number {
+    return this.clock.monotonicMs() - this.confirmedMs;
+  }
+
+  /** Resolves when no renewal has succeeded for `limitMs`, or when `signal` aborts. */
+  async untilUnconfirmed(limitMs: number, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted && this.unconfirmedMs < limitMs)
+      await sleep(this.clock, Math.ceil(limitMs - this.unconfirmedMs), signal);
+  }
+
+  async renew(signal: AbortSignal): Promise<void> {
+    const sentMs = this.clock.monotonicMs();
+    await this.client.tell('PUT /v1/session/renew/{id}', { id: this.id }, { signal });
+    this.confirmedMs = Math.max(this.confirmedMs, sentMs);
+  }
+
+  /** Stops the renewal and leaves the session to its TTL. */
+  abandon(): void {
+    this.stopped.abort();
   }
 
   /** Stops the renewal and destroys the session; it is no error when the session is gone already. */
   async end(): Promise<void> {
-    this.stopped.abort();
+    this.abandon();
     await this.client.tell('PUT /v1/session/destroy/{id}', { id: this.id }).catch(() => {});
   }
 
   /** Returns when the session is gone: the holder of a lock notices that by reading the lock. */
-  private async keepAlive(): Promise<void> {
+  private async keepAlive(intervalMs: number): Promise<void> {
     const { signal } = this.stopped;
-    let waitMs = TTL_MS / 2;
+    let waitMs = intervalMs;
     for (;;) {
       await sleep(this.clock, waitMs, signal);
       if (signal.aborted) return;
       try {
-        await this.client.tell('PUT /v1/session/renew/{id}', { id: this.id }, { signal });
-        waitMs = TTL_MS / 2;
+        await this.renew(signal);
+        waitMs = Math.max(0, intervalMs - this.unconfirmedMs);
       } catch (error) {
         if (error instanceof HttpFailure && error.status === NOT_FOUND) return;
         waitMs = RENEW_RETRY_MS;

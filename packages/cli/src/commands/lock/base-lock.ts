@@ -1,6 +1,8 @@
 import type { HttpClient } from '../../http/http-client';
 import { RenewedSession } from '../../http/session';
+import type { Json } from '../../json/exact-json';
 import type { LockStore, Snapshot } from './lock-store';
+import { lockTiming, type LockTiming } from './lock-timing';
 
 /** A lock or a semaphore. */
 export interface DistributedLock {
@@ -8,7 +10,7 @@ export interface DistributedLock {
   readonly setup: string;
   /** False after the timeout or an abort. Throws when the lock can never be acquired. */
   acquire(signal: AbortSignal): Promise<boolean>;
-  /** Resolves when the lock is lost or `signal` aborts. */
+  /** Resolves when the lock is lost, when it could be lost unnoticed after the grace period, or when `signal` aborts. */
   untilLost(signal: AbortSignal): Promise<void>;
   release(): Promise<void>;
   /** Deletes the lock's keys, unless others use them. */
@@ -43,18 +45,22 @@ export type Attempt = 'held' | 'wait' | 'again';
 export abstract class BaseLock implements DistributedLock {
   abstract readonly setup: string;
   protected session: RenewedSession | undefined;
+  private readonly timing: LockTiming;
 
   constructor(
     private readonly client: HttpClient,
     protected readonly store: LockStore,
     protected readonly options: LockOptions,
-    /** What happens to the keys of the session when it ends. */
-    private readonly behavior: 'release' | 'delete',
-  ) {}
+    /** The members of the session that differ between locks and semaphores. */
+    private readonly sessionEntry: Readonly<Record<string, Json>>,
+  ) {
+    this.timing = lockTiming(options.monitorRetries);
+  }
 
-  abstract untilLost(signal: AbortSignal): Promise<void>;
-  abstract release(): Promise<void>;
   abstract cleanUp(): Promise<'removed' | 'inUse'>;
+  /** Resolves when the keys show that the lock is lost, or cannot be read. */
+  protected abstract monitor(session: string, signal: AbortSignal): Promise<void>;
+  protected abstract giveUp(session: string): Promise<void>;
   /** Called once, before the first attempt. */
   protected abstract prepare(session: string): Promise<void>;
   /** Reads the lock's keys; with an index it blocks for up to `waitMs`. */
@@ -62,21 +68,39 @@ export abstract class BaseLock implements DistributedLock {
   protected abstract attempt(session: string, seen: Snapshot, waitMs: number, signal: AbortSignal): Promise<Attempt>;
 
   async acquire(signal: AbortSignal): Promise<boolean> {
-    const { name } = this.options;
-    this.session = await RenewedSession.create(this.client, this.store.clock, {
-      Name: name,
-      Behavior: this.behavior,
-    }).catch((error: Error) => {
+    const { timing } = this;
+    const entry = { ...this.sessionEntry, Name: this.options.name, LockDelay: `${timing.ttlMs / 1000}s` };
+    this.session = await RenewedSession.create(this.client, this.store.clock, entry, timing).catch((error: Error) => {
       throw new Error(`failed to create session: ${error.message}`);
     });
     let isHeld = false;
     try {
       await this.prepare(this.session.id);
-      isHeld = await this.tryUntilHeld(this.session.id, signal);
+      if (!(await this.tryUntilHeld(this.session.id, signal))) return false;
+      // Renewals may have failed during the wait, and the work would have to stop at once.
+      if (this.session.unconfirmedMs > timing.toleranceMs / 2) await this.session.renew(signal);
+      isHeld = true;
     } finally {
       if (!isHeld) await this.session.end();
     }
     return isHeld;
+  }
+
+  async untilLost(signal: AbortSignal): Promise<void> {
+    const { session } = this;
+    if (!session) return;
+    const lost = new AbortController();
+    const either = AbortSignal.any([signal, lost.signal]);
+    await Promise.race([this.monitor(session.id, either), session.untilUnconfirmed(this.timing.toleranceMs, either)]);
+    lost.abort();
+  }
+
+  async release(): Promise<void> {
+    const { session } = this;
+    if (!session) return;
+    session.abandon();
+    await this.giveUp(session.id);
+    await session.end();
   }
 
   /** Undefined after an abort. */

@@ -5,6 +5,7 @@ import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
 import type { KvPair } from '../kv/key';
+import { MONITOR_RETRY_MS } from './lock-timing';
 
 export interface Snapshot {
   readonly pairs: readonly KvPair[];
@@ -20,8 +21,6 @@ interface ReadOptions {
 }
 
 type Conditions = Pick<ParametersOf<'PUT /v1/kv/{key}'>, 'acquire' | 'release' | 'cas' | 'flags'>;
-
-const MONITOR_RETRY_MS = 1_000;
 
 /** KV requests of locks and semaphores. */
 export class LockStore {

@@ -8,11 +8,12 @@ import { command } from '../command';
 import { CommandError, withContext } from '../../errors/command-error';
 import type { DistributedLock, LockOptions } from './base-lock';
 import { LockStore } from './lock-store';
+import { KILL_GRACE_MS, MONITOR_RETRIES } from './lock-timing';
 import { Mutex } from './mutex';
+import { ProcessTree } from './process-tree';
 import { Semaphore } from './semaphore';
 
-/** Consul's: time between SIGTERM and SIGKILL. */
-const KILL_GRACE_MS = 5_000;
+const POLL_MS = 100;
 /** Exit code with `-child-exit-code` when the child failed. */
 const CHILD_FAILED = 2;
 
@@ -36,7 +37,7 @@ export const lock = command({
     ),
     'monitor-retry': int(
       'Number of times to retry if the agent returns a 500 error while monitoring the lock. This allows riding out brief periods of unavailability without causing leader elections, but increases the amount of time required to detect a lost lock in some cases. The default value is 3, with a 1s wait between retries. Set this value to 0 to disable retries.',
-      3,
+      MONITOR_RETRIES,
     ),
     n: int(
       'Optional limit on the number of concurrent lock holders. The underlying implementation switches from a lock to a semaphore when the value is greater than 1. The default value is 1.',
@@ -134,16 +135,24 @@ function report(end: ChildEnd, terminal: Terminal): void {
   else if (end.kind === 'failed') terminal.printError(`Error running handler: ${end.failure}`);
 }
 
+/** A shell ends at SIGTERM without passing it on, so what the child leaves behind gets the same signals. */
 async function killChild(child: Child, log: (line: string) => void): Promise<void> {
-  log(`Terminating child pid ${child.pid}`);
-  child.kill('SIGTERM');
   const waiting = new AbortController();
   const late = sleep(foregroundClock, KILL_GRACE_MS, waiting.signal).then(() => 'late' as const);
-  const first = await Promise.race([child.ended, late]);
+  const tree = new ProcessTree(child.pid);
+  log(`Terminating child pid ${child.pid}`);
+  child.kill('SIGTERM');
+  const first = await Promise.race([child.ended.then(() => terminate(tree, waiting.signal)), late]);
   waiting.abort();
   if (first !== 'late') return log('Child terminated');
   log(`Child did not exit after grace period of ${KILL_GRACE_MS / 1000}s`);
   log(`Killing child pid ${child.pid}`);
+  tree.kill();
   child.kill('SIGKILL');
   await child.ended;
+}
+
+async function terminate(tree: ProcessTree, signal: AbortSignal): Promise<void> {
+  tree.terminate();
+  while (!signal.aborted && tree.descendants().length > 0) await sleep(foregroundClock, POLL_MS, signal);
 }

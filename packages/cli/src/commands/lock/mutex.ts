@@ -16,7 +16,7 @@ export class Mutex extends BaseLock {
   private readonly key: string;
 
   constructor(client: HttpClient, store: LockStore, options: LockOptions) {
-    super(client, store, options, 'release');
+    super(client, store, options, { Behavior: 'release' });
     this.key = options.key ?? (options.prefix === '' ? '.lock' : `${options.prefix}/.lock`);
     this.setup = `Setting up lock at path: ${this.key}`;
   }
@@ -46,17 +46,13 @@ export class Mutex extends BaseLock {
     return pair?.Session ?? '';
   }
 
-  untilLost(signal: AbortSignal): Promise<void> {
-    const id = this.session?.id;
+  protected monitor(id: string, signal: AbortSignal): Promise<void> {
     const isHeld = ([pair]: readonly KvPair[]): boolean => pair?.Session === id;
     return this.store.untilLost(this.key, isHeld, { recurse: false, retries: this.options.monitorRetries, signal });
   }
 
-  async release(): Promise<void> {
-    const { session } = this;
-    if (!session) return;
-    await this.store.put(this.key, { release: session.id, flags: LOCK_FLAG });
-    await session.end();
+  protected async giveUp(session: string): Promise<void> {
+    await this.store.put(this.key, { release: session, flags: LOCK_FLAG });
   }
 
   async cleanUp(): Promise<'removed' | 'inUse'> {

@@ -28,7 +28,8 @@ export class Semaphore extends BaseLock {
     private readonly limit: number,
   ) {
     // With behavior `delete` the contender key goes with the session.
-    super(client, store, options, 'delete');
+    // No lock delay protects a place, so a failed check must not end the session: only its TTL does.
+    super(client, store, options, { Behavior: 'delete', NodeChecks: [] });
     this.recordKey = `${options.prefix}/.lock`;
     this.setup = `Setting up semaphore (limit ${limit}) at prefix: ${options.prefix}`;
   }
@@ -68,29 +69,25 @@ export class Semaphore extends BaseLock {
     return this.store.put(this.recordKey, { cas: String(record.modifyIndex), flags: SEMAPHORE_FLAG }, printJson(value));
   }
 
-  untilLost(signal: AbortSignal): Promise<void> {
-    const id = this.session?.id ?? '';
+  protected monitor(id: string, signal: AbortSignal): Promise<void> {
     const isHeld = (pairs: readonly KvPair[]): boolean => this.readRecord(pairs).holders.has(id);
     return this.store.untilLost(this.prefix(), isHeld, { recurse: true, retries: this.options.monitorRetries, signal });
   }
 
-  async release(): Promise<void> {
-    const { session } = this;
-    if (!session) return;
+  protected async giveUp(session: string): Promise<void> {
     for (;;) {
       const { pairs } = await this.store.read(this.prefix(), { recurse: true, signal: NEVER });
       const record = this.readRecord(pairs);
-      if (!record.holders.has(session.id)) break;
+      if (!record.holders.has(session)) break;
       if (
         await this.write(
           record,
-          [...record.holders].filter((id) => id !== session.id),
+          [...record.holders].filter((id) => id !== session),
         )
       )
         break;
     }
     await this.store.delete(this.contenderKey());
-    await session.end();
   }
 
   async cleanUp(): Promise<'removed' | 'inUse'> {

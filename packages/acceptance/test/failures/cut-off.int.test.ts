@@ -1,0 +1,92 @@
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
+import type { AgentProcess } from '../../src/agent-process';
+import { Child, TRIBUNE } from '../../src/child';
+import { split } from '../../src/links/links';
+import { ServerCluster } from '../../src/server-cluster';
+
+const ROOT = '11111111-2222-3333-4444-555555555555';
+const WITH_ACLS = {
+  acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } },
+};
+
+/** Runs the scene with a follower and a client agent that `cut` separates from each other and from the other servers. */
+async function withCluster(
+  configuration: Record<string, unknown>,
+  scene: (parts: { leader: AgentProcess; isolated: AgentProcess[]; cut: () => void }) => Promise<void>,
+) {
+  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration });
+  try {
+    const leader = await cluster.leader();
+    const follower = cluster.followersOf(leader)[0]!;
+    const cut = () => {
+      for (const one of [cluster.indexOf(follower), 3])
+        split(
+          cluster.links!,
+          [one],
+          [0, 1, 2, 3].filter((i) => i !== one),
+        );
+    };
+    await scene({ leader, isolated: [cluster.clients[0]!, follower], cut });
+  } finally {
+    await cluster.dispose();
+  }
+}
+
+/** Starts reads that wait. The result checks how they have ended after the cut. */
+async function waitingReads(agent: AgentProcess) {
+  await agent.http.put('/v1/kv/watched', 'x');
+  const index = (await agent.http.decided('GET', '/v1/kv/watched')).headers['x-consul-index'];
+  const wait = (mode: string) => agent.http.send('GET', `/v1/kv/watched?index=${index}&wait=10m${mode}`);
+  const waiting = [wait(''), wait('&consistent')];
+  const stream = await fetch(`http://127.0.0.1:${agent.ports.http}/v1/watch?topic=services`);
+  const events = stream.text().catch(() => 'broken off');
+  await eventually('the reads wait', async () => {
+    return (await agent.http.json<{ Watchers: number }>('/v1/kv/watched?watchers')).Watchers >= waiting.length;
+  });
+  return async () => {
+    expect((await Promise.all(waiting)).map(({ status }) => status)).toEqual([500, 500]);
+    expect(await events).toMatch(/event: end\n.*No cluster leader|broken off/);
+  };
+}
+
+test.concurrent('without ACLs, waiting reads of agents that are cut off fail, and stale reads go on', () =>
+  withCluster({}, async ({ isolated, cut }) => {
+    const ends = [];
+    for (const agent of isolated) ends.push(await waitingReads(agent));
+    cut();
+    for (const expectEnd of ends) await expectEnd();
+    for (const { http } of isolated) expect((await http.send('GET', '/v1/kv/watched?stale')).status).toBe(200);
+  }));
+
+test.concurrent('with ACLs they fail, too, and the work under locks and semaphores ends before the next begins', () =>
+  withCluster(WITH_ACLS, async ({ leader, isolated, cut }) => {
+    const commands: Child[] = [];
+    const file = (name: string) => join(leader.folder, name);
+    const lock = (agent: AgentProcess, ...words: string[]) =>
+      commands.push(new Child('lock', [TRIBUNE, 'lock', `-http-addr=127.0.0.1:${agent.ports.http}`, ...words]));
+    const stubborn = (name: string) => `trap '' TERM; while touch ${file(name)}; do sleep 0.2; done`;
+    const exist = (...names: string[]) =>
+      eventually(`${names.join()} run`, async () => names.every((name) => existsSync(file(name))));
+    try {
+      lock(isolated[0]!, 'mutex', stubborn('holder'));
+      for (const [at, agent] of isolated.entries()) lock(agent, '-n=2', 'pool', stubborn(`place${at}`));
+      await exist('holder', 'place0', 'place1');
+      lock(leader, 'mutex', `touch ${file('next')}`);
+      lock(leader, '-n=2', 'pool', `touch ${file('next-place')}`);
+      const ends = [];
+      for (const agent of isolated) ends.push(await waitingReads(agent));
+      cut();
+      for (const expectEnd of ends) await expectEnd();
+      await exist('next', 'next-place');
+      const touchedMs = (name: string) => statSync(file(name)).mtimeMs;
+      // Work that still ran would touch its file again in this time.
+      await sleep(1_000);
+      expect(touchedMs('holder')).toBeLessThan(touchedMs('next'));
+      expect(Math.max(touchedMs('place0'), touchedMs('place1'))).toBeLessThan(touchedMs('next-place'));
+    } finally {
+      await Promise.all(commands.map((command) => command.stop('SIGKILL')));
+    }
+  }));
