@@ -61,6 +61,33 @@ describe('an agent with several instances of its front ends', () => {
     for (const socket of open) socket.destroy();
   });
 
+  it('tells a restarted instance of the connections that the others have', async () => {
+    agent.http.close();
+    await eventually('no other connection', async () => (await connectionsOf(agent)) === 1);
+    const open = new Set<Socket>();
+    const isAdmitted = async (): Promise<boolean> => {
+      const socket = connect(agent.ports.http, '127.0.0.1');
+      socket.on('error', () => undefined).on('close', () => open.delete(socket));
+      socket.write('GET /v1/status/leader HTTP/1.1\r\nHost: localhost\r\n\r\n');
+      const isServed = String((await once(socket, 'data'))[0]).startsWith('HTTP/1.1 200');
+      if (isServed) open.add(socket);
+      else socket.destroy();
+      return isServed;
+    };
+    const starts = (): number => agent.process.output.split('catalog-api is ready').length;
+    try {
+      while (await isAdmitted());
+      const before = starts();
+      process.kill(instancesOf('catalog-api')[0]!, 'SIGKILL');
+      await eventually('the connections of the killed instance end', async () => open.size < CONNECTIONS_MAX);
+      await eventually('a new instance', async () => starts() > before);
+      for (let count = 0; count < CONNECTIONS_MAX; count++) await isAdmitted();
+      expect(open.size).toBeLessThanOrEqual(CONNECTIONS_MAX);
+    } finally {
+      for (const socket of open) socket.destroy();
+    }
+  });
+
   it('shows the log of all together', async () => {
     const abort = new AbortController();
     const { body } = await fetch(`http://127.0.0.1:${agent.ports.http}/v1/agent/monitor`, { signal: abort.signal });

@@ -72,6 +72,7 @@ export {
 } from './metrics/metrics';
 export { withinMemory } from './memory/memory-limit';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
+export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning } from './memory/v8-flags';
 export { processMemory } from './memory/process-memory';
 export { RecentLatency } from './metrics/recent-latency';
 export { mergedReadings } from './metrics/merged-readings';

@@ -29,7 +29,7 @@ exports.load = function load(name) {
 /** Keeps what V8 has compiled until now. */
 exports.writeCodeCaches = function writeCodeCaches() {
   // A cache is for the flags under which it is written. The agent sets this one again.
-  setFlagsFromString('--semi-space-growth-factor=2');
+  if (globalThis[Symbol.for('tribune.hasV8Flags')]) setFlagsFromString('--semi-space-growth-factor=2');
   for (const [name, { script, digest }] of loaded) {
     const unfinished = `${codeCacheOf(name)}.${process.pid}`;
     writeFileSync(unfinished, Buffer.concat([script.createCachedData(), digest]));

@@ -26,7 +26,8 @@ export function serverAnswers(
   list: ServerList,
   security: Security,
 ): { readonly answers: ServerAnswers; close(): void } {
-  const { accessControl, datacenter, nodeName, rpcHoldTimeoutMs: holdMs } = config;
+  const { accessControl, datacenter, nodeName } = config;
+  const holdMs = config.keys.performance.rpc_hold_timeout;
   const logger = ports.logger.child('tunnel');
   const servers = (): readonly string[] => list.addresses();
   const { agent, publicApi, close } = connectAnsweringServers({ ...ports, logger, servers, security, holdMs });

@@ -148,7 +148,7 @@ export class Agent {
           }),
       ),
       new InlineComponent('expiry-warnings', () => new Daily(ports.clock, () => this.security.warnOfExpiry())),
-      ...(config.remoteExec && hasApi ? [this.remoteExec()] : []),
+      ...(!config.keys.disable_remote_exec && hasApi ? [this.remoteExec()] : []),
       ...(config.snapshotAgent !== undefined && hasApi ? [this.snapshots()] : []),
     ];
   }
@@ -332,7 +332,7 @@ export class Agent {
   /** Waits until this server is no longer a Raft peer, so that it does not count for the majority after it has stopped. */
   private async awaitRemoval(): Promise<void> {
     const { clock } = this.ports;
-    const deadlineMs = clock.monotonicMs() + Math.max(REMOVAL_WAIT_MS, this.config.leaveDrainMs);
+    const deadlineMs = clock.monotonicMs() + Math.max(REMOVAL_WAIT_MS, this.config.keys.performance.leave_drain_time);
     const own = `${advertisedRpcHost(this.config)}:${this.config.serverRpc.port}`;
     while (clock.monotonicMs() < deadlineMs) {
       const { peers } = await this.composition.state.status();

@@ -22,14 +22,18 @@ test('what Consul takes over needs no restart', () => {
 test('other settings are named by their keys', () => {
   const after =
     'datacenter = "east" limits { kv_max_value_size = 5 } performance { raft_multiplier = 5 } ports { http = 1234 } log_json = true';
-  expect(pending('', after)).toEqual(
-    expect.arrayContaining([
-      'datacenter',
-      'limits.kv_max_value_size',
-      'ports.http',
-      'log_file, log_json, enable_syslog',
-    ]),
-  );
+  expect([...pending('', after)].sort()).toEqual([
+    'datacenter',
+    'limits.kv_max_value_size',
+    'log_json',
+    'performance.raft_multiplier',
+    'ports.http',
+  ]);
+});
+
+test('an older name counts as its present key, and so do the exceptions within a group', () => {
+  expect(pending('', 'acl_token = "a" tls_min_version = "TLSv1_3" telemetry { metrics_prefix = "x" }')).toEqual([]);
+  expect(pending('', 'telemetry { statsd_address = "127.0.0.1:8125" }')).toEqual(['telemetry.statsd_address']);
 });
 
 test('the same holds for processes of their own', () => {

@@ -8,6 +8,7 @@ import {
   splitHostPort,
   systemClock,
   systemRandom,
+  v8Tuning,
   type LogSource,
   type Startable,
 } from '@tribune/platform';
@@ -98,7 +99,7 @@ class Run {
     const identity = { nodeId: folder.nodeId, dataPath: folder.path };
     const lastSeen = new LastSeen(folder.path, { clock: systemClock, logger });
     const isLasting = config.pieces.here.includes('raft-core') && !config.isDev;
-    if (isLasting) lastSeen.check(config.rejoinAgeMaxMs);
+    if (isLasting) lastSeen.check(config.keys.server_rejoin_age_max);
     const metrics = new Metrics();
     const lag = eventLoopLag(metrics, 'agent');
     const hooks = {
@@ -109,9 +110,10 @@ class Run {
       onLeft: () => this.endSoon(),
       ...(this.log !== process.stdout && { log: this.log }),
     };
-    if (config.pidFile !== '') writeFileSync(config.pidFile, `${process.pid}`);
+    if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
     for (const warning of config.warnings) logger.warn(warning);
+    if (v8Tuning.warning) logger.warn(v8Tuning.warning);
     const agent = new Agent(
       config,
       identity,
@@ -120,7 +122,7 @@ class Run {
       composeAgent,
     );
     const admin = this.adminServers(agent, metrics);
-    const watcher = config.autoReload ? this.configWatcher(agent) : undefined;
+    const watcher = config.keys.auto_reload_config ? this.configWatcher(agent) : undefined;
     const signals = followSignals({
       stop: (signal) => this.onSignal(signal, agent),
       reload: () => void agent.reload(),
@@ -148,7 +150,7 @@ class Run {
       await lastSeen.stop();
       await lag.stop();
       signals.stop();
-      if (config.pidFile !== '') rmSync(config.pidFile, { force: true });
+      if (config.keys.pid_file !== '') rmSync(config.keys.pid_file, { force: true });
       folder.release();
       // What is still open would keep the process alive.
       if (!hasStopped) process.exit(1);

@@ -16,6 +16,7 @@ import type { AgentConfig } from '../config/agent-config';
 import { OwningAgent } from '../channel/owning-agent';
 import type { AgentCalls, PieceCalls, PieceOrder } from '../channel/process-calls';
 import { ProcessChannel } from '../channel/process-channel';
+import { CountedConnections } from '../channel/shared-connections';
 
 /** Shorter than the time after which the agent ends this process. */
 const STOP_TIMEOUT_MS = 2_500;
@@ -37,6 +38,8 @@ class PieceRun {
     this.calls(),
   );
   private readonly metrics = new Metrics();
+  /** The first reports arrive before the order does. */
+  private readonly otherConnections = new CountedConnections();
   private agent: Agent | undefined;
   private config: AgentConfig | undefined;
   private owner: OwningAgent | undefined;
@@ -84,7 +87,7 @@ class PieceRun {
 
   private agentFor({ config, identity }: PieceOrder, logger: LogSource): Agent {
     const { metrics } = this;
-    this.owner = new OwningAgent(this.channel, config.audit.length > 0);
+    this.owner = new OwningAgent(this.channel, config.audit.length > 0, this.otherConnections);
     const { theirs } = this.channel;
     const agent = new Agent(
       config,
@@ -125,7 +128,7 @@ class PieceRun {
       readings: (names) => this.metrics.readOwn(names),
       logged: (...line) => this.owner?.logged(...line),
       forwardLog: (key, level) => this.forwardLog(key, level),
-      connections: (...counts) => this.owner?.shared.take(...counts),
+      connections: (...counts) => this.otherConnections.take(...counts),
     };
   }
 }

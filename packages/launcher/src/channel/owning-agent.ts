@@ -10,7 +10,7 @@ import {
 import type { ControlApi } from '@tribune/protocol';
 import type { AgentCalls, ConnectionKind } from './process-calls';
 import type { ProcessChannel } from './process-channel';
-import { SharedConnections } from './shared-connections';
+import { SharedConnections, type CountedConnections } from './shared-connections';
 
 /** Lines of the audit log that the agent has not taken yet; further ones are dropped, as with a stalled disk. Bytes. */
 const WAITING_MAX = 16 << 20;
@@ -21,7 +21,7 @@ export class OwningAgent {
   /** The same without pieces that other programs have started: for these. */
   readonly ownControl: ControlApi;
   readonly audit: AuditSink | undefined;
-  readonly shared: SharedConnections;
+  private readonly shared: SharedConnections;
   private readonly followers = new Map<number, (record: LogRecord) => void>();
   private followed = 0;
   private waiting = 0;
@@ -29,6 +29,7 @@ export class OwningAgent {
   constructor(
     private readonly channel: ProcessChannel<AgentCalls>,
     hasAudit: boolean,
+    others: CountedConnections,
   ) {
     const { theirs } = channel;
     this.control = {
@@ -42,7 +43,7 @@ export class OwningAgent {
       setToken: (name, secret) => theirs.setTokenHere(name, secret),
     };
     this.audit = hasAudit ? { write: (line) => void this.write(line) } : undefined;
-    this.shared = new SharedConnections((kind, counts) => channel.tell('connections', kind, counts));
+    this.shared = new SharedConnections(others, (kind, counts) => channel.tell('connections', kind, counts));
   }
 
   /** All processes of the agent get it. */

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { EventEmitter } from 'node:events';
 import { ClientConnections } from '@tribune/platform';
-import { SharedConnections } from './shared-connections';
+import { CountedConnections, SharedConnections } from './shared-connections';
 
 const connection = (remoteAddress = '10.0.0.1') =>
   Object.assign(new EventEmitter(), { remoteAddress }) as Socket & EventEmitter;
@@ -9,14 +9,15 @@ const turn = () => new Promise((resolve) => setImmediate(resolve));
 
 /** Processes that tell each other what they count. */
 function processes(count: number, perClientMax: number) {
-  const shared: SharedConnections[] = Array.from(
-    { length: count },
-    (_, index) =>
-      new SharedConnections((kind, counts) =>
-        shared.forEach((other, at) => at !== index && other.take(index, kind, counts)),
+  const counted = Array.from({ length: count }, () => new CountedConnections());
+  const shared = counted.map(
+    (others, index) =>
+      new SharedConnections(others, (kind, counts) =>
+        counted.forEach((other, at) => at !== index && other.take(index, kind, counts)),
       ),
   );
   return {
+    counted,
     shared,
     connections: shared.map((one) => new ClientConnections(() => perClientMax, one.of('http'))),
   };
@@ -37,11 +38,11 @@ test('a client has as many connections as it may have, to whichever process', as
 });
 
 test('the connections of a process that has ended count no longer', async () => {
-  const { shared, connections } = processes(2, 1);
+  const { counted, connections } = processes(2, 1);
   expect(connections[0]!.admit(connection())).toBe(true);
   await turn();
   expect(connections[1]!.admit(connection())).toBe(false);
-  shared[1]!.take(0, 'http', undefined);
+  counted[1]!.take(0, 'http', undefined);
   expect(connections[1]!.admit(connection())).toBe(true);
 });
 

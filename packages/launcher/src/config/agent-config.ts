@@ -69,6 +69,8 @@ export interface GatewayFederation {
 
 /** The complete, validated configuration of an agent. Frozen; durations in milliseconds. */
 export interface AgentConfig {
+  /** Every key under its name in the files, with its default. The other members are computed from keys, and take precedence over them. */
+  readonly keys: DecodedAgent;
   readonly mode: 'server' | 'client';
   /** `-dev`: data in a temporary folder that goes with the process. */
   readonly isDev: boolean;
@@ -77,8 +79,6 @@ export interface AgentConfig {
   readonly nodeName: string;
   /** '' until the agent has read or made `data_dir/node-id`. */
   readonly nodeId: string;
-  /** A new id is derived from that of the host (`disable_host_node_id = false`). */
-  readonly nodeIdFromHost: boolean;
   readonly nodeMeta: Readonly<Record<string, string>>;
   readonly locality: { readonly region: string; readonly zone: string } | undefined;
   /** Lower case. */
@@ -89,23 +89,12 @@ export interface AgentConfig {
   readonly gatewayFederation: GatewayFederation | undefined;
   /** The virtual addresses of services in the mesh are from this network. */
   readonly virtualNetwork: string;
-  /** '' with `-dev` unless given. */
-  readonly dataDir: string;
-  readonly pidFile: string;
-  /** Reload when a configuration file has changed. */
-  readonly autoReload: boolean;
-  /** A server continues the state of Consul that it finds in its folder, in the place of refusing to start. */
-  readonly importsConsulState: boolean;
-  /** A server that continues the state of Consul leaves out what is not supported, in the place of refusing to start. */
-  readonly importsPartially: boolean;
 
   readonly bindHost: string;
   readonly advertiseHost: string;
   readonly advertiseWanHost: string;
   readonly clientHosts: readonly string[];
   readonly taggedAddresses: Readonly<Record<string, string>>;
-  /** Answers from other datacenters have the WAN addresses of nodes and services. */
-  readonly translatesWanAddresses: boolean;
   /** `tls`: how each protocol protects its connections. */
   readonly tls: {
     readonly internalRpc: TlsSettings;
@@ -140,7 +129,6 @@ export interface AgentConfig {
   readonly bootstrapExpect: number;
   readonly leaveOnTerminate: boolean;
   readonly skipLeaveOnInterrupt: boolean;
-  readonly rejoinAfterLeave: boolean;
   readonly joinLan: JoinPlan;
   readonly joinWan: JoinPlan;
   readonly gossip: {
@@ -158,15 +146,6 @@ export interface AgentConfig {
     readonly allowedNetworks: { readonly lan: readonly string[]; readonly wan: readonly string[] };
     /** How long others wait for this agent when it has failed; 0: as long as they want. */
     readonly advertisedReconnectMs: number;
-  };
-  readonly raft: {
-    readonly multiplier: number;
-    /** Tribune's own: leaders answer reads by lease (packages/raft-core/docs/consensus.md, R8). Off unless asked for. */
-    readonly readLeases: boolean;
-    /** 0: raft-core's own default. */
-    readonly snapshotThreshold: number;
-    /** 0: raft-core's own default. */
-    readonly trailingLogs: number;
   };
   /** The history that servers keep. */
   readonly journal: NonNullable<RaftServerOptions['journal']>;
@@ -199,16 +178,7 @@ export interface AgentConfig {
   };
   /** Stored by the first leader of a datacenter. */
   readonly configEntries: NonNullable<RaftServerOptions['seedEntries']>;
-  /** A server that was off for longer does not start: the others may have forgotten it. */
-  readonly rejoinAgeMaxMs: number;
-  readonly leaveDrainMs: number;
-  readonly rpcHoldTimeoutMs: number;
 
-  readonly httpConfig: DecodedAgent['http_config'];
-  readonly limits: DecodedAgent['limits'];
-  /** Profiles at `/debug/pprof/`. */
-  readonly enableDebug: boolean;
-  readonly isPeeringEnabled: boolean;
   /** Of the public gRPC API. */
   readonly grpcKeepalive: CatalogApiSettings['grpcKeepalive'];
   /** `telemetry`: the names of metrics, and which there are. */
@@ -217,25 +187,10 @@ export interface AgentConfig {
   readonly metricsPush: MetricsPushOptions;
   /** `ui_config`. */
   readonly ui: CatalogApiSettings['ui'];
-  readonly defaultQueryTimeMs: number;
-  readonly maxQueryTimeMs: number;
-  readonly discoveryMaxStaleMs: number;
-  readonly centralServiceConfig: boolean;
-  readonly sessionTtlMinMs: number;
-  readonly disableHttpUnprintableCharFilter: boolean;
-  readonly disableKvKeyValidation: boolean;
 
-  readonly dnsDomain: string;
-  readonly dnsAltDomain: string;
   readonly dnsRecursors: readonly HostPort[];
-  readonly dnsConfig: Omit<DecodedAgent['dns_config'], 'service_ttl'>;
   readonly dnsServiceTtlMs: Readonly<Record<string, number>>;
 
-  readonly checkUpdateIntervalMs: number;
-  /** Checks over TLS use the agent's certificate and authorities. */
-  readonly checksUseTls: boolean;
-  readonly checkOutputBytesMax: number;
-  readonly discardCheckOutput: boolean;
   readonly scriptChecks: 'off' | 'local' | 'on';
   readonly services: readonly ServiceDefinition[];
   readonly checks: readonly CheckDefinition[];
@@ -244,8 +199,6 @@ export interface AgentConfig {
   readonly sidecarPorts: { readonly min: number; readonly max: number };
   /** Where proxies pass on the checks of their service, inclusive; none when `max` is 0. */
   readonly exposePorts: { readonly min: number; readonly max: number };
-  /** `disable_remote_exec = false`: whoever can write keys can run commands on this machine. */
-  readonly remoteExec: boolean;
   /** What `tribune snapshot agent` reads from its own files. Undefined: no snapshots are saved at intervals. */
   readonly snapshotAgent?: unknown;
 

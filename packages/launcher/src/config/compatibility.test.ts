@@ -127,7 +127,7 @@ describe('configuration that Consul accepts', () => {
     ['Datacenter = "east" PORTS { Http = 1 }', { datacenter: 'east', http: [{ host: '127.0.0.1', port: 1 }] }],
     ['datacenter = ["east"] ports = [{ http = 1.9 }]', { datacenter: 'east', http: [{ port: 1 }] }],
     ['client_addr = "[::]" bind_addr = "10.1.2.3"', { http: [{ host: '::' }] }],
-    ['limits { http_max_conns_per_client = -1 }', { limits: { http_max_conns_per_client: -1 } }],
+    ['limits { http_max_conns_per_client = -1 }', { keys: { limits: { http_max_conns_per_client: -1 } } }],
     [
       'advertise_addr = "10.1.2.3" advertise_addr_ipv6 = "fd00::1"',
       { advertiseHost: '10.1.2.3', taggedAddresses: { lan_ipv6: 'fd00::1' } },
@@ -155,7 +155,7 @@ describe('configuration that Consul accepts', () => {
     ['bind_addr = "fd00::1" connect { virtual_ip_cidr_v4 = "" }', { virtualNetwork: '2000::/3' }],
     ['bind_addr = "10.0.0.1" connect { virtual_ip_cidr_v4 = "10.7.9.9/16" }', { virtualNetwork: '10.7.0.0/16' }],
     ['retry_interval = "0s" retry_max = -1', { joinLan: { intervalMs: 1_000, attemptsMax: -1 } }],
-    ['http_config { response_headers { a = ["b"] } }', { httpConfig: { response_headers: { a: 'b' } } }],
+    ['http_config { response_headers { a = ["b"] } }', { keys: { http_config: { response_headers: { a: 'b' } } } }],
     ['unix_sockets { group = "root" mode = "x" } syslog_facility = "x"', { log: { syslogFacility: undefined } }],
     ['service { id = "a" name = "x" } services { id = "a" name = "y" }', { services: [{ service: { service: 'y' } }] }],
   ])('is read as Consul reads it: %s', (hcl, config) => {

@@ -11,7 +11,7 @@ test('the example server is one of three', () => {
   expect(load('-config-dir', join(deploy, 'server'))).toMatchObject({
     mode: 'server',
     bootstrapExpect: 3,
-    dataDir: '/var/lib/tribune',
+    keys: { data_dir: '/var/lib/tribune' },
     advertiseHost: '10.0.0.11',
     joinLan: { addresses: ['10.0.0.11', '10.0.0.12', '10.0.0.13'], intervalMs: 5000 },
     grpc: [{ host: '127.0.0.1', port: 8502 }],
@@ -21,7 +21,7 @@ test('the example server is one of three', () => {
 test('the first server of the Debian package works alone, and later files change it', () => {
   const debian = join(deploy, 'packages/debian');
   const files = ['first-server.hcl', 'tribune.hcl'].flatMap((name) => ['-config-file', join(debian, name)]);
-  const alone = { mode: 'server', bootstrap: true, bindHost: '127.0.0.1', dataDir: '/var/lib/tribune' };
+  const alone = { mode: 'server', bootstrap: true, bindHost: '127.0.0.1', keys: { data_dir: '/var/lib/tribune' } };
   expect(load(...files)).toMatchObject(alone);
   expect(load(...files, '-hcl', 'bind_addr = "10.0.0.11"')).toMatchObject({ ...alone, bindHost: '10.0.0.11' });
 });
@@ -45,7 +45,7 @@ test('flags turn the examples into agents of a test', () => {
   );
   expect(config).toMatchObject({
     bindHost: '127.0.0.1',
-    dataDir: '/tmp/x',
+    keys: { data_dir: '/tmp/x' },
     bootstrap: true,
     http: [{ host: '127.0.0.1', port: 18500 }],
   });

@@ -65,7 +65,7 @@ describe('loading the configuration', () => {
       isDev: false,
       nodeName: 'host-1',
       datacenter: 'dc1',
-      dataDir: '/d',
+      keys: { data_dir: '/d' },
       bindHost: '0.0.0.0',
       advertiseHost: '10.1.2.3',
       http: [{ host: '127.0.0.1', port: 8500 }],
@@ -75,17 +75,16 @@ describe('loading the configuration', () => {
       serfWan: undefined,
       leaveOnTerminate: true,
       skipLeaveOnInterrupt: false,
-      checkUpdateIntervalMs: 300_000,
       log: { level: 'info' },
     });
-    expect(Object.isFrozen(config.dnsConfig.soa)).toBe(true);
+    expect(Object.isFrozen(config.keys.dns_config.soa)).toBe(true);
   });
 
   test('-dev needs no folder, leads at once and serves gRPC', () => {
     expect(load('--dev')).toMatchObject({
       mode: 'server',
       isDev: true,
-      dataDir: '',
+      keys: { data_dir: '' },
       advertiseHost: '127.0.0.1',
       grpc: [{ host: '127.0.0.1', port: 8502 }],
       serfWan: { host: '127.0.0.1', port: 8302 },

@@ -22,7 +22,7 @@ export async function receiveConfig(
   signal: AbortSignal,
 ): Promise<ReceivedConfig> {
   const { clock, logger } = collaborators;
-  const path = config.dataDir === '' ? undefined : join(config.dataDir, FILE);
+  const path = config.keys.data_dir === '' ? undefined : join(config.keys.data_dir, FILE);
   const kept = path === undefined ? undefined : readKept(path);
   if (kept && expiryMs(kept.issued) > clock.wallMs()) return kept;
   const { dnsNames, ipAddresses } = config.autoEncrypt;

@@ -17,11 +17,11 @@ const hasState = (raft: string): boolean => CONSUL_FILES.some((name) => existsSy
 const LOCKED = ['raft.db', 'wal/wal-meta.db'];
 
 /** Whether this server can continue the state of Consul's. */
-export const continuesConsul = (config: Pick<AgentConfig, 'mode' | 'isDev' | 'importsConsulState'>): boolean =>
-  config.mode === 'server' && !config.isDev && config.importsConsulState;
+export const continuesConsul = (config: AgentConfig): boolean =>
+  config.mode === 'server' && !config.isDev && config.keys.import_consul_state;
 
 /** A server that will continue Consul's state waits for the others: until then it is no server for agents. */
-export const beginsBehindConsul = (config: Parameters<typeof continuesConsul>[0], dataPath: string): boolean =>
+export const beginsBehindConsul = (config: AgentConfig, dataPath: string): boolean =>
   continuesConsul(config) && (hasState(join(dataPath, 'raft')) || existsSync(join(dataPath, 'raft.taking-over')));
 
 /** Throws if there is such a state: to start beside it would look like the loss of all data. */
@@ -40,10 +40,7 @@ export function refuseConsulState(dataPath: string): void {
  * A server of Consul that had this `data_dir`. Its state is set aside first, then taken over, and stays as `raft.consul` for the way
  * back. Older ones get a number. The rest of the folder is the same in both: node id, registered services and checks.
  */
-export function consulPredecessor(
-  dataPath: string,
-  { importsPartially }: Pick<AgentConfig, 'importsPartially'>,
-): Predecessor {
+export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Predecessor {
   const raft = join(dataPath, 'raft');
   const aside = join(dataPath, 'raft.taking-over');
   const kept = join(dataPath, 'raft.consul');
@@ -57,7 +54,7 @@ export function consulPredecessor(
       await rm(join(dataPath, 'raft-head'), { force: true });
       await rename(raft, aside);
     },
-    read: async () => (existsSync(aside) ? stateIn(aside, importsPartially) : undefined),
+    read: async () => (existsSync(aside) ? stateIn(aside, keys.import_partial) : undefined),
     takenOver: () => rename(aside, kept),
   };
 }

@@ -9,9 +9,14 @@ const ID = '01234567-89ab-cdef-0123-456789abcdef';
 let parent: string;
 beforeEach(() => (parent = mkdtempSync(join(tmpdir(), 'folder-'))));
 afterEach(() => rmSync(parent, { recursive: true }));
-const openAs = (config: Partial<AgentConfig>, seed = 7) =>
+const openAs = ({ dataDir, importsConsulState = true, nodeIdFromHost = false, ...config }, seed = 7) =>
   openDataFolder(
-    { nodeId: '', importsConsulState: true, pieces: { here: ['raft-core'] }, ...config } as AgentConfig,
+    {
+      nodeId: '',
+      keys: { data_dir: dataDir, import_consul_state: importsConsulState, disable_host_node_id: !nodeIdFromHost },
+      pieces: { here: ['raft-core'] },
+      ...config,
+    } as AgentConfig,
     seededRandom(seed),
   );
 const open = (dataDir: string, nodeId = '') => openAs({ dataDir, nodeId });

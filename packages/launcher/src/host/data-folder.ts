@@ -24,8 +24,8 @@ const LASTING: readonly PieceName[] = ['gossip', 'raft-core', 'health-runner'];
 
 export function openDataFolder(config: AgentConfig, random: Random): DataFolder {
   if (!config.pieces.here.some((name) => LASTING.includes(name))) return folderOfOthers(config);
-  const isTemporary = config.dataDir === '';
-  const path = isTemporary ? makeTemporaryFolder() : config.dataDir;
+  const isTemporary = config.keys.data_dir === '';
+  const path = isTemporary ? makeTemporaryFolder() : config.keys.data_dir;
   if (config.mode === 'server' && !continuesConsul(config)) refuseConsulState(path);
   try {
     makeFolder(path, 0o755);
@@ -38,7 +38,8 @@ export function openDataFolder(config: AgentConfig, random: Random): DataFolder 
 }
 
 /** Pieces that keep nothing only need to know the node's id: from the configuration, or from the folder of the others if they have it. */
-function folderOfOthers({ dataDir: path, nodeId: given, pieces }: AgentConfig): DataFolder {
+function folderOfOthers({ keys, nodeId: given, pieces }: AgentConfig): DataFolder {
+  const path = keys.data_dir;
   const nodeId = given || (path === '' ? '' : readIfThere(join(path, 'node-id')));
   if (nodeId === '' && pieces.here.includes('catalog-api'))
     throw new DataFolderError(
@@ -55,8 +56,8 @@ function reasonOf(path: string, cause: unknown): string {
   return code === 'EACCES' && process.getuid ? `${text} for user ${process.getuid()}` : text;
 }
 
-const newNodeId = ({ nodeIdFromHost }: AgentConfig, random: Random): string =>
-  (nodeIdFromHost ? nodeIdOfHost() : undefined) ?? random.uuid();
+const newNodeId = ({ keys }: AgentConfig, random: Random): string =>
+  (keys.disable_host_node_id ? undefined : nodeIdOfHost()) ?? random.uuid();
 
 /** The configured id, else the one in the file, else a new one. It is stored in the file, as in Consul. */
 function resolveNodeId(file: string, given: string, make: () => string, isKept: boolean): string {

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
-import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { collectGarbage, collectUnusedCode, systemClock, untilBeat } from '@tribune/platform';
+import { getHeapStatistics } from 'node:v8';
+import { collectGarbage, collectUnusedCode, setV8Flag, systemClock, untilBeat, v8Tuning } from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
 
@@ -12,6 +12,7 @@ const CHECK_MS = 1_000;
  * good would halve the rate of writes that come in bursts.
  */
 export function keepHeapSmall(): () => void {
+  if (!v8Tuning.isOn) return () => undefined;
   const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
   const optimise = flag('--turbofan', '--no-turbofan');
   growYoungGeneration(false);
@@ -39,7 +40,7 @@ export function keepHeapSmall(): () => void {
 function flag(on: string, off: string): (isOn: boolean) => void {
   let wasOn = true;
   return (isOn) => {
-    if (isOn !== wasOn) setFlagsFromString(isOn ? on : off);
+    if (isOn !== wasOn) setV8Flag(isOn ? on : off);
     wasOn = isOn;
   };
 }

@@ -50,7 +50,7 @@ function accessControl({ accessControl: acl, ...config }: AgentConfig): Shown {
       ACLDNSToken: HIDDEN,
       ACLDefaultToken: HIDDEN,
       ACLReplicationToken: HIDDEN,
-      DataDir: config.dataDir,
+      DataDir: config.keys.data_dir,
       EnablePersistence: acl.persistTokens,
       EnterpriseConfig: {},
     },
@@ -70,9 +70,9 @@ function addresses(config: AgentConfig): Shown {
     GRPCTLSAddrs: config.grpcTls.map(listener),
     GRPCTLSPort: portOf(config.grpcTls),
     HTTPAddrs: config.http.map(listener),
-    HTTPBlockEndpoints: config.httpConfig.block_endpoints,
+    HTTPBlockEndpoints: config.keys.http_config.block_endpoints,
     HTTPPort: portOf(config.http),
-    HTTPResponseHeaders: config.httpConfig.response_headers,
+    HTTPResponseHeaders: config.keys.http_config.response_headers,
     HTTPSAddrs: config.https.map(listener),
     HTTPSPort: portOf(config.https),
     RPCAdvertiseAddr: tcp({ host: advertiseHost, port: serverRpc.port }),
@@ -117,11 +117,11 @@ function membership({ gossip, joinLan, joinWan, ...config }: AgentConfig): Shown
     EncryptVerifyOutgoing: gossip.encryptVerifyOutgoing,
     ...knobs('GossipLAN', gossip.lan),
     ...knobs('GossipWAN', gossip.wan),
-    LeaveDrainTime: duration(config.leaveDrainMs),
+    LeaveDrainTime: duration(config.keys.performance.leave_drain_time),
     LeaveOnTerm: config.leaveOnTerminate,
     ReconnectTimeoutLAN: duration(gossip.reconnectTimeoutMs.lan),
     ReconnectTimeoutWAN: duration(gossip.reconnectTimeoutMs.wan),
-    RejoinAfterLeave: config.rejoinAfterLeave,
+    RejoinAfterLeave: config.keys.rejoin_after_leave,
     RetryJoinIntervalLAN: duration(joinLan.intervalMs),
     RetryJoinIntervalWAN: duration(joinWan.intervalMs),
     RetryJoinLAN: joinLan.addresses,
@@ -141,7 +141,7 @@ const knobs = (pool: string, of: AgentConfig['gossip']['lan']): Shown => ({
   [`${pool}SuspicionMult`]: of.suspicion_mult,
 });
 
-function consensus({ autopilot, raft, ...config }: AgentConfig): Shown {
+function consensus({ autopilot, ...config }: AgentConfig): Shown {
   return {
     AutopilotCleanupDeadServers: autopilot.cleanupDeadServers,
     AutopilotLastContactThreshold: duration(autopilot.lastContactThresholdMs),
@@ -150,23 +150,23 @@ function consensus({ autopilot, raft, ...config }: AgentConfig): Shown {
     AutopilotServerStabilizationTime: duration(autopilot.serverStabilizationMs),
     Bootstrap: config.bootstrap,
     BootstrapExpect: config.bootstrapExpect,
-    RPCHoldTimeout: duration(config.rpcHoldTimeoutMs),
-    RaftMultiplier: raft.multiplier,
-    RaftReadLeases: raft.readLeases,
-    RaftSnapshotThreshold: raft.snapshotThreshold,
-    RaftTrailingLogs: raft.trailingLogs,
+    RPCHoldTimeout: duration(config.keys.performance.rpc_hold_timeout),
+    RaftMultiplier: config.keys.performance.raft_multiplier,
+    RaftReadLeases: config.keys.performance.read_leases,
+    RaftSnapshotThreshold: config.keys.raft_snapshot_threshold,
+    RaftTrailingLogs: config.keys.raft_trailing_logs,
   };
 }
 
 function services({ log, ...config }: AgentConfig): Shown {
   return {
     ConnectEnabled: config.certificateAuthority !== undefined,
-    CheckOutputMaxSize: config.checkOutputBytesMax,
-    CheckUpdateInterval: duration(config.checkUpdateIntervalMs),
-    DataDir: config.dataDir,
-    DisableHTTPUnprintableCharFilter: config.disableHttpUnprintableCharFilter,
-    DisableRemoteExec: true,
-    DiscardCheckOutput: config.discardCheckOutput,
+    CheckOutputMaxSize: config.keys.check_output_max_size,
+    CheckUpdateInterval: duration(config.keys.check_update_interval),
+    DataDir: config.keys.data_dir,
+    DisableHTTPUnprintableCharFilter: config.keys.disable_http_unprintable_char_filter,
+    DisableRemoteExec: config.keys.disable_remote_exec,
+    DiscardCheckOutput: config.keys.discard_check_output,
     EnableLocalScriptChecks: config.scriptChecks === 'local',
     EnableRemoteScriptChecks: config.scriptChecks === 'on',
     EnableUI: false,
@@ -180,7 +180,7 @@ function services({ log, ...config }: AgentConfig): Shown {
       LogRotateMaxFiles: log.rotateFilesMax,
     },
     NodeMeta: config.nodeMeta,
-    PidFile: config.pidFile,
+    PidFile: config.keys.pid_file,
     Telemetry: telemetry(config),
   };
 }
@@ -207,14 +207,15 @@ function telemetry({
   };
 }
 
-function dns({ dnsConfig, ...config }: AgentConfig): Shown {
+function dns(config: AgentConfig): Shown {
+  const dnsConfig = config.keys.dns_config;
   const { soa } = dnsConfig;
   return {
     DNSARecordLimit: dnsConfig.a_record_limit,
     DNSAddrs: config.dns.flatMap((address) => [tcp(address), `udp://${printed(address)}`]),
-    DNSAltDomain: config.dnsAltDomain,
+    DNSAltDomain: config.keys.alt_domain,
     DNSDisableCompression: dnsConfig.disable_compression,
-    DNSDomain: config.dnsDomain,
+    DNSDomain: config.keys.domain,
     DNSEnableTruncate: dnsConfig.enable_truncate,
     DNSNodeMetaTXT: dnsConfig.enable_additional_node_meta_txt,
     DNSNodeTTL: duration(dnsConfig.node_ttl),

@@ -8,8 +8,8 @@ const withoutDot = (domain: string): string => domain.replace(/\.$/, '').toLower
 
 export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
   return {
-    domain: withoutDot(config.dnsDomain),
-    altDomain: withoutDot(config.dnsAltDomain),
+    domain: withoutDot(config.keys.domain),
+    altDomain: withoutDot(config.keys.alt_domain),
     addresses: config.dns.map(({ host }) => host),
     port: config.dns[0]?.port ?? 0,
     sharesPort: config.pieces.copy.count > 1,
@@ -32,7 +32,8 @@ export function dnsRulesOf(config: AgentConfig): CatalogApiSettings['dnsRules'] 
 
 /** What a reload may change. */
 export function dnsSettingsOf(config: AgentConfig): DnsSettings {
-  const { dnsConfig, dnsServiceTtlMs, dnsRecursors } = config;
+  const { dnsServiceTtlMs, dnsRecursors } = config;
+  const dnsConfig = config.keys.dns_config;
   return {
     nodeTtl: seconds(dnsConfig.node_ttl),
     serviceTtl: Object.fromEntries(Object.entries(dnsServiceTtlMs).map(([name, ms]) => [name, seconds(ms)])),
@@ -41,7 +42,7 @@ export function dnsSettingsOf(config: AgentConfig): DnsSettings {
     udpAnswerLimit: dnsConfig.udp_answer_limit,
     aRecordLimit: dnsConfig.a_record_limit,
     disableCompression: dnsConfig.disable_compression,
-    translateWanAddrs: config.translatesWanAddresses,
+    translateWanAddrs: config.keys.translate_wan_addrs,
     enableAdditionalNodeMetaTxt: dnsConfig.enable_additional_node_meta_txt,
     recursors: dnsRecursors.map(({ host, port }) => joinHostPort(host, port)),
     recursorStrategy: dnsConfig.recursor_strategy.toLowerCase() === 'random' ? 'random' : 'sequential',

@@ -40,7 +40,7 @@ export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: Agent
     // A development agent starts from nothing each time.
     dataDir: config.isDev ? '' : dataPath,
     keyringFile: gossip.keyringFile,
-    rejoinAfterLeave: config.rejoinAfterLeave,
+    rejoinAfterLeave: config.keys.rejoin_after_leave,
   };
 }
 

@@ -9,7 +9,7 @@ import { rpcRateOf } from './rpc-rate';
 import { telemetryOptionsOf } from '../config/telemetry-settings';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
-  const { limits, httpConfig } = config;
+  const { limits, http_config: httpConfig } = config.keys;
   const { copy } = config.pieces;
   const rpcRate = rpcRateOf(config);
   const { domain, altDomain } = dnsOptionsOf(config);
@@ -17,7 +17,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     http: config.http,
     datacenter: config.datacenter,
     primaryDatacenter: config.primaryDatacenter,
-    translatesWanAddresses: config.translatesWanAddresses,
+    translatesWanAddresses: config.keys.translate_wan_addrs,
     dnsDomains: [domain, altDomain].filter((one) => one !== ''),
     dnsRules: dnsRulesOf(config),
     nodeName: config.nodeName,
@@ -26,7 +26,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     nodeId,
     server: config.mode === 'server',
     grpcPorts: grpcPortsOf(config),
-    dataDir: config.dataDir || undefined,
+    dataDir: config.keys.data_dir || undefined,
     downPolicy: config.accessControl.downPolicy,
     replicatesTokens: config.accessControl.replicateTokens,
     keyRules: config.keyRules,
@@ -34,7 +34,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     dev: config.isDev,
     connect: config.certificateAuthority !== undefined,
     defaultIntentionPolicy: config.defaultIntentionPolicy,
-    centralServiceConfig: config.centralServiceConfig,
+    centralServiceConfig: config.keys.enable_central_service_config,
     version: CONSUL_VERSION,
     limits: {
       httpMaxConnsPerClient: limits.http_max_conns_per_client,
@@ -51,20 +51,20 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
       }),
     },
     telemetry: telemetryOptionsOf(config),
-    defaultQueryTimeMs: config.defaultQueryTimeMs,
-    maxQueryTimeMs: config.maxQueryTimeMs,
-    leaderHoldMs: config.rpcHoldTimeoutMs,
-    discoveryMaxStaleMs: config.discoveryMaxStaleMs,
-    sessionTtlMinNs: config.sessionTtlMinMs * 1e6,
-    disableHttpUnprintableCharFilter: config.disableHttpUnprintableCharFilter,
-    disableKvKeyValidation: config.disableKvKeyValidation,
+    defaultQueryTimeMs: config.keys.default_query_time,
+    maxQueryTimeMs: config.keys.max_query_time,
+    leaderHoldMs: config.keys.performance.rpc_hold_timeout,
+    discoveryMaxStaleMs: config.keys.discovery_max_stale,
+    sessionTtlMinNs: config.keys.session_ttl_min * 1e6,
+    disableHttpUnprintableCharFilter: config.keys.disable_http_unprintable_char_filter,
+    disableKvKeyValidation: config.keys.disable_kv_key_validation,
     ui: config.ui,
     blockEndpoints: httpConfig.block_endpoints,
     responseHeaders: httpConfig.response_headers,
-    peering: { ...catalogApiDefaults.peering, isEnabled: config.isPeeringEnabled, grpcPort: peeringPort(config) },
+    peering: { ...catalogApiDefaults.peering, isEnabled: config.keys.peering.enabled, grpcPort: peeringPort(config) },
     allowedHosts: httpConfig.allowed_hosts,
     allowWriteFrom: httpConfig.allow_write_http_from,
-    enableDebug: config.enableDebug,
+    enableDebug: config.keys.enable_debug,
     grpcKeepalive: config.grpcKeepalive,
     grpcConnectionsPerClientMax: limits.grpc_max_conns_per_client,
     debugConfig: debugConfigOf(config),

@@ -7,7 +7,7 @@ import { advertisedRpcHost } from '../config/own-rpc';
 
 export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): RaftServerOptions {
   const { host, port } = config.serverRpc;
-  const { snapshotThreshold, trailingLogs } = config.raft;
+  const { raft_snapshot_threshold: snapshotThreshold, raft_trailing_logs: trailingLogs } = config.keys;
   return {
     id: nodeId,
     nodeName: config.nodeName,
@@ -20,9 +20,9 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     identityDir: dataPath,
     bootstrap: config.bootstrap || config.isDev,
     bootstrapExpect: config.bootstrapExpect,
-    raftMultiplier: config.raft.multiplier,
+    raftMultiplier: config.keys.performance.raft_multiplier,
     raft: {
-      readLeases: config.raft.readLeases,
+      readLeases: config.keys.performance.read_leases,
       ...(snapshotThreshold > 0 ? { snapshotThreshold } : {}),
       ...(trailingLogs > 0 ? { trailingLogs } : {}),
     },
@@ -36,13 +36,13 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
       : undefined,
     seedEntries: config.configEntries,
     requestLimits: requestLimitsOf(config),
-    rpcConnectionsPerClientMax: config.limits.rpc_max_conns_per_client,
+    rpcConnectionsPerClientMax: config.keys.limits.rpc_max_conns_per_client,
     taggedAddresses: taggedAddressesOf(config),
     nodeMeta: config.nodeMeta,
   };
 }
 
-function requestLimitsOf({ limits }: AgentConfig): RaftServerOptions['requestLimits'] {
+function requestLimitsOf({ keys: { limits } }: AgentConfig): RaftServerOptions['requestLimits'] {
   const { read_rate: readRate, write_rate: writeRate } = limits.request_limits;
   const mode = limits.request_limits.mode.toLowerCase();
   if (mode !== 'permissive' && mode !== 'enforcing') return undefined;

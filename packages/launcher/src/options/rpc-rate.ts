@@ -2,5 +2,5 @@ import type { Rate } from '@tribune/platform';
 import type { AgentConfig } from '../config/agent-config';
 
 /** Of the requests of a client agent to its servers. Undefined: no limit. */
-export const rpcRateOf = ({ limits }: AgentConfig): Rate | undefined =>
+export const rpcRateOf = ({ keys: { limits } }: AgentConfig): Rate | undefined =>
   limits.rpc_rate >= 0 ? { perSecond: limits.rpc_rate, burst: limits.rpc_max_burst } : undefined;

@@ -65,7 +65,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
       (listeners = publicGrpc(input, {
         ...needs,
         ...{ api: api(), audit: audit(), running: () => http.running, streams },
-        connectionsMax: () => http.current.limits.grpc_max_conns_per_client,
+        connectionsMax: () => http.current.keys.limits.grpc_max_conns_per_client,
       })),
   );
   return {

@@ -49,7 +49,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
   const { here, token, program } = config.pieces;
   const { addresses, security } = channelsTo(input, 'raft-core');
-  const toServer = { ...ports, servers: () => addresses, security, holdMs: config.rpcHoldTimeoutMs };
+  const toServer = { ...ports, servers: () => addresses, security, holdMs: config.keys.performance.rpc_hold_timeout };
   const state = withRecentStatus(connectState(toServer), ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);

@@ -13,7 +13,8 @@ const AGENT = 'tribune.agent.v1.Agent';
 export function healthRunnerPiece(input: CompositionInput, data: DataPlane): HealthPiece {
   const { config, identity, ports, security, tokens } = input;
   const { internalRpc } = security;
-  const agentTls = config.checksUseTls && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
+  const agentTls =
+    config.keys.enable_agent_tls_for_checks && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
   const given = config.pieces.program?.options['health-runner'];
   const proxy = new ComponentProxy<AgentApi>('health-runner');
   /** What is in force; a component that is restarted begins with it. */
@@ -36,7 +37,7 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
     },
     reload(next) {
       current = next;
-      if (runner) runner.discardsOutput = next.discardCheckOutput;
+      if (runner) runner.discardsOutput = next.keys.discard_check_output;
     },
   };
 }

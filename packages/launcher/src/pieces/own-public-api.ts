@@ -20,7 +20,8 @@ export function ownPublicApi(
   const { data, clients } = state;
   const { publicApi, asksServers } = clients;
   if (publicApi && !asksServers) return publicApi;
-  const { datacenter, nodeName, segment, rpcHoldTimeoutMs: leaderHoldMs } = config;
+  const { datacenter, nodeName, segment } = config;
+  const leaderHoldMs = config.keys.performance.rpc_hold_timeout;
   const options = { ...publicApiDefaults, datacenter, nodeName, segment, leaderHoldMs };
   const own = createPublicApi(options, { ...ports, ...data, remote, peers: peers(), watches, membership });
   return publicApi && asksServers ? eitherApi(own, publicApi, asksServers) : own;

@@ -15,7 +15,7 @@ export function peeringIdentity(config: AgentConfig, security: Security, clock: 
     // A new server gets it soon after the first election.
     for (
       let waitedMs = 0;
-      !security.hasCertificate && waitedMs < config.rpcHoldTimeoutMs;
+      !security.hasCertificate && waitedMs < config.keys.performance.rpc_hold_timeout;
       waitedMs += CERTIFICATE_POLL_MS
     )
       await sleep(clock, CERTIFICATE_POLL_MS);

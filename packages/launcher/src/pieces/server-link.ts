@@ -17,7 +17,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const { config, ports, security, tokens } = input;
   const servers = new ServerList(config.datacenter, { ...ports, membership });
   const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
-  const state = connectState({ ...toServers, holdMs: config.rpcHoldTimeoutMs });
+  const state = connectState({ ...toServers, holdMs: config.keys.performance.rpc_hold_timeout });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
   const { answers, close } = serverAnswers(input, servers, security.internalRpc);

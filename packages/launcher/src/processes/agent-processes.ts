@@ -13,6 +13,8 @@ import { connectPieces } from '../pieces/connect-pieces';
 import { agentCalls } from './agent-calls';
 import { LogFollowers } from './log-followers';
 import { PieceProcess } from './piece-process';
+import type { ConnectionCounts, ConnectionKind } from '../channel/process-calls';
+import { CountedConnections } from '../channel/shared-connections';
 
 /** An agent that runs some of its pieces, or all, in processes of their own. They get their configuration from it. */
 export function composeProcesses(input: CompositionInput): Composition {
@@ -74,7 +76,8 @@ class AgentProcesses {
   /** The processes that run a piece; none if it runs here or elsewhere. */
   of(name: PieceName): readonly PieceProcess[] {
     const count = this.own.pieces.processes[name] ?? 0;
-    const processes = Array.from({ length: count }, (_, index) => this.processOf(name, count, index));
+    const counted = new CountedConnections();
+    const processes = Array.from({ length: count }, (_, index) => this.processOf(name, { count, index }, counted));
     this.all.push(...processes);
     if (name === 'catalog-api' && count > 1) this.removeLeftSockets();
     return processes;
@@ -109,20 +112,25 @@ class AgentProcesses {
     this.serverRequests = rate && new TokenBucket(rate, this.input.ports.clock);
   }
 
-  private processOf(name: PieceName, count: number, index: number): PieceProcess {
+  private processOf(name: PieceName, copy: PieceProcess['copy'], counted: CountedConnections): PieceProcess {
     const { identity, ports, security, log } = this.input;
-    const copy = { count, index };
+    const { count, index } = copy;
     const others = (): readonly PieceProcess[] => this.all.filter((one) => one !== process && one.piece === name);
+    const connections = (kind: ConnectionKind, counts: ConnectionCounts | undefined): void => {
+      counted.take(index, kind, counts);
+      for (const one of others()) one.tell('connections', index, kind, counts);
+    };
     const process: PieceProcess = new PieceProcess(
       {
         ...{ piece: name, copy, log },
         // Left by an earlier process; gRPC cannot bind to an existing socket file. Those of several processes belong to this one.
         starting: () => count === 1 && rmSync(join(this.folder, `${name}.sock`), { force: true }),
         calls: agentCalls(this.input, this.audit, {
-          order: () => ({ config: this.configOf(process), identity, issued: security.issued }),
-          connections(kind, counts) {
-            for (const one of others()) one.tell('connections', index, kind, counts);
+          order: () => {
+            for (const report of counted.reports()) process.tell('connections', ...report);
+            return { config: this.configOf(process), identity, issued: security.issued };
           },
+          connections,
           takeServerRequest: () => this.serverRequests?.take() ?? true,
           followLog: (follower, level) => this.followers.follow(process, follower, level),
           unfollowLog: (follower) => this.followers.unfollow(process, follower),
@@ -130,8 +138,7 @@ class AgentProcesses {
         }),
         ended: () => {
           this.followers.ended(process);
-          for (const kind of ['http', 'grpc'] as const)
-            for (const one of others()) one.tell('connections', index, kind, undefined);
+          for (const kind of ['http', 'grpc'] as const) connections(kind, undefined);
         },
       },
       ports.clock,

@@ -9,6 +9,7 @@ import type { Component } from '../components/component';
 import type { PieceName } from '../config/schema/pieces';
 import type { AgentCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
+import { childEnvironment } from '../host/child-environment';
 
 export interface PieceProcessOptions {
   readonly piece: PieceName;
@@ -113,7 +114,7 @@ export class PieceProcess implements Component {
     const { piece, copy, log } = this.options;
     const stdio: (IOType | 'ipc')[] = ['ignore', log ? 'pipe' : 'inherit', 'inherit', 'ipc'];
     // Plain JSON would lose what is infinite or undefined in the configuration.
-    const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: environment() };
+    const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: childEnvironment() };
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the pieces in order.
     const child =
       copy.count > 1 ? forkWorker(PROGRAM, [piece], options) : fork(PROGRAM, [piece], { ...options, detached: true });
@@ -138,10 +139,6 @@ function forkWorker(exec: string, args: string[], { env, ...options }: WorkerOpt
   cluster.setupPrimary({ ...options, exec, args, silent: false });
   return cluster.fork(env).process;
 }
-
-/** TRIBUNE_ variables are options of the agent itself. */
-const environment = (): NodeJS.ProcessEnv =>
-  Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('TRIBUNE_')));
 
 /** Limits of memory, and what helps to read stack traces. */
 const INHERITED = /^--(max-old-space-size|max-semi-space-size|enable-source-maps)/;

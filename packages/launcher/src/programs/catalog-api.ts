@@ -73,7 +73,7 @@ export const program: Program<keyof Flags> = {
         readsOnDemand: line.topics === 'on-demand',
       },
       settings: (defaults) => ({
-        ...nodeOf(line.api),
+        ...nodeOf(line.api, defaults),
         ...listenersOf(flags, line.api, defaults),
         accessControl: accessControlOf(flags, line, defaults),
       }),
@@ -82,11 +82,17 @@ export const program: Program<keyof Flags> = {
   started: ({ http, grpc, admin }) => ['front end started', { httpPort: http, grpcPort: grpc, adminPort: admin }],
 };
 
-const nodeOf = (api: CatalogApiOptions): Partial<AgentConfig> => ({
+const nodeOf = (api: CatalogApiOptions, { keys }: AgentConfig): Partial<AgentConfig> => ({
   mode: api.server ? 'server' : 'client',
-  ...{ nodeName: api.nodeName, segment: api.segment ?? '', rpcHoldTimeoutMs: api.leaderHoldMs },
+  nodeName: api.nodeName,
+  segment: api.segment ?? '',
   ...{ datacenter: api.datacenter, primaryDatacenter: api.primaryDatacenter ?? api.datacenter },
-  dnsDomain: api.dnsDomains[0] ?? 'consul',
+  keys: {
+    ...keys,
+    domain: api.dnsDomains[0] ?? 'consul',
+    performance: { ...keys.performance, rpc_hold_timeout: api.leaderHoldMs },
+    limits: { ...keys.limits, grpc_max_conns_per_client: api.grpcConnectionsPerClientMax ?? 0 },
+  },
 });
 
 function listenersOf(flags: Flags, api: CatalogApiOptions, defaults: AgentConfig): Partial<AgentConfig> {
@@ -97,7 +103,6 @@ function listenersOf(flags: Flags, api: CatalogApiOptions, defaults: AgentConfig
     grpc: [own.startsWith('unix:') ? { path: own.slice('unix:'.length) } : splitAddress(own)],
     tls: { ...defaults.tls, ...(https && { https: https.tls }), ...(grpc && { grpc: grpc.tls }) },
     grpcKeepalive: api.grpcKeepalive,
-    limits: { ...defaults.limits, grpc_max_conns_per_client: api.grpcConnectionsPerClientMax ?? 0 },
   };
 }
 

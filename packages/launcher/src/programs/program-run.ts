@@ -50,7 +50,7 @@ export class ProgramRun implements Startable {
     this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
     this.composition = connectPieces({
       ...{ config, security: this.security, tokens: this.tokens, control, ownControl: control },
-      identity: { nodeId: config.nodeId, dataPath: config.dataDir },
+      identity: { nodeId: config.nodeId, dataPath: config.keys.data_dir },
       ports: { ...ports, telemetry },
       onFatal: (error) => this.fail(error),
     });

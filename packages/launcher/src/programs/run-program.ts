@@ -1,4 +1,4 @@
-import { createLogger, readOptions, runService, type LogLevel } from '@tribune/platform';
+import { createLogger, readOptions, runService, v8Tuning, type LogLevel } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
 import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program } from './program';
@@ -23,6 +23,7 @@ export function runProgram(name: PieceName): void {
     const flags = readOptions(program.specs);
     const format = flags['log-json'] === 'true' ? 'json' : 'text';
     const logger = createLogger({ level: flags['log-level'] as LogLevel, format });
+    if (v8Tuning.warning) logger.warn(v8Tuning.warning);
     const translation = await program.translate(flags, logger);
     const config = configOf(name, flags, translation);
     const run = new ProgramRun(config, translation.admin, logger);

@@ -1,8 +1,9 @@
 import type { AgentConfig } from '../config/agent-config';
+import { childEnvironment } from '../host/child-environment';
 
 /** TRIBUNE_ variables are options of the agent; the process gets its own. Secrets are never arguments, which everybody on the machine can read. */
 export function xdsEnvironment({ accessControl }: AgentConfig, serviceSecret: string): NodeJS.ProcessEnv {
-  const others = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('TRIBUNE_')));
+  const others = childEnvironment();
   if (!accessControl.isEnabled) return others;
   return {
     ...others,

@@ -1,24 +1,38 @@
-import { setFlagsFromString } from 'node:v8';
+import type * as InspectorModule from 'node:inspector';
 import { runInNewContext } from 'node:vm';
+import { setV8Flag, v8Tuning } from './v8-flags';
 
 type Collect = (options?: { readonly type: 'minor' }) => void;
 
 let collect: Collect | undefined;
 
 /** Stops this process for about a millisecond per MiB of the heap. `minor`: only young objects. */
-export const collectGarbage: Collect = (options) => (collect ??= exposed())(options);
+export const collectGarbage: Collect = (options) => (collect ??= v8Tuning.isOn ? exposed() : byInspector)(options);
 
 /** The same, and drops the compiled code of all functions but those that are optimised or running. V8 compiles them again when they are called. */
 export function collectUnusedCode(): void {
-  setFlagsFromString('--stress-flush-code');
+  setV8Flag('--stress-flush-code');
   collectGarbage();
-  setFlagsFromString('--no-stress-flush-code');
+  setV8Flag('--no-stress-flush-code');
 }
 
 /** Without a flag on the command line, and for callers of this module only. */
 function exposed(): Collect {
-  setFlagsFromString('--expose-gc');
+  setV8Flag('--expose-gc');
   const found = runInNewContext('gc') as Collect;
-  setFlagsFromString('--no-expose-gc');
+  setV8Flag('--no-expose-gc');
   return found;
+}
+
+/** A query for objects makes V8 collect all garbage first. It is slower than `gc`, but needs no flag. The session opens no port. */
+function byInspector(options?: { readonly type: 'minor' }): void {
+  // The query repeats its collection until nothing more is freed, which includes the young generation.
+  if (options?.type === 'minor') return;
+  const { Session } = require('node:inspector') as typeof InspectorModule;
+  const session = new Session();
+  session.connect();
+  session.post('Runtime.evaluate', { expression: '({})' }, (error, answer) => {
+    if (!error) session.post('Runtime.queryObjects', { prototypeObjectId: answer.result.objectId! });
+  });
+  session.disconnect();
 }

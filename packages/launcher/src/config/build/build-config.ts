@@ -49,6 +49,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
   const tls = buildTls(given, report);
   const addresses = buildAddresses(given, reader);
   const config: AgentConfig = {
+    keys: given,
     mode: given.server ? 'server' : 'client',
     isDev,
     layout: given.layout as AgentConfig['layout'],
@@ -70,7 +71,10 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     accessControl: buildAccessControl(given),
     keyRules: buildKeyRules(given, report),
     audit: buildAudit(given, report),
-    ...buildHttp(given),
+    grpcKeepalive: {
+      timeMs: given.performance.grpc_keepalive_interval,
+      timeoutMs: given.performance.grpc_keepalive_timeout,
+    },
     telemetry: buildTelemetry(given.telemetry, machine.hostName()),
     metricsPush: buildMetricsPush(given.telemetry),
     ui: buildUi(given, isDev, report),
@@ -103,17 +107,11 @@ function buildIdentity(given: DecodedAgent, machine: Machine, report: Report) {
   return {
     nodeName,
     nodeId: given.node_id.toLowerCase(),
-    nodeIdFromHost: !given.disable_host_node_id,
     // Consul's agents name their segment here, and queries can ask for it.
     nodeMeta: given.segment === '' ? given.node_meta : { ...given.node_meta, [SEGMENT_META]: given.segment },
     locality: given.locality.region === '' ? undefined : given.locality,
     datacenter: given.datacenter.toLowerCase(),
     primaryDatacenter: (given.primary_datacenter || given.datacenter).toLowerCase(),
-    dataDir: given.data_dir,
-    pidFile: given.pid_file,
-    autoReload: given.auto_reload_config,
-    importsConsulState: given.import_consul_state,
-    importsPartially: given.import_partial,
   };
 }
 
@@ -138,7 +136,6 @@ function buildAddresses(given: DecodedAgent, reader: AddressReader) {
       advertised('advertise_addr_wan', 'advertise_addr_wan_ipv4', 'advertise_addr_wan_ipv6') || advertiseHost,
     clientHosts,
     taggedAddresses: { ...given.tagged_addresses, ...familyAddresses(given, reader) },
-    translatesWanAddresses: given.translate_wan_addrs,
     http: listen('http'),
     grpc: listen('grpc'),
     dns: listen('dns') as readonly HostPort[],
@@ -227,7 +224,6 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
     // As in Consul: on a stop, a client leaves the cluster; a server stays a member, because it will return.
     leaveOnTerminate: given.leave_on_terminate ?? !given.server,
     skipLeaveOnInterrupt: given.skip_leave_on_interrupt ?? given.server,
-    rejoinAfterLeave: given.rejoin_after_leave,
     gossip: {
       encrypt: given.encrypt,
       encryptVerifyIncoming: given.encrypt_verify_incoming,
@@ -250,12 +246,6 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
       bytesMax: given.journal.max_size,
       versionsMax: given.journal.max_versions,
     },
-    raft: {
-      multiplier: given.performance.raft_multiplier,
-      readLeases: given.performance.read_leases,
-      snapshotThreshold: given.raft_snapshot_threshold,
-      trailingLogs: given.raft_trailing_logs,
-    },
     autopilot: {
       cleanupDeadServers: given.autopilot.cleanup_dead_servers,
       lastContactThresholdMs: given.autopilot.last_contact_threshold,
@@ -266,9 +256,6 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
       upgradeVersionTag: given.autopilot.upgrade_version_tag,
       disableUpgradeMigration: given.autopilot.disable_upgrade_migration,
     },
-    rejoinAgeMaxMs: given.server_rejoin_age_max,
-    leaveDrainMs: given.performance.leave_drain_time,
-    rpcHoldTimeoutMs: given.performance.rpc_hold_timeout,
   };
 }
 
@@ -279,28 +266,8 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
 const lanProfileOf = ({ probe_interval }: DecodedAgent['gossip_lan']): ProfileName =>
   probe_interval === PROFILES.brisk.probeIntervalMs ? 'brisk' : 'lan';
 
-function buildHttp(given: DecodedAgent) {
-  return {
-    httpConfig: given.http_config,
-    limits: given.limits,
-    enableDebug: given.enable_debug,
-    isPeeringEnabled: given.peering.enabled,
-    grpcKeepalive: {
-      timeMs: given.performance.grpc_keepalive_interval,
-      timeoutMs: given.performance.grpc_keepalive_timeout,
-    },
-    defaultQueryTimeMs: given.default_query_time,
-    maxQueryTimeMs: given.max_query_time,
-    discoveryMaxStaleMs: given.discovery_max_stale,
-    centralServiceConfig: given.enable_central_service_config,
-    sessionTtlMinMs: given.session_ttl_min,
-    disableHttpUnprintableCharFilter: given.disable_http_unprintable_char_filter,
-    disableKvKeyValidation: given.disable_kv_key_validation,
-  };
-}
-
 function buildDns(given: DecodedAgent, reader: AddressReader, report: Report) {
-  const { service_ttl, ...dnsConfig } = given.dns_config;
+  const { service_ttl } = given.dns_config;
   const dnsServiceTtlMs: Record<string, number> = {};
   for (const [service, text] of Object.entries(service_ttl)) {
     const ns = parseGoDuration(text);
@@ -318,22 +285,17 @@ function buildDns(given: DecodedAgent, reader: AddressReader, report: Report) {
       report('recursors', `expected an IP address with an optional port, got ${JSON.stringify(text)}`);
     return parsed ? [parsed] : [];
   });
-  return { dnsDomain: given.domain, dnsAltDomain: given.alt_domain, dnsRecursors, dnsConfig, dnsServiceTtlMs };
+  return { dnsRecursors, dnsServiceTtlMs };
 }
 
 function buildChecks(given: DecodedAgent, report: Report) {
   return {
-    checkUpdateIntervalMs: given.check_update_interval,
-    checksUseTls: given.enable_agent_tls_for_checks,
-    checkOutputBytesMax: given.check_output_max_size,
-    discardCheckOutput: given.discard_check_output,
     scriptChecks: given.enable_script_checks
       ? ('on' as const)
       : given.enable_local_script_checks
         ? ('local' as const)
         : ('off' as const),
     ...lastOfEachId(readDefinitions(given, report)),
-    remoteExec: !given.disable_remote_exec,
     ...(given.server && given.snapshot_agent !== null && { snapshotAgent: given.snapshot_agent }),
     sidecarPorts: chosenPorts(given, 'sidecar'),
     exposePorts: chosenPorts(given, 'expose'),

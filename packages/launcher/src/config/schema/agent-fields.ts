@@ -39,6 +39,10 @@ export function leavesOf(fields: Fields, prefix: readonly string[] = []): readon
   });
 }
 
+/** The value of a leaf; undefined if it is not given. */
+export const valueAt = (given: GivenAgent, path: readonly string[]): unknown =>
+  path.reduce<any>((inner, key) => inner?.[key], given);
+
 /** A given key that has a new name. */
 export interface RetiredKey extends PathedLeaf {
   readonly replacedBy: string;
@@ -46,8 +50,7 @@ export interface RetiredKey extends PathedLeaf {
 
 /** The older names in a source. Keys that have no effect anyway are left out: another warning names them. */
 export function retiredKeys(given: GivenAgent): readonly RetiredKey[] {
-  const isGiven = (path: readonly string[]): boolean =>
-    path.reduce<any>((inner, key) => inner?.[key], given) !== undefined;
+  const isGiven = (path: readonly string[]): boolean => valueAt(given, path) !== undefined;
   return leavesOf(agentFields).flatMap(({ path, leaf }) => {
     const { replacedBy, support } = leaf;
     const isNamedElsewhere = support.kind === 'ignored';
@@ -59,7 +62,7 @@ export function retiredKeys(given: GivenAgent): readonly RetiredKey[] {
 export function unsupportedWarnings(given: DecodedAgent): readonly string[] {
   const ignored = new Map<string, string[]>();
   for (const { path, leaf } of leavesOf(agentFields)) {
-    const value = path.reduce<any>((inner, key) => inner[key], given);
+    const value = valueAt(given, path);
     const { support } = leaf;
     if (support.kind !== 'ignored' || support.isOff(value)) continue;
     ignored.set(support.why, [...(ignored.get(support.why) ?? []), path.join('.')]);

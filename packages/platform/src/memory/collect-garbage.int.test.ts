@@ -1,0 +1,21 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+
+const PROGRAM = `
+  let flags = 0;
+  const v8 = require('node:v8');
+  const set = v8.setFlagsFromString;
+  v8.setFlagsFromString = (flag) => (flags++, set(flag));
+  const { collectGarbage } = require(${JSON.stringify(join(__dirname, '../../dist/memory/collect-garbage.js'))});
+  globalThis.garbage = Array.from({ length: 1e6 }, (_, index) => ({ index }));
+  globalThis.garbage = undefined;
+  const before = process.memoryUsage().heapUsed;
+  collectGarbage();
+  console.log(JSON.stringify({ flags, freed: before - process.memoryUsage().heapUsed }));`;
+
+test('with tuning off, garbage is still collected at once, and no flag of V8 changes', () => {
+  const env = { ...process.env, TRIBUNE_V8_TUNING: 'off' };
+  const { flags, freed } = JSON.parse(execFileSync(process.execPath, ['-e', PROGRAM], { env, encoding: 'utf8' }));
+  expect(flags).toBe(0);
+  expect(freed).toBeGreaterThan(16 << 20);
+});

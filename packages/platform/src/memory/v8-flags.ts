@@ -1,0 +1,33 @@
+import { setFlagsFromString } from 'node:v8';
+
+/** Node warns that a flag which is changed at run time can crash the process, so flags are changed only on tested major versions. */
+const TESTED_MAJORS = [20, 22, 24];
+
+export const V8_TUNING_VARIABLE = 'TRIBUNE_V8_TUNING';
+
+export interface V8Tuning {
+  readonly isOn: boolean;
+  /** Says why the variable has no effect. */
+  readonly warning?: string;
+}
+
+/** Decides whether this process may change flags of V8. */
+export function v8TuningOf(setting: string | undefined, nodeVersion: string): V8Tuning {
+  const isTested = TESTED_MAJORS.includes(Number.parseInt(nodeVersion));
+  if (!setting) return { isOn: isTested };
+  const ignored = (why: string): V8Tuning => ({ isOn: isTested, warning: `${V8_TUNING_VARIABLE}: ignored, ${why}` });
+  if (setting !== 'on' && setting !== 'off') return ignored(`expected "on" or "off", got ${JSON.stringify(setting)}`);
+  if (!isTested)
+    return ignored(`V8 is tuned only on Node ${TESTED_MAJORS.join(', ')}, and this is Node ${nodeVersion}`);
+  return { isOn: setting === 'on' };
+}
+
+export const v8Tuning = v8TuningOf(process.env[V8_TUNING_VARIABLE], process.versions.node);
+
+/** Changes a flag of V8, unless tuning is off. */
+export function setV8Flag(flag: string): void {
+  if (!v8Tuning.isOn) return;
+  setFlagsFromString(flag);
+  // The loader of the bundle cannot import this module, and has to reset a flag before it writes a code cache.
+  Object.assign(globalThis, { [Symbol.for('tribune.hasV8Flags')]: true });
+}
