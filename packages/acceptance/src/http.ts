@@ -17,9 +17,17 @@ export class HttpClient {
     private readonly host = '127.0.0.1',
   ) {}
 
-  send(method: string, path: string, body?: string | Buffer): Promise<Answer> {
+  send(method: string, path: string, body?: string | Buffer, headers: Record<string, string> = {}): Promise<Answer> {
     return new Promise((resolve, reject) => {
-      const options = { host: this.host, port: this.port, method, path, agent: this.pool, timeout: this.timeoutMs };
+      const options = {
+        host: this.host,
+        port: this.port,
+        method,
+        path,
+        headers,
+        agent: this.pool,
+        timeout: this.timeoutMs,
+      };
       const request = httpRequest(options, (response) => {
         const chunks: Buffer[] = [];
         response.on('data', (chunk: Buffer) => chunks.push(chunk));

@@ -23,6 +23,8 @@ export interface Grant {
   readonly changedAt?: number;
   /** The token is valid in this datacenter only. */
   readonly isLocal?: boolean;
+  /** The permissions, for `decodeTerms` on a client agent. Undefined for the tokens of servers. */
+  terms?(): string | undefined;
   /** Remembers the place for {@link LocalAccessControl.takeUses}. */
   usedFrom?(place: Place): void;
   /** Nobody has told the place since the uses were taken. */

@@ -94,5 +94,6 @@ export { serverSecret, serverTokenCommand } from './objects/server-token';
 export { lastUse, TOKEN_USES, unusedSinceMs, useCommands, type LastUse } from './objects/token-uses';
 export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Template } from './objects/templates';
 
+export { decodeTerms, type DecodedTerms } from './resolution/grant-terms';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';

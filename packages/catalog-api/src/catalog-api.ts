@@ -35,6 +35,8 @@ import { Dispatcher, type DispatcherCollaborators } from './http/dispatcher';
 import { HttpServer } from './http/http-server';
 import { limitedShortcut, withLimitedReads } from './http/limited-reads';
 import { CatalogApiMetrics, RequestTally } from './http/request-metrics';
+import { OutageCache } from './http/outage-cache';
+import { StandIn } from './http/stand-in';
 import { routerOf } from './http/route-table';
 import type { Router } from './http/router';
 import { EventWait } from './areas/journal/event-wait';
@@ -202,7 +204,7 @@ function serversOf(
     return new Dispatcher(routes, own, { metrics: tally, logger, shortcut: quick, tokens, ...parts });
   };
   const datacenters = context.get(Datacenters);
-  const { audit, clock, random } = collaborators;
+  const { audit, clock, random, permits, view } = collaborators;
   const lookup = context.get(TokenLookup);
   const findToken = options.server ? (caller: Caller) => lookup.forCaller(caller) : undefined;
   const own = dispatcherOf(router, options, tokens, {
@@ -210,6 +212,7 @@ function serversOf(
     senderOf: ({ socket }) => ({ node: options.nodeName, address: clientAddress(socket) }),
     ...(options.ui.enabled && { site: new Site(options.ui, pageSettings(options, tokens.access.isEnabled), logger) }),
     ...relaysOf(options, collaborators, datacenters),
+    ...(permits && { standIn: new StandIn(permits, options), outageCache: new OutageCache(permits, view, clock) }),
     ...(audit && { audit: new AuditLog(audit, clock, random) }),
   });
   // Their own agent has applied its settings and written its audit log, and the token is there if there is one.
@@ -267,7 +270,7 @@ async function accessorOf(token: string, { access }: RequestTokens): Promise<str
 
 type Parts = Pick<
   DispatcherCollaborators,
-  'findToken' | 'senderOf' | 'relay' | 'relayTo' | 'gateway' | 'audit' | 'site'
+  'findToken' | 'senderOf' | 'relay' | 'relayTo' | 'gateway' | 'audit' | 'site' | 'standIn' | 'outageCache'
 >;
 
 /** One relay for each connection to servers, which belong to this datacenter or to others. */

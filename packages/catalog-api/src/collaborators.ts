@@ -14,6 +14,7 @@ import type {
   TransportSecurity,
 } from '@tribune/platform';
 import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi } from '@tribune/protocol';
+import type { Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { AuditSink } from './http/audit-log';
 import type { AgentControl, DnsRules, HttpAddress } from './http/options';
@@ -69,6 +70,8 @@ export interface CatalogApiCollaborators {
   readonly servers?: Agent;
   /** Whether that is so now. @default always */
   readonly asksServers?: () => boolean;
-  /** The same, only for requests to other datacenters: a client agent does not know their servers. */
+  /** What an agent with `servers` may answer from `view` after all. @default nothing */
+  readonly permits?: Permits | undefined;
+  /** The same as `servers`, only for requests to other datacenters: a client agent does not know their servers. */
   readonly gateway?: Agent;
 }

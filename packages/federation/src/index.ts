@@ -3,6 +3,7 @@
  * @packageDocumentation
  */
 export { passedBy, RequestRelay } from './relay/request-relay';
+export type { KeptAnswer, OutageCopy } from './relay/outage-copy';
 export { RelayChoice, type Passing, type RelayOptions, type Relays } from './relay/relay-choice';
 export { clientAddress, relayedSender } from './relay/origin';
 export { withWanAddresses } from './relay/wan-addresses';

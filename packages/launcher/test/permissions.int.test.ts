@@ -10,6 +10,7 @@ import { NODE, PARTS, populate, type Population } from './permission-samples';
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const prometheus = createServer((_, response) => response.end('{}'));
 let agent: TestAgent;
+let client: TestAgent;
 let population: Population;
 
 interface Answer {
@@ -17,8 +18,8 @@ interface Answer {
   readonly text: string;
 }
 
-async function send(token: string, method: string, path: string, body?: unknown): Promise<Answer> {
-  const response = await fetch(`http://127.0.0.1:${agent.agent.listening().http}${path}`, {
+async function send(token: string, method: string, path: string, body?: unknown, to = agent): Promise<Answer> {
+  const response = await fetch(`http://127.0.0.1:${to.agent.listening().http}${path}`, {
     ...{ method, headers: { 'X-Consul-Token': token }, body: JSON.stringify(body) },
   });
   const isEndless = response.ok && /monitor|stream/.test(path);
@@ -45,6 +46,14 @@ beforeAll(async () => {
   await eventually('the agent is in the catalog', () =>
     write('PUT', `/v1/catalog/node/${NODE}`, { Weight: 1 }).then(() => true),
   );
+  client = new TestAgent(
+    `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" } }`,
+    ...['-dev', '-server=false', '-node=client', `-retry-join=127.0.0.1:${agent.agent.listening().serfLan}`],
+  );
+  await client.agent.start();
+  await eventually('the client agent is in the catalog', async () =>
+    (await send(ROOT, 'GET', '/v1/health/node/client', undefined, client)).text.includes('serfHealth'),
+  );
   population = await populate(write, `127.0.0.1:${agent.agent.listening().serfLan}`);
   await agent.agent.reload();
   await eventually('its services are, too', async () =>
@@ -52,6 +61,7 @@ beforeAll(async () => {
   );
 });
 afterAll(async () => {
+  await client.stop();
   await agent.stop();
   prometheus.close();
 });
@@ -81,12 +91,12 @@ async function tokenWith(needs: readonly Need[]): Promise<string> {
   return tokens.get(Rules)!;
 }
 
-function ask(name: OperationName, token: string): Promise<Answer> {
+function ask(name: OperationName, token: string, to = agent): Promise<Answer> {
   const [method, pattern] = name.split(' ') as [string, string];
   const own = Object.entries(population.named).find(([beginning]) => pattern.startsWith(beginning))?.[1];
   const path = pattern.replace(/\{(\w+)\}/g, (_, part: string) => PARTS[part] ?? own ?? 'web');
   const { query = '', body = method === 'GET' ? undefined : {} } = population.samples[name] ?? {};
-  return send(token, method, `${path}?${query}`, body);
+  return send(token, method, `${path}?${query}`, body, to);
 }
 
 /** Each with one permission less, or with the right to read in the place of that to write. */
@@ -116,6 +126,19 @@ const operations = (Object.entries(httpApi) as [OperationName, Operation][])
 
 /** Without numbers, some of which are times, and without the names of authors, which need `acl:read`. */
 const content = ({ text }: Answer): string => text.replaceAll('Initial Management Token', '').replace(/[\d.]+/g, '');
+
+/** A client agent answers these itself, or has a server answer them. */
+const throughClients = operations.filter(([name]) =>
+  /^GET \/v1\/(kv|health|catalog|session)\/|^PUT \/v1\/kv\//.test(name),
+);
+
+test.each(throughClients)('%s gives the same through a client agent, with %j and with less', async (name, needs) => {
+  for (const given of [needs, ...weakened(needs)]) {
+    const token = await tokenWith(given);
+    const [there, here] = [await ask(name, token), await ask(name, token, client)];
+    expect([here.status, content(here)]).toEqual([there.status, content(there)]);
+  }
+});
 
 test.each(operations)('%s needs %j', async (name, needs) => {
   const withLess: Answer[] = [];

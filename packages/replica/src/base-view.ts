@@ -24,6 +24,9 @@ export abstract class BaseView implements FeedView {
   private disconnectedSinceMs: number | undefined;
   /** When the server last heard from a leader, on the monotonic clock of this process. */
   private confirmedMs = -Infinity;
+  /** The history of the visible rows, within which another server can resume them. */
+  protected shownHistory: string | undefined;
+  private streamHistory: string | undefined;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -112,14 +115,18 @@ export abstract class BaseView implements FeedView {
     if (this.disconnectedSinceMs !== undefined) this.metrics.connected.set(1);
     this.disconnectedSinceMs = undefined;
     if (event.kind !== 'progress') return;
-    const isShown = this.revision >= event.revision;
-    if (isShown) this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
+    this.streamHistory = event.history ?? this.streamHistory;
+    if (this.revision === event.revision && this.replica.isComplete) {
+      this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
+      this.shownHistory = this.streamHistory;
+    }
     this.progress();
   }
 
   protected lose(): void {
     this.disconnectedSinceMs ??= this.collaborators.clock.monotonicMs();
     this.confirmedMs = -Infinity;
+    this.streamHistory = undefined;
     this.metrics.connected.set(0);
     this.replica.abandonPending();
   }

@@ -1,6 +1,7 @@
 import type { Clock, Logger, Metrics, Random, Readiness, Startable } from '@tribune/platform';
 import type { StateApi, Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import type { Permits, TokenOptions } from './tokens/token-topics';
 
 export interface ReplicaOptions {
   /** `all`: everything (servers and separate processes). `on-demand`: topics that are read (client agents). */
@@ -11,6 +12,8 @@ export interface ReplicaOptions {
   readonly topicsMax?: number;
   /** Maximum time to wait for the rows of a new topic. @default 10000 */
   readonly requireTimeoutMs?: number;
+  /** With `on-demand`: the view also follows the tokens of clients. @default it does not */
+  readonly tokens?: TokenOptions | undefined;
 }
 
 export interface ReplicaCollaborators {
@@ -23,6 +26,8 @@ export interface ReplicaCollaborators {
 
 /** A view that is kept current by a feed. It keeps its rows while no server can be reached. */
 export interface FeedView extends View, Startable {
+  /** Only with the option `tokens`. */
+  readonly permits?: Permits | undefined;
   /** Subscribes to these topics; undefined when their rows are here. Only {@link View.withTopics} keeps them. */
   require(topics: readonly Topic[]): Promise<void> | undefined;
   readiness(): Readiness;

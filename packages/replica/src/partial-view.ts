@@ -1,8 +1,9 @@
 import type { Timer } from '@tribune/platform';
-import type { FeedRequest, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
 import { Replica, type WatchKey } from '@tribune/state-store';
 import { BaseView } from './base-view';
 import type { ReplicaCollaborators, ReplicaOptions } from './feed-view';
+import { TokenTopics } from './tokens/token-topics';
 import { TopicLeases, type Lease } from './topic-leases';
 
 /** Exceeded while all topics are in use: each belongs to a request, and requests are limited. */
@@ -11,6 +12,7 @@ const TOPICS_MAX = 8_192;
 /** A replica of the topics that are read. */
 export class PartialView extends BaseView {
   readonly isPartial = true;
+  readonly permits: TokenTopics | undefined;
   private readonly leases: TopicLeases;
   private readonly idleMs: number;
   private awaited = 0;
@@ -24,6 +26,15 @@ export class PartialView extends BaseView {
       taken: (lease) => this.take(lease),
       dropped: (lease) => this.drop(lease),
     });
+    this.permits =
+      options.tokens &&
+      new TokenTopics(options.tokens, {
+        replica: this.replica,
+        clock: collaborators.clock,
+        send: (request) => this.reader.send(request),
+        subscription: (id, topic) => this.subscription({ id, topic }),
+        disconnectedMs: () => this.disconnectedMs,
+      });
   }
 
   override require(topics: readonly Topic[]): Promise<void> | undefined {
@@ -85,25 +96,43 @@ export class PartialView extends BaseView {
     return true;
   }
 
-  private subscription({ id, topic }: Lease): FeedRequest {
-    return { kind: 'subscribe', id, topic, fromRevision: this.replica.resumeFrom(id) };
+  protected override receive(event: FeedEvent): void {
+    this.permits?.receive(event);
+    super.receive(event);
+    if (event.kind === 'progress') this.permits?.shown();
+  }
+
+  protected override lose(): void {
+    super.lose();
+    this.permits?.lost();
+  }
+
+  private subscription({ id, topic }: Pick<Lease, 'id' | 'topic'>): FeedRequest & { kind: 'subscribe' } {
+    const history = this.replica.isReady(id) ? this.shownHistory : undefined;
+    return { kind: 'subscribe', id, topic, fromRevision: this.replica.resumeFrom(id), ...(history && { history }) };
   }
 
   private take(lease: Lease): void {
     this.replica.subscribe(lease.id, lease.topic);
     this.reader.send(this.subscription(lease));
-    this.metrics.topics.set(this.leases.size);
+    this.countTopics();
   }
 
   private drop({ id }: Lease): void {
     this.replica.unsubscribe(id);
     this.reader.send({ kind: 'unsubscribe', id });
-    this.metrics.topics.set(this.leases.size);
+    this.countTopics();
+  }
+
+  private countTopics(): void {
+    this.metrics.topics.set(this.leases.size + (this.permits?.size ?? 0));
   }
 
   private scheduleSweep(): Timer {
     return this.collaborators.clock.setTimer(this.idleMs / 4, () => {
       this.leases.dropIdle();
+      this.permits?.dropIdle(this.idleMs / 4);
+      this.countTopics();
       this.sweep = this.scheduleSweep();
     });
   }

@@ -104,7 +104,7 @@ export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
 export type { ChangeListener, Indexed, View, WatchKey } from './view/view';
 export { Replica } from './view/replica';
-export { topicKey } from './view/topics';
+export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';
 export { topicSnapshot } from './view/topic-snapshot';
 export { isReadOnlyTxn, readTxn } from './commands/txn';

@@ -13,6 +13,8 @@ const SETS_MAX = 2_048;
 /** What the tokens with the same policies, roles and identities have in common. */
 export interface Rules {
   readonly authorizer: Authorizer;
+  /** What the authorizer is made of; absent for the tokens of servers. */
+  readonly source?: { readonly policies: readonly Policy[]; readonly options: AuthorizerOptions };
   /** False once one of the policies or roles has changed. */
   isCurrent: boolean;
   readonly dependsOn: ReadonlySet<string>;
@@ -38,6 +40,7 @@ export class SharedRules {
     const { policies, dependsOn } = policySet(tables, privileges, this.datacenter);
     const rules = {
       authorizer: this.authorizer(policies),
+      source: { policies, options: this.options },
       isCurrent: true,
       dependsOn,
       changedAt: lastChange(tables, dependsOn),

@@ -9,6 +9,7 @@ import { authMethodNamed } from '../objects/auth-methods';
 import { secretName } from '../objects/hash';
 import { expiryMs, tokenOf, type Token } from '../objects/objects';
 import { serverSecret } from '../objects/server-token';
+import { encodeTerms } from './grant-terms';
 import { entryKey } from './policy-set';
 import { SharedRules, type Rules } from './shared-rules';
 
@@ -88,6 +89,11 @@ class TokenGrant implements Grant {
 
   use(): void {
     this.isUsed = true;
+  }
+
+  terms(): string | undefined {
+    const { source } = this.rules;
+    return source && encodeTerms({ ...source, accessor: this.accessor, expiresMs: this.expiresMs });
   }
 
   get lacksPlace(): boolean {

@@ -38,6 +38,11 @@ export class Caller implements Requester {
     return new Caller(token, this.access, this.origin);
   }
 
+  /** The token has been resolved in another way. */
+  assume(grant: Grant): void {
+    this.granted = grant;
+  }
+
   /** Resolves the token anew, because it has changed during a request. */
   renew(): void {
     this.granted = undefined;

@@ -14,10 +14,13 @@ import { enterpriseRefusal } from './enterprise';
 import type { Caller } from './caller';
 import { httpErrorOf } from './http-error';
 import { acceptsGzip } from './gzip';
-import { cleanPath, escapeHtml, escapeNonAscii, isPrintable } from './path';
+import type { OutageCache } from './outage-cache';
+import { cleanPath, isPrintable } from './path';
 import { empty, ParkedReply, text, type Answering, type Reply } from './reply';
 import type { RequestMetrics } from './request-metrics';
+import { redirect, splitTarget } from './request-target';
 import type { Endpoint, Match, Router } from './router';
+import type { StandIn } from './stand-in';
 import { writeReply, type WriteStyle } from './writer';
 
 export interface DispatcherOptions extends RelayOptions {
@@ -46,6 +49,9 @@ export interface DispatcherCollaborators extends Relays {
   /** Waits for a token that is unknown here and may be found elsewhere. Never rejects. */
   readonly findToken?: (caller: Caller) => Promise<void> | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
+  /** On a client agent with access control. */
+  readonly standIn?: StandIn;
+  readonly outageCache?: OutageCache;
   /** The web UI. @default there is none */
   readonly site?: Site;
 }
@@ -204,21 +210,23 @@ export class Dispatcher {
 
   /** Has the endpoint answer, or another agent. */
   private handle(exchange: Exchange, call: Call): void {
-    const { request, response } = exchange;
-    const fail = (error: unknown): void =>
-      this.guarded(request, response, () => this.answer(exchange, this.errorReply(error, call)));
+    const fail = (error: unknown): void => this.refuse(exchange, call, error);
     try {
-      const relay = this.relays.of(call.reach, call.query, request);
-      if (relay) return this.pass(exchange, call, relay, fail);
+      const relay = this.relays.of(call.reach, call.query, exchange.request);
+      if (relay && !this.collaborators.standIn?.accepts(call)) return this.pass(exchange, call, relay);
       const reply = exchange.endpoint.handler(call.method)!(call);
-      if (reply instanceof Promise) reply.then((answering) => this.settle(exchange, answering)).catch(fail);
-      else this.settle(exchange, reply);
+      if (reply instanceof Promise) reply.then((answering) => this.settle(exchange, call, answering)).catch(fail);
+      else this.settle(exchange, call, reply);
     } catch (error) {
       fail(error);
     }
   }
 
-  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing, failed: (error: unknown) => void) {
+  private refuse(exchange: Exchange, call: Call, error: unknown): void {
+    this.guarded(exchange.request, exchange.response, () => this.answer(exchange, this.errorReply(error, call)));
+  }
+
+  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
     const { request, response, endpoint, layout, end } = exchange;
     to.pass({
       request,
@@ -230,15 +238,23 @@ export class Dispatcher {
         this.metrics.answered(endpoint.pattern, call.method, status, undefined);
         end?.(String(status));
       },
-      failed,
+      failed: (error) => this.refuse(exchange, call, error),
+      copy: this.collaborators.outageCache?.copyFor(call),
       ...(translates && { rewrite: (body) => encodeJson(withWanAddresses(JSON.parse(body)), layout) }),
     });
   }
 
-  private settle(exchange: Exchange, reply: Answering): void {
-    if (!(reply instanceof ParkedReply)) return this.answer(exchange, reply);
+  private settle(exchange: Exchange, call: Call, reply: Answering): void {
     const { request, response } = exchange;
-    reply.subscribe((final) => this.guarded(request, response, () => this.answer(exchange, final)));
+    if (reply instanceof ParkedReply)
+      return reply.subscribe((final) => this.guarded(request, response, () => this.settle(exchange, call, final)));
+    if (reply.serverTarget === undefined || call.isOver) return this.answer(exchange, reply);
+    request.url = reply.serverTarget;
+    try {
+      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!);
+    } catch (error) {
+      this.refuse(exchange, call, error);
+    }
   }
 
   /** Checks that Consul makes before it calls an endpoint. */
@@ -359,30 +375,6 @@ function unknownPath(path: string): string {
   return path.includes('/v1/')
     ? 'Invalid URL path: not a recognized HTTP API endpoint\n'
     : "Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n";
-}
-
-const NON_ASCII = /[\x80-\xff]/;
-
-/** Path and query of a request target. As in Go, unescaped bytes above ASCII are UTF-8. */
-function splitTarget(url: string): { readonly path: string; readonly query: string } {
-  let target = NON_ASCII.test(url) ? Buffer.from(url, 'latin1').toString('utf8') : url;
-  if (!target.startsWith('/')) target = target.replace(/^[a-z][a-z0-9+.-]*:\/\/[^/?#]*/i, '');
-  const fragment = target.indexOf('#');
-  if (fragment >= 0) target = target.slice(0, fragment);
-  const mark = target.indexOf('?');
-  const path = mark < 0 ? target : target.slice(0, mark);
-  return { path: path === '' ? '/' : path, query: mark < 0 ? '' : target.slice(mark + 1) };
-}
-
-/** 307: the client must repeat the request with the same method. */
-function redirect(request: IncomingMessage, escapedPath: string, rawQuery: string): Reply {
-  const location = escapeNonAscii(rawQuery === '' ? escapedPath : `${escapedPath}?${rawQuery}`);
-  if (request.method !== 'GET' && request.method !== 'HEAD') return empty(307, ['Location', location]);
-  return {
-    status: 307,
-    headers: ['Content-Type', 'text/html; charset=utf-8', 'Location', location],
-    body: { kind: 'bytes', bytes: `<a href="${escapeHtml(location)}">Temporary Redirect</a>.\n\n` },
-  };
 }
 
 /** Node uses the first one and ignores the others. */

@@ -7,6 +7,8 @@ export interface Reply {
   /** Names, in Go's canonical spelling, and values alternate. */
   readonly headers: readonly string[];
   readonly body: ReplyBody;
+  /** A server must answer instead, and gets this request target. See {@link askServers}. */
+  readonly serverTarget?: string;
 }
 
 /**
@@ -57,6 +59,9 @@ const JSON_TYPE: readonly string[] = ['Content-Type', 'application/json'];
 const EMPTY_TYPE: readonly string[] = ['Content-Type', 'application/json; charset=utf-8'];
 const TEXT_TYPE: readonly string[] = ['Content-Type', 'text/plain; charset=utf-8'];
 const NONE = { kind: 'none' } as const;
+
+/** For a client agent that finds that it cannot give the servers' response. */
+export const askServers = (serverTarget: string): Reply => ({ status: 500, headers: [], body: NONE, serverTarget });
 
 export function json(value: unknown, headers: readonly string[] = [], status = 200): Reply {
   const type = status === 409 ? EMPTY_TYPE : JSON_TYPE;

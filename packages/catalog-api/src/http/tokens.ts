@@ -5,6 +5,7 @@ export const STATE = Symbol('StateApi');
 export const JOURNAL = Symbol('JournalApi');
 export const AUTHORITY = Symbol('AuthorityApi');
 export const VIEW = Symbol('View');
+export const PERMITS = Symbol('Permits');
 export const MEMBERSHIP = Symbol('MembershipApi');
 export const AGENT = Symbol('AgentApi');
 export const LOG_SOURCE = Symbol('LogSource');

@@ -12,6 +12,8 @@ export interface KeyWatcher {
   readonly address: string;
   /** The text that people have given its token; '' without one. */
   readonly description: string;
+  /** A client agent does not know the description, and names the token instead. */
+  readonly accessor?: string | undefined;
 }
 
 /** Clients that look the same are one row. */
@@ -73,7 +75,7 @@ class Group {
   private readonly counted = new Map<string, Counted>();
 
   add(watcher: KeyWatcher): string {
-    const id = `${watcher.node}\n${watcher.address}\n${watcher.description}`;
+    const id = `${watcher.node}\n${watcher.address}\n${watcher.accessor ?? watcher.description}`;
     const known = this.counted.get(id);
     if (known) known.count++;
     else this.counted.set(id, { watcher, count: 1 });

@@ -6,7 +6,8 @@ import { localityText, type Locality } from '@tribune/model';
 import type { Sender } from '@tribune/protocol';
 import { askServer, type Question } from './ask-server';
 import { senderHeaders } from './origin';
-import { bodyOf, SharedQuestions, type SharedAnswer } from './shared-questions';
+import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
+import { bodyOf, SharedQuestions } from './shared-questions';
 
 export interface RelayedRequest {
   readonly request: IncomingMessage;
@@ -22,6 +23,8 @@ export interface RelayedRequest {
   readonly failed: (error: HttpError) => void;
   /** Changes the JSON of a successful answer. @default the answer is passed on as it is */
   readonly rewrite?: (body: string) => string;
+  /** @default a failure of the servers is passed on */
+  readonly copy?: OutageCopy | undefined;
 }
 
 export interface RequestRelayOptions {
@@ -78,6 +81,20 @@ export class RequestRelay {
   }
 
   pass(relayed: RelayedRequest): void {
+    const { copy, failed } = relayed;
+    if (!copy) return this.send(relayed);
+    if (copy.isPreferred && this.giveCopy(relayed)) return;
+    this.send({ ...relayed, failed: (error) => (this.giveCopy(relayed) ? undefined : failed(error)) });
+  }
+
+  /** False if there is none. */
+  private giveCopy(relayed: RelayedRequest): boolean {
+    const answer = recalled(relayed.copy);
+    if (answer && !relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
+    return answer !== undefined;
+  }
+
+  private send(relayed: RelayedRequest): void {
     const { request, response, failed } = relayed;
     if (request.headers.expect !== undefined) response.writeContinue();
     const question = this.questionOf(relayed);
@@ -126,7 +143,7 @@ export class RequestRelay {
     const cancel = askServer(this.options.agent, question, {
       answered: (answer) => {
         if (rewrite) return void this.rewritten(relayed, answer);
-        const isShort = Number(answer.headers['content-length']) <= SHORT_BYTES_MAX;
+        const isShort = Number(answer.headers['content-length']) <= (relayed.copy ? COPIED_BYTES_MAX : SHORT_BYTES_MAX);
         if (isShort && question.method !== 'HEAD') return this.whole(relayed, question, answer, isRepeated);
         sending(relayed, () => this.stream(relayed, answer));
       },
@@ -156,11 +173,14 @@ export class RequestRelay {
   }
 
   /** Sends an answer that has arrived completely. */
-  private give(relayed: RelayedRequest, answer: SharedAnswer): void {
+  private give(relayed: RelayedRequest, answer: KeptAnswer): void {
+    const { statusCode = 500, statusMessage, rawHeaders } = answer.head;
+    if (statusCode >= 500 && this.giveCopy(relayed)) return;
+    if (statusCode === 200) relayed.copy?.keep({ head: { statusCode, statusMessage, rawHeaders }, body: answer.body });
     if (!relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
   }
 
-  private giveWhole({ response, answered, rewrite }: RelayedRequest, { head, body }: SharedAnswer): void {
+  private giveWhole({ response, answered, rewrite }: RelayedRequest, { head, body }: KeptAnswer): void {
     const { statusCode = 500 } = head;
     const isRewritten = rewrite !== undefined && statusCode === 200;
     const bytes = isRewritten ? Buffer.from(rewrite(body.toString())) : body;
@@ -190,7 +210,7 @@ export class RequestRelay {
     answer.on('error', () => undefined);
   }
 
-  private writeHead(response: ServerResponse, from: IncomingMessage, headers: readonly string[]): void {
+  private writeHead(response: ServerResponse, from: KeptAnswer['head'], headers: readonly string[]): void {
     response.statusMessage = from.statusMessage ?? '';
     response.writeHead(from.statusCode ?? 500, [...headers.map(headerText), ...this.options.responseHeaders]);
   }

@@ -16,6 +16,7 @@ import type {
   RelayOptions,
   StateApi,
 } from '@tribune/protocol';
+import type { Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
@@ -99,6 +100,8 @@ export interface ClientPlane extends DataPlane {
   readonly publicApi?: PublicClient;
   /** Whether they do so now. @default always */
   readonly asksServers?: () => boolean;
+  /** What this agent may answer in their place. */
+  readonly permits?: Permits | undefined;
   readonly remote?: RemoteCatalogs;
   /** The way to the servers of other datacenters. @default their addresses */
   readonly gateways?: GatewayRoutes | undefined;

@@ -8,10 +8,11 @@ import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
 import type { StatePiece } from './piece';
+import { withRecentStatus } from './recent-status';
 
 /**
  * The state on a client agent: it writes to the servers that gossip shows, and keeps copies only of what is read here. With access control,
- * servers answer its clients, and the copies are for its own work. Each process has a link of its own.
+ * the copies are of what the tokens of its clients may read, and servers answer the rest. Each process has a link of its own.
  */
 export function serverLink(input: CompositionInput, membership: MembershipApi): StatePiece {
   const { config, ports, security, tokens } = input;
@@ -22,7 +23,12 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const authority = connectAuthority(toServers);
   const { answers, close } = serverAnswers(input, servers, security.internalRpc);
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
-  const view = createReplica({ topics: 'on-demand' }, { ...ports, state: feed });
+  const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
+  const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };
+  const view = createReplica(
+    { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined },
+    { ...ports, state: feed },
+  );
   const link: Startable = {
     async start() {
       servers.start();
@@ -36,7 +42,10 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
   const channel = new ServersChannel({ servers: () => servers.addresses(), security: security.internalRpc });
   const discovery = { client: () => channel.client() };
-  const forUsers = failWithoutServers(data, () => servers.addresses().length > 0);
+  const forUsers = failWithoutServers(
+    isEnabled ? { ...data, state: withRecentStatus(state, ports.clock) } : data,
+    () => servers.addresses().length > 0,
+  );
   return {
     components: [
       new InlineComponent(
@@ -46,7 +55,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       ),
     ],
     data,
-    clients: { ...forUsers, ...answers, discovery },
+    clients: { ...forUsers, ...answers, permits: view.permits, discovery },
     followAnswers: (again) => servers.followAccessControl(again),
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {

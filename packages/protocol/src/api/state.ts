@@ -4,7 +4,7 @@
  */
 
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
-import type { Origin } from './origin';
+import type { Origin, Sender } from './origin';
 
 /** Bytes of one command. */
 export const COMMAND_BYTES_MAX = 1.5 * 1024 * 1024;
@@ -47,9 +47,21 @@ export type Topic =
 export type FeedRequest =
   /**
    * `fromRevision` is the last revision that the subscriber has, or 0. A subscription to `all` continues with the next deltas if the
-   * server still has them; others get a snapshot that is not older.
+   * server still has them. Others are resumed if they have not changed, or get a snapshot that is not older.
    */
-  | { readonly kind: 'subscribe'; readonly id: number; readonly topic: Topic; readonly fromRevision: number }
+  | {
+      readonly kind: 'subscribe';
+      readonly id: number;
+      readonly topic: Topic;
+      readonly fromRevision: number;
+      /** The history of the rows that the subscriber has. Without it nothing is resumed. */
+      readonly history?: string;
+      /** The subscription is for this token, and is refused unless the token may read all rows of the topic. */
+      readonly tokenId?: number;
+    }
+  /** Follows the token of a client. Older servers end the stream, so it may be sent only after a `defaultPolicy`. */
+  | ({ readonly kind: 'token'; readonly id: number; readonly secret: string } & Sender)
+  /** Ends a subscription, or a token with its subscriptions. */
   | { readonly kind: 'unsubscribe'; readonly id: number }
   /**
    * Send `progress` as soon as `revision` is reached. A stream that subscribes to `all` gets progress with every batch;
@@ -72,12 +84,22 @@ export type FeedEvent =
       readonly last: boolean;
     }
   | { readonly kind: 'deltas'; readonly id: number; readonly revision: number; readonly rows: Uint8Array }
+  /** The subscriber's rows of this subscription are still current. */
+  | { readonly kind: 'resumed'; readonly id: number }
+  /** The token exists. `terms` are its permissions, which never change: the server refuses the token instead. */
+  | { readonly kind: 'granted'; readonly id: number; readonly terms: string }
+  /** The subscription has ended, or the token with its subscriptions. It arrives before the progress of the revision that caused it. */
+  | { readonly kind: 'refused'; readonly id: number }
   /** Everything up to `revision` has been sent, on every subscription of the stream whose snapshot is complete. */
   | {
       readonly kind: 'progress';
       readonly revision: number;
       /** The server's {@link LeaderStatus.lastContactMs}. Older servers do not send it. */
       readonly lastContactMs?: number;
+      /** Identifies the cluster, its last restore and the permissions of the stream. It is sent when it changes. */
+      readonly history?: string;
+      /** Is in the first progress of a server that follows the tokens of clients. */
+      readonly defaultPolicy?: string;
     };
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {

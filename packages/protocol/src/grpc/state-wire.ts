@@ -104,7 +104,9 @@ function topicFromWire(wire: Received<StateProto['Topic']> | null): Topic {
 export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRequest']> {
   if (request.kind === 'unsubscribe') return { unsubscribe: { id: request.id } };
   if (request.kind === 'await') return { awaitRevision: { revision: request.revision } };
-  return { subscribe: { id: request.id, topic: topicToWire(request.topic), fromRevision: request.fromRevision } };
+  if (request.kind === 'token') return { followToken: request };
+  const { id, topic, fromRevision, history = '', tokenId = 0 } = request;
+  return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId } };
 }
 
 export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): FeedRequest {
@@ -112,10 +114,21 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
   if (wire.awaitRevision) {
     return { kind: 'await', revision: indexFromWire(String(wire.awaitRevision.revision), 'await_revision.revision') };
   }
+  if (wire.followToken) {
+    const { id, secret, node, address } = wire.followToken;
+    return { kind: 'token', id, secret, node, address };
+  }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
-  const { id, topic, fromRevision } = wire.subscribe;
+  const { id, topic, fromRevision, history, tokenId } = wire.subscribe;
   const from = indexFromWire(String(fromRevision), 'subscribe.from_revision');
-  return { kind: 'subscribe', id, topic: topicFromWire(topic), fromRevision: from };
+  return {
+    kind: 'subscribe',
+    id,
+    topic: topicFromWire(topic),
+    fromRevision: from,
+    ...(history && { history }),
+    ...(tokenId && { tokenId }),
+  };
 }
 
 /** A progress event also tells how long ago the server heard from a leader. */
@@ -125,8 +138,18 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
       return { snapshot: { ...event, checksum: snapshotChecksum(event) } };
     case 'deltas':
       return { deltas: event };
-    case 'progress':
-      return { progress: { revision: event.revision, lastContactMs: lastContactMs && contactToWire(lastContactMs) } };
+    case 'resumed':
+      return { resumed: event };
+    case 'granted':
+      return { granted: event };
+    case 'refused':
+      return { refused: event };
+    case 'progress': {
+      const { revision, history = '', defaultPolicy = '' } = event;
+      return {
+        progress: { revision, history, defaultPolicy, lastContactMs: lastContactMs && contactToWire(lastContactMs) },
+      };
+    }
   }
 }
 
@@ -136,11 +159,19 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    const { lastContactMs } = wire.progress;
+    const { lastContactMs, history, defaultPolicy } = wire.progress;
     const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
-    if (lastContactMs === undefined) return { kind: 'progress', revision };
-    return { kind: 'progress', revision, lastContactMs: contactFromWire(lastContactMs) };
+    return {
+      kind: 'progress',
+      revision,
+      lastContactMs: lastContactMs && contactFromWire(lastContactMs),
+      history: history || undefined,
+      defaultPolicy: defaultPolicy || undefined,
+    };
   }
+  if (wire.resumed) return { kind: 'resumed', id: wire.resumed.id };
+  if (wire.granted) return { kind: 'granted', id: wire.granted.id, terms: wire.granted.terms };
+  if (wire.refused) return { kind: 'refused', id: wire.refused.id };
   if (!wire.snapshot) throw invalid('event', 'is of an unknown kind');
   const { id, rows, first, last, checksum } = wire.snapshot;
   if (checksum !== undefined && checksum !== snapshotChecksum(wire.snapshot))

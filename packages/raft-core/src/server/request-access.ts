@@ -9,6 +9,7 @@ import {
 } from '@tribune/acl';
 import { permissionDenied, type ProposeResult } from '@tribune/protocol';
 import { decodeCommand, encodeOutcome, type Command, type Outcome, type View } from '@tribune/state-store';
+import type { TokenSource } from './feed/client-tokens';
 import { FeedVisibility } from './feed/feed-visibility';
 
 /**
@@ -82,6 +83,13 @@ export class RequestAccess {
     } catch (error) {
       return sentenceOf(error);
     }
+  }
+
+  /** Undefined without access control. */
+  tokenSource(countsReads: () => boolean): TokenSource | undefined {
+    const { control, view } = this;
+    if (!control.isEnabled) return undefined;
+    return { defaultPolicy: control.defaultPolicy, view, countsReads, grantOf: (secret) => this.grantOf(secret) };
   }
 
   /** Undefined: everything. */

@@ -28,6 +28,10 @@ export class RequestLimits {
     this.buckets = { read: bucket(options.readRate), write: bucket(options.writeRate) };
   }
 
+  get hasReadRate(): boolean {
+    return this.buckets.read !== undefined;
+  }
+
   /** Whether a request must be refused. */
   refuses(kind: 'read' | 'write'): boolean {
     if (this.buckets[kind]?.take() ?? true) return false;

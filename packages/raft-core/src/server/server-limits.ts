@@ -50,6 +50,10 @@ export class ServerLimits {
     this.ofAll = requestLimitsOf(options, this.collaborators);
   }
 
+  get countsReads(): boolean {
+    return this.ofClients.isOn || this.ofAll?.hasReadRate === true;
+  }
+
   refusesRead(): boolean {
     return this.ofAll?.refuses('read') ?? false;
   }

@@ -96,7 +96,12 @@ export class StateBinding implements StateApi {
   }
 
   feed(signal: AbortSignal, token = ''): ReturnType<StateApi['feed']> {
-    return this.parts.feed.open(signal, this.parts.access.visibilityOf(token));
+    const { feed, access, limits } = this.parts;
+    return feed.open(
+      signal,
+      access.visibilityOf(token),
+      access.tokenSource(() => limits.countsReads),
+    );
   }
 
   /** Needed for every stale read, so it is cached for a short time. */

@@ -25,8 +25,8 @@ class FeedProbe {
       const { value, done } = await this.iterator.next();
       if (done) throw new Error('the feed ended');
       this.events.push(value);
-      if (value.kind !== 'progress') keys.push(...kvKeys(value.rows));
-      else if (value.revision >= revision) return keys;
+      if ('rows' in value) keys.push(...kvKeys(value.rows));
+      else if (value.kind === 'progress' && value.revision >= revision) return keys;
     }
   }
 
@@ -116,7 +116,7 @@ export function stateApiCompliance(
         expect(probe.events[0]).toMatchObject({ kind: 'snapshot', id: 1, first: true });
         const revisions = await Promise.all(['b', 'c', 'd'].map((key) => applied(state, key)));
         expect(await probe.upTo(Math.max(...revisions))).toEqual(['b', 'c', 'd']);
-        const seen = probe.events.map(({ revision }) => revision);
+        const seen = probe.events.flatMap((event) => ('revision' in event ? event.revision : []));
         expect(seen).toEqual([...seen].sort((a, b) => a - b));
       });
 

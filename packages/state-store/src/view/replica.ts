@@ -80,6 +80,13 @@ export class Replica {
     return this.subscriptions.get(id)?.isShown === true;
   }
 
+  /** No visible topic waits for its rows from a new stream. */
+  get isComplete(): boolean {
+    for (const { isShown, stage } of this.subscriptions.values())
+      if (isShown && (stage === 'waiting' || stage === 'filling')) return false;
+    return true;
+  }
+
   /**
    * The position for the next stream: the visible revision. Topics get a snapshot that is not older; 0 means any
    * snapshot.
@@ -89,8 +96,8 @@ export class Replica {
   }
 
   /**
-   * The stream was interrupted: changes that are not visible yet are dropped and will be sent again. Only `all` can be
-   * continued.
+   * The stream was interrupted: changes that are not visible yet are dropped and will be sent again. Other topics than `all`
+   * wait for a snapshot, or for the news that they are resumed.
    */
   abandonPending(): void {
     this.goesBack = false;
@@ -105,7 +112,8 @@ export class Replica {
     const subscription = this.subscriptions.get(event.id);
     if (!subscription) return;
     if (event.kind === 'snapshot') this.fill(subscription, event);
-    else this.take(subscription, decodeDeltas(event.rows));
+    else if (event.kind === 'deltas') this.take(subscription, decodeDeltas(event.rows));
+    else if (event.kind === 'resumed' && subscription.isShown) subscription.stage = 'live';
   }
 
   private fill(subscription: Subscription, event: SnapshotEvent): void {
@@ -130,10 +138,9 @@ export class Replica {
   private show(revision: number): void {
     if (revision < this.revision && !this.goesBack) return;
     if (this.scope === 'full') return this.showFull(revision);
-    const subscriptions = [...this.subscriptions.values()];
-    if (subscriptions.some(({ isShown, stage }) => isShown && (stage === 'waiting' || stage === 'filling'))) return;
+    if (!this.isComplete) return;
     const changes: Delta[] = [];
-    for (const subscription of subscriptions) this.showPartial(subscription, changes);
+    for (const subscription of this.subscriptions.values()) this.showPartial(subscription, changes);
     this.goesBack = false;
     this.view.advance(revision, changes);
   }
@@ -141,6 +148,7 @@ export class Replica {
   private showPartial(subscription: Subscription, changes: Delta[]): void {
     const { pending } = subscription;
     if (subscription.stage === 'live') {
+      if (pending.length === 0) return;
       this.coverage.apply(subscription.held, pending, changes);
     } else if (subscription.stage === 'filled') {
       const dropped = subscription.held;

@@ -1,4 +1,4 @@
-import type { HealthCheck, KvEntry, ServiceInstance } from '@tribune/model';
+import { STAGED_KEY, type HealthCheck, type KvEntry, type ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import {
   connectIndexName,
@@ -87,7 +87,7 @@ export function indexNamesOf(topic: Exclude<Topic, { kind: 'all' | 'catalog' }>)
     case 'service':
       return [...SERVICE_INDEXES, serviceIndexName(topic.service), connectIndexName(topic.service)];
     case 'kvPrefix':
-      return ['kv', 'tombstones', RESTORED_INDEX];
+      return ['kv', 'tombstones', entryIndexName(STAGED_KEY), RESTORED_INDEX];
     case 'entries':
       return [entryIndexName(topic.of), RESTORED_INDEX];
   }

@@ -20,8 +20,8 @@ export interface ReadyReply {
   /** Pattern of the route, for metrics. */
   readonly route: string;
   readonly headers: readonly string[];
-  /** What the headers of a stale read report; undefined for reads that ask the leader. */
-  readonly staleness: Freshness | undefined;
+  /** What the headers of a stale read report; `cached` for a cache hit of age 0; undefined for reads that ask the leader. */
+  readonly staleness: Freshness | 'cached' | undefined;
 }
 
 /** An answer that is being computed; further requests share it. */

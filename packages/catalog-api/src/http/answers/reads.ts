@@ -1,75 +1,33 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Grant } from '@tribune/acl';
 import { PeerReads } from '@tribune/federation';
-import { asksForPeer, type KnownReach } from '@tribune/http-api';
+import { asksForPeer } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
-import { HttpError, serverError } from '@tribune/platform/http-error';
-import type { Topic } from '@tribune/protocol';
-import { Fence, LeaderWatch } from '@tribune/replica';
-import { hasStaged, StagedTables, type ReadTables, type View } from '@tribune/state-store';
+import { serverError } from '@tribune/platform/http-error';
+import { Fence, LeaderWatch, type Permits } from '@tribune/replica';
+import { hasStaged, type View } from '@tribune/state-store';
 import { RequestTokens } from '../request-tokens';
 import type { Call } from '../call';
 import { httpErrorOf, noClusterLeader, tooManyQueries } from '../http-error';
-import { json, ParkedReply, text, type Answering, type Reply } from '../reply';
+import { askServers, json, ParkedReply, text, type Answering, type Reply } from '../reply';
 import type { CatalogApiOptions } from '../options';
-import { OPTIONS, RANDOM, VIEW } from '../tokens';
+import { OPTIONS, PERMITS, RANDOM, VIEW } from '../tokens';
 import type { Answer, Freshness } from './answer';
-import type { Question } from './answer-cache';
 import { chain } from '../chain';
 import { GrantedWaits } from './granted-waits';
-import { checkImported, queryOfPeer } from './imported-answers';
+import { checkImported } from './imported-answers';
 import { Parking } from './parking';
-import { HIDDEN_ROWS, isToldOfHidden, queryFor, type Evaluate, type ReadAccess } from './read-access';
-import { readOptions, TRANSPORT_PARAMETERS, type ReadOptions } from './read-options';
+import { readOptions, type ReadOptions } from './read-options';
+import { fail, failureReply, FRESH, handedOver, indexHeaders, queryMetaJson, replyOf } from './read-replies';
+import { grantedRead, keyOf, type GrantedRead, type ReadRequest, type ReadSpec } from './read-request';
 import { freshnessOf, SharedStatus } from './shared-status';
 
-export interface ReadSpec {
-  /** Topics that a partial view must have for this query. */
-  readonly topics: readonly Topic[];
-  readonly access: ReadAccess;
-  /** Runs the query; errors are sent to the client. For a blocking query it can run again after the call has ended. */
-  readonly evaluate: Evaluate;
-  /**
-   * `kv`: bare errors. `session`: errors carry the index headers. `discovery`: also `X-Consul-Effective-Consistency`.
-   * `plain`: only errors carry the index headers.
-   */
-  readonly family: 'kv' | 'session' | 'discovery' | 'plain';
-  /** What the keys begin with that are read: some clients can get other values of them. */
-  readonly keys?: string;
-  /** Supports `?cached`. */
-  readonly cacheable?: boolean;
-  /** Anything else than path and parameters that the answer depends on. */
-  readonly variant?: string;
-  /** As if every request had `?cached`. */
-  readonly alwaysCached?: boolean;
-  /** Consul ignores `?dc` here. */
-  readonly ignoresDatacenter?: boolean;
-}
+export { FRESH, indexHeaders, queryMetaJson, type ReadSpec };
 
 /** The result for {@link Reads.once}. */
 export interface Once {
   readonly index: number;
   readonly value: object;
   readonly headers?: readonly string[];
-}
-
-/** A read that is in progress. */
-interface ReadRequest {
-  readonly call: Call;
-  readonly spec: ReadSpec;
-  readonly options: ReadOptions;
-  /** Of the question, without the token. */
-  readonly key: string;
-  /** `?cached`, and not the first such request. */
-  readonly isHit: boolean;
-}
-
-/** A read whose token is resolved. */
-interface GrantedRead extends ReadRequest {
-  readonly grant: Grant;
-  readonly question: Question;
-  /** Only this client may get the answer: a key has a value for some clients. */
-  readonly isPersonal: boolean;
 }
 
 /** Keys of earlier requests that are stored; the oldest is dropped first. */
@@ -91,7 +49,6 @@ class CachedReads {
   }
 }
 
-export const FRESH: Freshness = { knownLeader: true, lastContactMs: 0 };
 const MAX_WAIT_JITTER_FRACTION = 16;
 /** Few different timeouts: Node has a list of timers for each duration, and thousands of lists are slow. */
 const JITTER_STEPS = 16;
@@ -115,6 +72,7 @@ export class Reads {
     @Inject(RANDOM) private readonly random: Random,
     { access }: RequestTokens,
     private readonly peers?: PeerReads,
+    @Inject(PERMITS) private readonly permits?: Permits | null,
   ) {
     this.granted = new GrantedWaits(view, access);
   }
@@ -161,6 +119,7 @@ export class Reads {
     const isHit =
       spec.cacheable === true && options.cached && this.cached.isHit(call.method === 'GET' ? keyOf(call, {}) : key);
     const request: ReadRequest = { call, spec, options, key, isHit };
+    if (this.permits && call.reach.answeredBy !== 'agent') return this.readInPlaceOfServers(request, this.permits);
     return this.view.withTopics(spec.topics, () =>
       chain(isHit ? FRESH : this.freshness(options), (freshness) =>
         // After the fence: a token that was just created is known.
@@ -170,6 +129,22 @@ export class Reads {
         }),
       ),
     );
+  }
+
+  /** A server refuses the permit for keys with canary values, so the topics that describe those are not needed. */
+  private readInPlaceOfServers(request: ReadRequest, permits: Permits): Answering | Promise<Answering> {
+    const { call, spec, options, isHit } = request;
+    const topics = spec.keys === undefined ? spec.topics : [{ kind: 'kvPrefix', prefix: spec.keys } as const];
+    if (topics.length !== 1) return askServers(call.url);
+    return chain(permits.get(call.caller, topics[0], options.cached), (permit) => {
+      if (!permit) return askServers(call.url);
+      return chain(isHit ? FRESH : this.freshness(options), (freshness) => {
+        // A revocation that was committed before the fence has arrived by now.
+        if (!permit.isCurrent) return askServers(call.url);
+        call.caller.assume(permit);
+        return this.find(grantedRead(request, permit, this.view.tables, permit), freshness);
+      });
+    });
   }
 
   /** Waits until the view is as current as required. Returns how current it is. */
@@ -189,15 +164,19 @@ export class Reads {
     return chain(
       this.parking.answers.obtain(question, mayBlock, () => !call.isOver),
       (answer) => {
+        // The rows may have disappeared during a long query.
+        if (request.permit?.isCurrent === false) return askServers(call.url);
         if (mayBlock && answer.index <= options.index) {
           return this.block(request, answer, freshness);
         }
-        const reply = replyOf(request, answer, freshness);
+        const { disconnectedMs } = this.view;
+        const reply = replyOf(request, answer, freshness, disconnectedMs);
         // The shortcut finds answers by URL alone. A variant depends on more, and the answer to a POST on its body.
         const isOfUrl = call.method === 'GET' && request.spec.variant === undefined && !request.isPersonal;
-        if (isOfUrl && !mayBlock && !options.cached && options.maxStaleMs === Infinity) {
+        const isRepeatable = !options.cached || (request.isHit && disconnectedMs === 0);
+        if (isOfUrl && !mayBlock && isRepeatable && options.maxStaleMs === Infinity) {
           const target = call.caller.scopedTarget(call.url);
-          const staleness = options.consistency === 'stale' ? freshness : undefined;
+          const staleness = request.isHit ? 'cached' : options.consistency === 'stale' ? freshness : undefined;
           const { grant } = request;
           this.parking.answers.alias(target, { answer, grant, route: call.route, headers: reply.headers, staleness });
         }
@@ -207,7 +186,7 @@ export class Reads {
   }
 
   private block(request: GrantedRead, answer: Answer, freshness: Freshness): ParkedReply {
-    const { call, options, question } = request;
+    const { call, options, question, permit } = request;
     if (this.parking.parked >= this.options.limits.blockingQueriesMax) {
       throw tooManyQueries();
     }
@@ -216,6 +195,7 @@ export class Reads {
     const jitter = Math.floor(JITTER_STEPS * this.random.next()) / JITTER_STEPS;
     const jitterMs = (waitMs / MAX_WAIT_JITTER_FRACTION) * jitter;
     const above = options.index;
+    const endMs = permit ? performance.now() + waitMs : 0;
     call.closeRequestBody();
     return new ParkedReply((send) => {
       let failure: Error | undefined;
@@ -225,11 +205,13 @@ export class Reads {
         forget();
         unwatch();
         if (failure) send(failureReply(request, failure));
-        else if (request.grant.isCurrent && !this.isStagedSince(request)) send(replyOf(request, final, freshness));
+        else if (request.grant.isCurrent && !this.isStagedSince(request))
+          send(replyOf(request, final, freshness, this.view.disconnectedMs));
+        else if (permit) send(handedOver(request, endMs - performance.now()));
         else void this.askAgain(request).then(send);
       });
       if (call.isOver) return;
-      forget = this.granted.add(request.grant, release);
+      forget = permit ? permit.hold(release) : this.granted.add(request.grant, release);
       if (options.consistency === 'stale' || options.cached) return;
       unwatch = this.leader.add((error) => {
         failure = error;
@@ -255,115 +237,9 @@ export class Reads {
   }
 }
 
-/** The same object for equal replies, so that the encoded response can be reused. */
-function replyOf(request: GrantedRead, answer: Answer, freshness: Freshness): Reply {
-  const { spec, options } = request;
-  if (options.cached) return newReply(request, answer, freshness);
-  const consistency =
-    (spec.family === 'discovery' ? options.consistency : '') + (tellsFiltered(request, answer) ? '-' : '');
-  const last = answer.replied;
-  if (last?.consistency === consistency && isSame(last.freshness, freshness)) return last.reply;
-  const reply = newReply(request, answer, freshness);
-  answer.replied = { consistency, freshness, reply };
-  return reply;
-}
-
-function isSame(one: Freshness, other: Freshness): boolean {
-  return one.knownLeader === other.knownLeader && one.lastContactMs === other.lastContactMs;
-}
-
-/** As in Consul, not with `?cached`. */
-function tellsFiltered({ grant, options }: GrantedRead, { isFiltered }: Answer): boolean {
-  return isFiltered && !options.cached && isToldOfHidden(grant);
-}
-
-function newReply(request: GrantedRead, answer: Answer, freshness: Freshness): Reply {
-  const { spec, options, isHit } = request;
-  const headers = [...answer.headers, ...(spec.family === 'plain' ? [] : indexHeaders(answer.index, freshness))];
-  if (spec.family === 'discovery') headers.push('X-Consul-Effective-Consistency', options.consistency);
-  if (options.cached && spec.cacheable) headers.push('X-Cache', isHit ? 'HIT' : 'MISS', ...(isHit ? ['Age', '0'] : []));
-  if (tellsFiltered(request, answer)) headers.push(...HIDDEN_ROWS);
-  return {
-    status: answer.status,
-    headers,
-    body: answer.byteLength === 0 ? NO_BODY : { kind: 'shared', bytes: answer },
-  };
-}
-
-function keyOf(call: Call, { variant }: Pick<ReadSpec, 'variant'>): string {
-  const content = call.query.size === 0 ? '' : call.query.canonical(TRANSPORT_PARAMETERS);
-  return `${call.layout[0]}${call.path}?${content}${variant ? `#${variant}` : ''}`;
-}
-
-function grantedRead(request: ReadRequest, grant: Grant, tables: ReadTables): GrantedRead {
-  const { call, spec, key } = request;
-  if (spec.keys !== undefined && hasStaged(tables, spec.keys)) return personalRead(request, grant);
-  const { scope, evaluate } = asksForPeer(call.reach, call.query)
-    ? { scope: '', evaluate: queryOfPeer(call, spec.evaluate, grant) }
-    : queryFor(spec.access, spec.evaluate, grant);
-  const question = { key: scope === '' ? key : `${key}@${scope}`, layout: call.layout, evaluate };
-  // Named one by one: V8 is slow to spread an object and add to it.
-  return { call, spec, options: request.options, key, isHit: request.isHit, grant, question, isPersonal: false };
-}
-
-function personalRead(request: ReadRequest, grant: Grant): GrantedRead {
-  const { call, spec, key } = request;
-  const { node, address } = call.caller.origin;
-  const reader = { node, address, accessor: grant.accessor };
-  const { scope, evaluate } = queryFor(spec.access, spec.evaluate, grant);
-  const question: Question = {
-    key: `${key}@${scope}%${JSON.stringify(reader)}`,
-    layout: call.layout,
-    evaluate: (tables) => evaluate(new StagedTables(tables, reader)),
-  };
-  return { ...request, grant, question, isPersonal: true };
-}
-
 const NOTHING = (): void => undefined;
-const NO_BODY = { kind: 'none' } as const;
 
 /** `dc` must be empty or this datacenter. */
 export function checkDatacenter(dc: string, own: string): void {
   if (dc !== '' && dc !== own) throw serverError('No path to datacenter');
-}
-
-export function indexHeaders(index: number, freshness: Freshness): string[] {
-  return [
-    'X-Consul-Index',
-    String(index),
-    'X-Consul-Knownleader',
-    String(freshness.knownLeader),
-    'X-Consul-Lastcontact',
-    String(freshness.lastContactMs),
-    'X-Consul-Query-Backend',
-    'blocking-query',
-  ];
-}
-
-/** Fields that Consul adds to some bodies. */
-export const queryMetaJson = (index: number, freshness: Freshness, consistency: string): Record<string, unknown> => ({
-  Index: index,
-  LastContact: freshness.lastContactMs,
-  KnownLeader: freshness.knownLeader,
-  ConsistencyLevel: consistency,
-  NotModified: false,
-  Backend: 0,
-  ResultsFilteredByACLs: false,
-});
-
-const NOTHING_KNOWN = indexHeaders(1, { knownLeader: false, lastContactMs: 0 });
-
-function fail(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): never {
-  throw readError(family, thrown, reach) ?? thrown;
-}
-
-function readError(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): HttpError | undefined {
-  const error = httpErrorOf(thrown);
-  if (!error || family === 'kv' || (error.status !== 404 && reach?.refusesWithoutIndex)) return error;
-  return new HttpError(error.status, error.message, { ...error.detail, cause: error.cause, headers: NOTHING_KNOWN });
-}
-
-function failureReply({ call, spec }: ReadRequest, thrown: Error): Reply {
-  const { status, message, detail } = readError(spec.family, thrown, call.reach) ?? serverError(thrown.message);
-  return text(status, message, detail.headers);
 }

@@ -30,8 +30,10 @@ export class SharedStatus {
     return this.pending;
   }
 
-  /** Whether a stale read would report this now. False if that is not known without a round trip. */
-  isStill({ knownLeader, lastContactMs }: Freshness): boolean {
+  /** Whether a stale or cached read would report this now. False if that is not known without a round trip. */
+  isStill(reported: Freshness | 'cached'): boolean {
+    if (reported === 'cached') return this.view.disconnectedMs === 0;
+    const { knownLeader, lastContactMs } = reported;
     const status = this.get();
     if (status instanceof Promise) return false;
     const now = freshnessOf(status);

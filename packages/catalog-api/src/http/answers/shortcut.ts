@@ -66,7 +66,10 @@ export function readShortcut(
         : write(ready, response, answer.bytes, answer.byteLength, plain);
     const passed = ready.staleness ? status.isStill(ready.staleness) : fence.tryPass();
     if (typeof passed !== 'boolean') {
-      void passed.then((isOpen) => (isOpen && answer.isCurrent ? send() : fallback())).catch(() => response.destroy());
+      // The fence may have brought a change of the token, too.
+      void passed
+        .then((isOpen) => (isOpen && answer.isCurrent && ready.grant.isCurrent ? send() : fallback()))
+        .catch(() => response.destroy());
       return true;
     }
     if (passed) send();

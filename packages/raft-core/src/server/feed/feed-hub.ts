@@ -1,16 +1,22 @@
 import { changesAccess } from '@tribune/acl';
+import { LIMIT_KINDS } from '@tribune/config-entry';
+import { STAGED_KEY } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
 import type { FeedStream, Topic } from '@tribune/protocol';
 import type { Delta } from '@tribune/state-store';
+import { ClientTokens, type TokenSource } from './client-tokens';
 import { Batch, History, historyDefaults, type HistoryLimits, type Revision } from './history';
 import { FeedSubscriber } from './feed-subscriber';
 import type { FeedVisibility } from './feed-visibility';
+import { MissedChanges } from './missed-changes';
 import { ALL, TopicRegistry, type TopicSource } from './topic-registry';
 
 /** What the feed needs from the state machine. */
 export interface FeedSource extends TopicSource {
   /** The last applied index. */
   readonly revision: number;
+  /** Identifies the cluster and its last restore: revisions can be compared only within it. */
+  readonly lineage?: string | undefined;
   /** The current rows of a topic, in encoded chunks that can be read later. */
   snapshot(topic: Topic): Iterable<Uint8Array>;
 }
@@ -39,6 +45,7 @@ export class FeedHub {
   private pending: Revision[] = [];
   private pendingWeight = 0;
   private committed: number;
+  private missed: MissedChanges | undefined;
   private heartbeat: Timer | undefined;
 
   constructor(
@@ -55,6 +62,10 @@ export class FeedHub {
   /** Everything up to here can be sent. */
   get revision(): number {
     return this.committed;
+  }
+
+  get lineage(): string | undefined {
+    return this.source.lineage;
   }
 
   get subscriberCount(): number {
@@ -86,6 +97,7 @@ export class FeedHub {
     this.pendingWeight = 0;
     this.committed = revision;
     this.history.reset(revision);
+    this.missed = undefined;
     this.topics.reset(revision);
     for (const subscriber of this.subscribers) subscriber.restart();
     this.wake(this.subscribers);
@@ -97,12 +109,21 @@ export class FeedHub {
     return { revision: this.committed, chunks: this.source.snapshot(topic) };
   }
 
+  /** Whether the topic certainly has the same rows as at `position`. */
+  isUnchanged(topic: Topic, position: number): boolean {
+    this.commit(this.source.revision);
+    // A subscriber resumes all of its topics from the same position.
+    if (this.missed?.after !== position || this.missed.last !== this.committed)
+      this.missed = new MissedChanges(position, this.committed, this.history, this.source);
+    return !this.missed.mayConcern(topic);
+  }
+
   /** This subscriber needs progress events even for batches without changes for it. */
   await(subscriber: FeedSubscriber): void {
     this.awaiting.add(subscriber);
   }
 
-  open(signal: AbortSignal, visibility?: FeedVisibility): FeedStream {
+  open(signal: AbortSignal, visibility?: FeedVisibility, tokens?: TokenSource): FeedStream {
     const onAbort = (): void => subscriber.close();
     const onEnd = (): void => {
       signal.removeEventListener('abort', onAbort);
@@ -110,7 +131,7 @@ export class FeedHub {
       this.awaiting.delete(subscriber);
       this.restricted.delete(subscriber);
     };
-    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility);
+    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, tokens && new ClientTokens(tokens));
     this.subscribers.add(subscriber);
     if (visibility) this.restricted.add(subscriber);
     this.history.hasSubscribers = true;
@@ -147,7 +168,7 @@ export class FeedHub {
       this.awaiting.delete(subscriber);
       concerned.add(subscriber);
     }
-    if (this.restricted.size > 0 && batch.some(({ deltas }) => deltas.some(changesAccess)))
+    if (this.restricted.size > 0 && batch.some(({ deltas }) => deltas.some(mayEndSubscriptions)))
       for (const subscriber of this.restricted) concerned.add(subscriber);
     return concerned;
   }
@@ -162,6 +183,10 @@ export class FeedHub {
     if (from + WAKE_SLICE < concerned.length) setImmediate(() => this.wakeInSlices(concerned, from + WAKE_SLICE));
   }
 }
+
+const mayEndSubscriptions = (delta: Delta): boolean =>
+  changesAccess(delta) ||
+  (delta.table === 'entries' && (delta.row.kind === STAGED_KEY || LIMIT_KINDS.includes(delta.row.kind)));
 
 /** A delta holds the values of the old and the new row. */
 function weightOf(delta: Delta): number {

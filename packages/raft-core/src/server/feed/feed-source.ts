@@ -1,3 +1,4 @@
+import { CLUSTER_ID } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { encodeChunks, TopicFilter, topicSnapshot, type ReadTables, type StateMachine } from '@tribune/state-store';
 import type { FeedSource } from './feed-hub';
@@ -8,6 +9,11 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
   return {
     get revision() {
       return machine.revision;
+    },
+    get lineage() {
+      const { entries, indexes } = machine.view.tables;
+      const cluster = entries.get(CLUSTER_ID.kind, CLUSTER_ID.name);
+      return cluster && `${cluster.value}.${indexes.floor}`;
     },
     snapshot: (topic) => snapshotOf(machine, topic),
     candidates: (deltas) => candidateTopics(machine.view.tables, deltas),

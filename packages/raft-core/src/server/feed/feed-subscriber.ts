@@ -1,6 +1,7 @@
 import { CodedError } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream, Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
+import type { ClientTokens } from './client-tokens';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
 import { ALL, type TopicRegistry } from './topic-registry';
@@ -11,10 +12,13 @@ class FeedError extends CodedError<{ code: 'FEED_ENDED' } | { code: 'FEED_TOO_MA
 export interface SharedFeed {
   /** Everything up to here can be sent. */
   readonly revision: number;
+  readonly lineage: string | undefined;
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
   /** The rows for a new subscription, and their revision. */
   cut(topic: Topic): { readonly revision: number; readonly chunks: Iterable<Uint8Array> };
+  /** Whether the topic certainly has the same rows as at `position`. */
+  isUnchanged(topic: Topic, position: number): boolean;
   /** This subscriber needs progress events even for batches without changes for it. */
   await(subscriber: FeedSubscriber): void;
 }
@@ -27,6 +31,10 @@ interface Subscription {
   position: number;
   /** A snapshot is due once this server has caught up with the subscriber. */
   needsSnapshot: boolean;
+  /** The history of the rows that the subscriber has from an earlier stream. */
+  resumes: string | undefined;
+  /** The token of a client for which it is; undefined for the token of the stream. */
+  readonly tokenId: number | undefined;
 }
 
 /**
@@ -52,6 +60,8 @@ export class FeedSubscriber implements FeedStream {
   private progressDue = false;
   private restartDue = false;
   private heartbeatsAhead = 0;
+  private hasSentProgress = false;
+  private sentHistory: string | undefined;
   private ended: 'closed' | 'failed' | undefined;
   private resume: (() => void) | undefined;
 
@@ -60,6 +70,8 @@ export class FeedSubscriber implements FeedStream {
     private readonly onEnd: () => void,
     /** Undefined: everything. */
     private readonly visibility?: FeedVisibility,
+    /** Undefined without access control. */
+    private readonly tokens?: ClientTokens,
   ) {}
 
   send(request: FeedRequest): void {
@@ -90,6 +102,7 @@ export class FeedSubscriber implements FeedStream {
   /** The state was replaced: all positions are invalid. */
   restart(): void {
     this.restartDue = true;
+    for (const subscription of this.subscriptions.values()) subscription.resumes = undefined;
   }
 
   hasReachedAwaited(): boolean {
@@ -127,17 +140,30 @@ export class FeedSubscriber implements FeedStream {
     if (request.kind === 'await') return this.await(request.revision);
     this.drop(request.id);
     if (request.kind === 'subscribe') yield* this.subscribe(request);
+    if (request.kind !== 'token') return;
+    yield this.tokens?.follow(request) ?? { kind: 'refused', id: request.id };
   }
 
   private async *subscribe({
     id,
     topic,
     fromRevision,
+    history: resumes,
+    tokenId,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
+    if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
     // Only `all` can be continued: other topics have no history without a subscriber.
     const continues = key === ALL && fromRevision > 0 && this.hub.history.reaches(fromRevision);
-    const subscription: Subscription = { id, topic, key, position: fromRevision, needsSnapshot: !continues };
+    const subscription: Subscription = {
+      id,
+      topic,
+      key,
+      position: fromRevision,
+      needsSnapshot: !continues,
+      resumes,
+      tokenId,
+    };
     this.hub.topics.use(topic, this);
     this.subscriptions.set(id, subscription);
     this.progressDue = true;
@@ -153,7 +179,27 @@ export class FeedSubscriber implements FeedStream {
   private hasChanges(): boolean {
     if (this.restartDue || (this.progressDue && this.hasRequested)) return true;
     for (const subscription of this.subscriptions.values()) if (this.isBehind(subscription)) return true;
-    return false;
+    return this.revoked().length > 0;
+  }
+
+  /** The tokens of clients, and their subscriptions, that must end. */
+  private revoked(): readonly number[] {
+    const { tokens } = this;
+    if (!tokens) return [];
+    const ids = [...tokens.changed()];
+    for (const { id, topic, tokenId } of this.subscriptions.values())
+      if (tokenId !== undefined && tokens.withholds(topic)) ids.push(id);
+    return ids;
+  }
+
+  private refuse(id: number): FeedEvent {
+    this.drop(id);
+    return { kind: 'refused', id };
+  }
+
+  private get history(): string | undefined {
+    const { lineage } = this.hub;
+    return lineage && `${lineage}@${this.visibility?.id ?? ''}`;
   }
 
   private isBehind(subscription: Subscription): boolean {
@@ -175,27 +221,49 @@ export class FeedSubscriber implements FeedStream {
     for (const subscription of stale) yield* this.sendSnapshot(subscription);
 
     const target = this.hub.revision;
+    // The tokens are checked after the target is fixed, so no progress passes a revocation.
+    for (const id of this.revoked()) yield this.refuse(id);
+    let behind = [...this.subscriptions.values()].filter(({ needsSnapshot }) => !needsSnapshot);
     while (!this.ended && !this.restartDue) {
-      const next = Math.min(...[...this.subscriptions.values()].map((each) => this.nextRevision(each)));
-      if (next > target) break;
+      behind = behind.filter((each) => this.subscriptions.has(each.id) && this.nextRevision(each) <= target);
+      if (behind.length === 0) break;
       // The consumer fell behind the history while reading: the next round sends snapshots.
-      if (this.behindHistory().length > 0) return;
+      if (behind.some((each) => this.isBehindHistory(each))) return;
+      const next = Math.min(...behind.map((each) => this.nextRevision(each)));
       const batch = this.hub.history.next(next - 1);
       if (!batch || batch.last > target) break;
-      yield* this.sendBatch(batch);
+      yield* this.sendBatch(batch, behind);
     }
     if (this.ended || this.restartDue || this.isAhead()) return;
+    // The server has caught up with a subscriber during this round: its snapshot comes before any progress.
+    if (this.dueSnapshots().length > 0) return void (this.progressDue = true);
     for (const each of this.subscriptions.values()) each.position = target;
-    yield { kind: 'progress', revision: target };
+    yield this.progress(target);
   }
 
-  private *sendBatch(batch: Batch): Generator<FeedEvent> {
-    for (const subscription of this.subscriptions.values()) {
-      const { id, key, position } = subscription;
-      if (position >= batch.last) continue;
-      const rows =
-        this.nextRevision(subscription) <= batch.last ? batch.rows(key, position, this.visibility?.select) : undefined;
+  private progress(revision: number): FeedEvent {
+    const { history } = this;
+    const event: FeedEvent = {
+      kind: 'progress',
+      revision,
+      history: history === this.sentHistory ? undefined : history,
+      defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
+    };
+    this.sentHistory = history;
+    this.hasSentProgress = true;
+    return event;
+  }
+
+  private *sendBatch(batch: Batch, subscriptions: readonly Subscription[]): Generator<FeedEvent> {
+    for (const subscription of subscriptions) {
+      const { id, key, position, tokenId } = subscription;
+      if (this.ended || this.nextRevision(subscription) > batch.last) continue;
       subscription.position = batch.last;
+      if (tokenId !== undefined && !this.tokens?.mayRead(tokenId, batch.deltas(key, position))) {
+        yield this.refuse(id);
+        continue;
+      }
+      const rows = batch.rows(key, position, tokenId === undefined ? this.visibility?.select : undefined);
       if (rows) yield { kind: 'deltas', id, revision: batch.last, rows };
     }
   }
@@ -212,15 +280,29 @@ export class FeedSubscriber implements FeedStream {
   }
 
   private behindHistory(): Subscription[] {
-    const { history } = this.hub;
-    return [...this.subscriptions.values()].filter(
-      (each) => !each.needsSnapshot && this.isBehind(each) && !history.reaches(this.nextRevision(each) - 1),
-    );
+    return [...this.subscriptions.values()].filter((each) => this.isBehindHistory(each));
+  }
+
+  private isBehindHistory(each: Subscription): boolean {
+    return !each.needsSnapshot && this.isBehind(each) && !this.hub.history.reaches(this.nextRevision(each) - 1);
+  }
+
+  /** True if the subscriber's rows are still those of the topic. */
+  private resumeFromEarlierStream(subscription: Subscription): boolean {
+    const { resumes, topic, position } = subscription;
+    subscription.resumes = undefined;
+    if (resumes === undefined || resumes !== this.history || !this.hub.isUnchanged(topic, position)) return false;
+    subscription.position = this.hub.revision;
+    subscription.needsSnapshot = false;
+    return true;
   }
 
   /** Yields to the event loop between chunks. */
   private async *sendSnapshot(subscription: Subscription): AsyncGenerator<FeedEvent> {
-    const { id, topic } = subscription;
+    const { id, topic, tokenId } = subscription;
+    if (tokenId !== undefined && !this.tokens?.admits(tokenId, topic)) return yield this.refuse(id);
+    if (this.resumeFromEarlierStream(subscription)) return yield { kind: 'resumed', id };
+    const visibility = tokenId === undefined ? this.visibility : undefined;
     const { revision, chunks } = this.hub.cut(topic);
     subscription.position = revision;
     subscription.needsSnapshot = false;
@@ -228,7 +310,7 @@ export class FeedSubscriber implements FeedStream {
     let chunk = iterator.next();
     for (let first = true; !this.ended && (first || !chunk.done); first = false) {
       const all: Uint8Array = chunk.done ? encodeDeltas([]) : chunk.value;
-      const rows = this.visibility?.rows(all) ?? all;
+      const rows = visibility?.rows(all) ?? all;
       if (!chunk.done) {
         // Only the last chunk can be small: if the first one is, there are no more.
         if (!first || rows.length > SMALL_CHUNK_BYTES) await new Promise(setImmediate);
@@ -239,6 +321,8 @@ export class FeedSubscriber implements FeedStream {
   }
 
   private drop(id: number): void {
+    if (this.tokens?.drop(id))
+      for (const each of this.subscriptions.values()) if (each.tokenId === id) this.drop(each.id);
     const subscription = this.subscriptions.get(id);
     if (!subscription) return;
     this.subscriptions.delete(id);

@@ -18,6 +18,11 @@ export class FeedVisibility {
     return this.grant.authorizer.id !== id;
   }
 
+  /** Equal for equal permissions. */
+  get id(): string {
+    return this.grant.authorizer.id;
+  }
+
   /** Undefined if the token may read all deltas: then they are encoded once for all such feeds. */
   get select(): ((deltas: readonly Delta[]) => readonly Delta[]) | undefined {
     return this.includesAll ? undefined : this.visible;

@@ -38,10 +38,14 @@ export class Batch {
     return this.encoded.get(topic);
   }
 
-  private encode(topic: string, position: number, select: Select = (deltas) => deltas): Uint8Array | undefined {
+  deltas(topic: string, position: number): readonly Delta[] {
     const part = (each: Revision): readonly Delta[] =>
       topic === ALL ? each.deltas : (each.selected?.get(topic) ?? []);
-    const deltas = select(this.revisions.filter(({ revision }) => revision > position).flatMap(part));
+    return this.revisions.filter(({ revision }) => revision > position).flatMap(part);
+  }
+
+  private encode(topic: string, position: number, select: Select = (deltas) => deltas): Uint8Array | undefined {
+    const deltas = select(this.deltas(topic, position));
     return deltas.length > 0 ? encodeDeltas(deltas) : undefined;
   }
 }

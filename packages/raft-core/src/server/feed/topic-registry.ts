@@ -38,6 +38,8 @@ const CHANGES_MAX = 1_024;
 export class TopicRegistry<Subscriber> {
   private readonly tracked = new Map<string, TrackedTopic<Subscriber>>();
   private readonly prefixes = new Map<string, TrackedTopic<Subscriber>>();
+  /** The number of KV prefixes of each length. */
+  private readonly prefixLengths = new Map<number, number>();
 
   constructor(private readonly source: TopicSource) {}
 
@@ -56,7 +58,7 @@ export class TopicRegistry<Subscriber> {
     else tracked.users.delete(subscriber);
     if (tracked.users.size > 0) return;
     this.tracked.delete(key);
-    this.prefixes.delete(key);
+    if (this.prefixes.delete(key)) this.countPrefix(topic, -1);
   }
 
   /** Deltas by topic; `all` is not included. */
@@ -104,7 +106,28 @@ export class TopicRegistry<Subscriber> {
     const tracked: TrackedTopic<Subscriber> = { topic, selector, users: new Map(), changes: [], forgotten: 0 };
     this.tracked.set(key, tracked);
     if (topic.kind === 'kvPrefix') this.prefixes.set(key, tracked);
+    this.countPrefix(topic, 1);
     return tracked;
+  }
+
+  private countPrefix(topic: Topic, step: 1 | -1): void {
+    if (topic.kind !== 'kvPrefix') return;
+    const { length } = topic.prefix;
+    const count = (this.prefixLengths.get(length) ?? 0) + step;
+    if (count > 0) this.prefixLengths.set(length, count);
+    else this.prefixLengths.delete(length);
+  }
+
+  /** Each key that client agents read is a prefix, so there can be many thousands. Only the deletion of a tree visits all. */
+  private prefixKeys(deltas: readonly Delta[]): Iterable<string> {
+    const keys = new Set<string>();
+    for (const delta of deltas) {
+      if (delta.table !== 'kv' && delta.table !== 'tombstones') continue;
+      if (delta.table === 'tombstones' && delta.row.tree) return this.prefixes.keys();
+      for (const length of this.prefixLengths.keys())
+        keys.add(topicKey({ kind: 'kvPrefix', prefix: delta.row.key.slice(0, length) }));
+    }
+    return keys;
   }
 
   private serviceKeys(): readonly string[] {
@@ -117,8 +140,10 @@ export class TopicRegistry<Subscriber> {
       const tracked = this.tracked.get(key);
       if (tracked) yield [key, tracked];
     }
-    // There are few prefixes, and each costs one comparison.
-    if (deltas.some(({ table }) => table === 'kv' || table === 'tombstones')) yield* this.prefixes;
+    for (const key of this.prefixKeys(deltas)) {
+      const tracked = this.prefixes.get(key);
+      if (tracked) yield [key, tracked];
+    }
   }
 }
 

@@ -10,7 +10,7 @@ export const WATCHERS_QUERY = 'tribune:key-watchers';
 const LIMIT_MS = 3_000;
 
 /**
- * Client agents without access control answer blocking queries and watches from their own copy of the state. Servers reach them
+ * Client agents answer blocking queries and watches from their own copy of the state. Servers reach them
  * only through gossip. Undefined in the place of those that do not answer.
  */
 export async function askClientAgents(

@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforce, visiblePerson, type AccessControl, type Grant } from '@tribune/acl';
+import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
 import { OtherServers } from '@tribune/federation';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
-import { ACCESS, MEMBERSHIP } from '../../../http/tokens';
+import { MEMBERSHIP } from '../../../http/tokens';
 import type { WatcherReport } from '../../../watch/key-watchers';
 import { Watches } from '../../../watch/watches';
 import { checkConflicts } from '../conflicts';
@@ -31,7 +31,6 @@ export class WatcherReads {
     private readonly watches: Watches,
     private readonly others: OtherServers,
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
-    @Inject(ACCESS) private readonly access: AccessControl,
   ) {}
 
   /** Whoever may read a key may know how many watch it, and at which agents if he may read the nodes. */
@@ -61,13 +60,22 @@ export class WatcherReads {
   }
 
   private async ask({ caller }: Call, path: string, key: string): Promise<ClusterReport> {
-    const { others, membership, access } = this;
-    const [servers, agents] = await Promise.all([
-      others.ask(path, caller),
-      // With access control, their clients wait at servers.
-      access.isEnabled ? [] : askClientAgents(membership, key),
+    const { others, membership } = this;
+    const [servers, agents] = await Promise.all([others.ask(path, caller), askClientAgents(membership, key)]);
+    return clusterReport([
+      this.here(key),
+      ...servers.map(reportFromJson),
+      ...agents.map((one) => one && this.described(one)),
     ]);
-    return clusterReport([this.here(key), ...servers.map(reportFromJson), ...agents]);
+  }
+
+  private described({ total, rows }: WatcherReport): WatcherReport {
+    const { tables } = this.watches.view;
+    const describe = (accessor: string | undefined): string => {
+      const row = accessor === undefined ? undefined : tokenWithAccessor(tables, accessor);
+      return row ? tokenOf(row).Description : '';
+    };
+    return { total, rows: rows.map(({ accessor, ...row }) => ({ ...row, description: describe(accessor) })) };
   }
 }
 

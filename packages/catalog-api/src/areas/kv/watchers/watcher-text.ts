@@ -3,13 +3,13 @@ import type { CountedWatcher, WatcherReport } from '../../../watch/key-watchers'
 /** An answer to a query of gossip has at most 1024 bytes, with the names of the members. */
 const TEXT_BYTES_MAX = 800;
 
-type Row = readonly [address: string, watches: string, count: number];
+type Row = readonly [address: string, watches: string, count: number, accessor?: string];
 
-/** What a client agent tells of its clients: all are counted, and as many are named as fit. They have no tokens. */
+/** What a client agent tells of its clients: all are counted, and as many are named as fit. */
 export function watcherText({ total, rows }: WatcherReport): string {
   const named: Row[] = [];
-  for (const { address, watches, count } of rows) {
-    named.push([address, watches, count]);
+  for (const { address, watches, count, accessor } of rows) {
+    named.push(accessor === undefined ? [address, watches, count] : [address, watches, count, accessor]);
     if (Buffer.byteLength(JSON.stringify([total, named])) <= TEXT_BYTES_MAX) continue;
     named.pop();
     break;
@@ -22,9 +22,10 @@ export function watchersIn(text: string, node: string): WatcherReport | undefine
   try {
     const [total, named] = JSON.parse(text) as [number, readonly Row[]];
     if (!Number.isSafeInteger(total)) return undefined;
-    const rows = named.map(([address, watches, count]): CountedWatcher => ({
+    const rows = named.map(([address, watches, count, accessor]): CountedWatcher => ({
       ...{ node, address, watches, count },
       description: '',
+      accessor: typeof accessor === 'string' ? accessor : undefined,
     }));
     return { total, rows };
   } catch {

@@ -7,10 +7,11 @@ import type { KeySelection, KeyWatcher, KeyWatchers } from '../../../watch/key-w
 /** The web UI sends this header. Whoever looks at a key there does not depend on it. */
 const OF_WEB_UI = 'x-tribune-ui';
 
-export const watcherOf = ({ origin: { node, address } }: Caller, { description = '' }: Grant): KeyWatcher => ({
+export const watcherOf = ({ origin: { node, address } }: Caller, { description, accessor }: Grant): KeyWatcher => ({
   node,
   address,
-  description,
+  description: description ?? '',
+  accessor: description === undefined && accessor !== '' ? accessor : undefined,
 });
 
 /** Counts the client of a request that waits for changes of these keys, until the request ends. */

@@ -1,0 +1,168 @@
+import { randomUUID } from 'node:crypto';
+import { eventually } from '@tribune/testkit';
+import type { AgentProcess } from '../src/agent-process';
+import type { Answer } from '../src/http';
+import { ServerCluster } from '../src/server-cluster';
+
+const ROOT = '11111111-2222-3333-4444-555555555555';
+const WIDE =
+  'key_prefix "app/" { policy = "write" } service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }';
+const NARROW = `key_prefix "app/" { policy = "read" } key_prefix "app/hidden" { policy = "deny" }
+  service "web" { policy = "read" } node "n1" { policy = "read" }`;
+
+let cluster: ServerCluster;
+let server: AgentProcess;
+let client: AgentProcess;
+let wide: string;
+let narrow: string;
+
+const ask = (agent: AgentProcess, token: string, path: string, method = 'GET', body?: string) =>
+  agent.http.send(method, `/v1${path}`, body, token === '' ? {} : { 'X-Consul-Token': token });
+
+async function manage(method: string, path: string, body: unknown = '') {
+  const { status, text } = await ask(
+    server,
+    ROOT,
+    path,
+    method,
+    typeof body === 'string' ? body : JSON.stringify(body),
+  );
+  if (status !== 200) throw new Error(`${path}: ${text}`);
+  return JSON.parse(text);
+}
+
+async function newToken(Rules: string, Description = '') {
+  const { ID } = await manage('PUT', '/acl/policy', { Name: randomUUID(), Rules });
+  return manage('PUT', '/acl/token', { Policies: [{ ID }], Description });
+}
+
+async function metric(agent: AgentProcess, pattern: RegExp): Promise<number> {
+  const { text } = await agent.http.send('GET', '/metrics', undefined, { 'X-Consul-Token': ROOT });
+  const lines = text.split('\n').filter((line) => pattern.test(line));
+  return lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
+}
+
+const serverRequests = () => metric(server, /^tribune_catalog_api_requests_total.*"\/v1\/(kv|health|catalog)\//);
+const parksAt = (agent: AgentProcess, count: number) =>
+  eventually(`${count} wait`, async () => (await metric(agent, /^tribune_catalog_api_blocking_queries/)) === count);
+const indexOf = ({ headers }: Answer) => String(headers['x-consul-index']);
+
+beforeAll(async () => {
+  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
+  cluster = await ServerCluster.start(1, {
+    clients: 1,
+    configuration: { acl, performance: { rpc_hold_timeout: '2s' } },
+  });
+  [server, client] = [cluster.servers[0]!, cluster.clients[0]!];
+  await eventually('both agents are registered', async () => (await manage('GET', '/catalog/nodes')).length === 2);
+  [wide, narrow] = [(await newToken(WIDE, 'the shop')).SecretID, (await newToken(NARROW)).SecretID];
+  for (const key of ['app/a', 'app/dir/b', 'app/hidden', 'other']) await manage('PUT', `/kv/${key}`, key);
+  for (const [Node, Service] of [
+    ['n1', 'web'],
+    ['n2', 'web'],
+    ['n1', 'db'],
+  ]) {
+    const Check = { Name: Service, Status: 'passing', ServiceID: Service };
+    await manage('PUT', '/catalog/register', { Node, Address: '127.0.0.9', Service: { Service }, Check });
+  }
+});
+afterAll(() => cluster.dispose());
+
+const READS = [
+  ...[
+    '/kv/app/a',
+    '/kv/app/a?raw',
+    '/kv/app/hidden',
+    '/kv/app/missing',
+    '/kv/app/?recurse',
+    '/kv/app/?keys&separator=/',
+  ],
+  ...['/health/service/web?passing', '/health/service/db?stale', '/health/service/none', '/health/connect/web'],
+  ...['/health/node/n1', '/health/checks/web', '/catalog/service/web?filter=Node==n2', '/catalog/node/n1'],
+  '/catalog/services?consistent',
+];
+
+test('every token gets the response of the server, whatever other tokens have read', async () => {
+  const comparable = ({ status, text, headers: { date: _, 'keep-alive': __, ...headers } }: Answer) => ({
+    status,
+    text,
+    headers,
+  });
+  for (const path of [...READS, '/kv/other', '/kv/?recurse', '/catalog/services?filter=%28'])
+    for (const token of [ROOT, wide, narrow, '', randomUUID()]) {
+      const expected = comparable(await ask(server, token, path));
+      // The third response comes from the cache of encoded responses.
+      for (let round = 0; round < 3; round++)
+        expect([path, comparable(await ask(client, token, path))]).toEqual([path, expected]);
+    }
+});
+
+test('reads and writes with the permission reach no HTTP API of a server', async () => {
+  const before = await serverRequests();
+  expect(before).toBeGreaterThan(0);
+  for (const path of READS) await ask(client, wide, path);
+  expect((await ask(client, wide, '/kv/app/a', 'PUT', 'new')).text).toMatch(/^true/);
+  expect((await ask(client, wide, '/kv/app/a?raw')).text).toBe('new');
+  const refusal = await ask(client, narrow, '/kv/app/a', 'DELETE');
+  expect(await serverRequests()).toBe(before);
+  expect(refusal).toMatchObject({ status: 403, text: (await ask(server, narrow, '/kv/app/a', 'DELETE')).text });
+});
+
+test('a deleted token is refused by the next read, and its blocking query ends', async () => {
+  const { SecretID, AccessorID } = await newToken(WIDE);
+  for (let round = 0; round < 2; round++) await ask(client, SecretID, '/kv/app/a');
+  const waiting = ask(client, SecretID, `/kv/app/a?index=${indexOf(await ask(client, SecretID, '/kv/app/a'))}`);
+  await parksAt(client, 1);
+  await manage('DELETE', `/acl/token/${AccessorID}`);
+  expect(await ask(client, SecretID, '/kv/app/a')).toMatchObject({ status: 403, text: 'ACL not found' });
+  expect((await waiting).status).toBe(403);
+});
+
+test('servers know who watches a key at the agent', async () => {
+  const waiting = ask(client, wide, `/kv/app/a?raw&index=${indexOf(await ask(client, wide, '/kv/app/a'))}`);
+  await parksAt(client, 1);
+  expect(await manage('GET', '/kv/app/a?watchers')).toMatchObject({
+    Clients: [{ Node: 'c0', Description: 'the shop' }],
+  });
+  await manage('PUT', '/kv/app/a', 'newer');
+  expect((await waiting).text).toBe('newer');
+});
+
+test('a hidden neighbour moves a blocking query to the server without waking it', async () => {
+  const { SecretID } = await newToken('key "app/x" { policy = "read" }');
+  await manage('PUT', '/kv/app/x', 'old');
+  const waiting = ask(client, SecretID, `/kv/app/x?raw&index=${indexOf(await ask(client, SecretID, '/kv/app/x'))}`);
+  await parksAt(client, 1);
+  await manage('PUT', '/kv/app/x2', 'hidden');
+  await parksAt(server, 1);
+  await manage('PUT', '/kv/app/x', 'new');
+  expect((await waiting).text).toBe('new');
+});
+
+test('a limit for clients counts the reads at the agent', async () => {
+  expect((await ask(client, wide, '/kv/app/a')).status).toBe(200);
+  await manage('PUT', '/config', {
+    Kind: 'control-plane-request-limit',
+    Name: 'all',
+    Mode: 'enforcing',
+    KV: { ReadRate: 0.001 },
+  });
+  expect((await ask(client, wide, '/kv/app/a')).status).toBe(200);
+  expect((await ask(client, wide, '/kv/app/a')).status).toBe(429);
+  await manage('DELETE', '/config/control-plane-request-limit/all');
+});
+
+test('without a server, cached reads go on and tell their age', async () => {
+  const [whole, filtered] = [(await newToken(WIDE)).SecretID, (await newToken(NARROW)).SecretID];
+  const path = '/health/service/web?cached';
+  const before = [(await ask(client, whole, path)).text, (await ask(client, filtered, path)).text];
+  expect(before[0]).not.toBe(before[1]);
+  await server.kill();
+  await eventually('the age grows', async () => Number((await ask(client, whole, path)).headers.age) > 1);
+  const hit = (text: string | undefined) => ({ status: 200, text, headers: { 'x-cache': 'HIT' } });
+  expect([await ask(client, whole, path), await ask(client, filtered, path)]).toMatchObject(before.map(hit));
+  const limited = (control: string) =>
+    client.http.send('GET', `/v1${path}`, undefined, { 'X-Consul-Token': filtered, 'Cache-Control': control });
+  const answers = [limited('max-age=1, stale-if-error=600'), limited('max-age=1'), ask(client, '', path)];
+  expect((await Promise.all(answers)).map(({ status }) => status)).toEqual([200, 500, 500]);
+});

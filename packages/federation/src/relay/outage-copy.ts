@@ -1,0 +1,30 @@
+import type { IncomingMessage } from 'node:http';
+
+/** A complete answer of a server. */
+export interface KeptAnswer {
+  readonly head: Pick<IncomingMessage, 'statusCode' | 'statusMessage' | 'rawHeaders'>;
+  readonly body: Buffer;
+}
+
+/** The last successful answer to a request, for the time when no server gives one. */
+export interface OutageCopy {
+  /** The servers are known to be away, so the client need not wait for an attempt. */
+  readonly isPreferred: boolean;
+  keep(answer: KeptAnswer): void;
+  /** Undefined if there is no copy that this client accepts. */
+  recall(): { readonly answer: KeptAnswer; readonly ageS: number } | undefined;
+}
+
+/** A longer answer is not kept. */
+export const COPIED_BYTES_MAX = 1 << 20;
+
+const REPLACED: ReadonlySet<string> = new Set(['x-cache', 'age', 'date']);
+
+/** The copy as a cache hit. */
+export function recalled(copy: OutageCopy | undefined): KeptAnswer | undefined {
+  const found = copy?.recall();
+  if (!found) return undefined;
+  const { head, body } = found.answer;
+  const kept = head.rawHeaders.filter((_, at, all) => !REPLACED.has(all[at - (at % 2)]!.toLowerCase()));
+  return { head: { ...head, rawHeaders: [...kept, 'X-Cache', 'HIT', 'Age', String(found.ageS)] }, body };
+}

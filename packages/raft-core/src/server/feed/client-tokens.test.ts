@@ -1,0 +1,191 @@
+import { ACL_KINDS, policyEntry, secretName, tokenEntry, TokenResolver } from '@tribune/acl';
+import { CLUSTER_ID, STAGED_KEY } from '@tribune/model';
+import { Metrics, seededRandom, silentLogger } from '@tribune/platform';
+import type { FeedEvent, FeedStream, Topic } from '@tribune/protocol';
+import { createReplica } from '@tribune/replica';
+import { decodeDeltas, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { SimClock } from '@tribune/testkit';
+import { RequestAccess } from '../request-access';
+import { FeedHub } from './feed-hub';
+import { feedSourceOf } from './feed-source';
+
+const APP = '11111111-1111-1111-1111-111111111111';
+const OFFLINE_MS = 30_000;
+const prefix = (name: string): Topic => ({ kind: 'kvPrefix', prefix: name });
+
+/** A server, and a client agent whose own token may read nothing. */
+async function scene() {
+  const clock = new SimClock();
+  const machine = new StateMachine();
+  const hub = new FeedHub(feedSourceOf(machine), clock);
+  const rules = { defaultPolicy: 'deny', enableKeyListPolicy: false, datacenter: 'dc1' } as const;
+  const access = new RequestAccess(new TokenResolver(machine.view, rules, () => clock.wallMs()), machine.view);
+  const server = { isUp: true, followsTokens: true, countsReads: false };
+  const events: FeedEvent[] = [];
+  let stream: FeedStream;
+  const feed = (signal: AbortSignal): FeedStream => {
+    if (!server.isUp) throw new Error('no server');
+    const tokens = server.followsTokens ? access.tokenSource(() => server.countsReads) : undefined;
+    const own = (stream = hub.open(signal, access.visibilityOf(''), tokens));
+    return {
+      send: (request) => own.send(request),
+      close: () => own.close(),
+      async *[Symbol.asyncIterator]() {
+        for await (const event of own) yield events[events.push(event) - 1]!;
+      },
+    };
+  };
+  const settle = async (ms = 0) => {
+    for (let step = 0; step < 4; step++) await clock.elapse(ms / 4);
+  };
+  const apply = async (command: Command) => {
+    const revision = machine.revision + 1;
+    hub.record(revision, machine.apply(revision, encodeCommand(command)).deltas, 0);
+    hub.commit(revision);
+    await settle();
+  };
+  const setPolicy = (Rules: string) =>
+    apply({ type: 'entry-set', ...policyEntry({ ID: 'p', Name: 'p', Description: '', Rules }) });
+  const setCluster = (id: string) => apply({ type: 'entry-set', ...CLUSTER_ID, value: JSON.stringify(id) });
+  const put = (key: string, value = 'v') =>
+    apply({ type: 'kv', operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n } });
+  await setCluster('one');
+  await setPolicy('key_prefix "app/" { policy = "read" } key_prefix "app/secret" { policy = "deny" }');
+  const CreateTime = new Date(clock.wallMs()).toISOString();
+  const token = { AccessorID: 'a', SecretID: APP, Description: '', Local: false, CreateTime, Policies: [{ ID: 'p' }] };
+  await apply({ type: 'entry-set', ...tokenEntry(token as never) });
+  await put('app/a');
+  await put('other');
+  const view = createReplica(
+    { topics: 'on-demand', tokens: { defaultPolicy: 'deny', offlineMs: OFFLINE_MS } },
+    { state: { feed }, clock, random: seededRandom(1), logger: silentLogger, metrics: new Metrics() },
+  );
+  await view.start();
+  await settle();
+  return {
+    server,
+    events,
+    view,
+    settle,
+    apply,
+    put,
+    setPolicy,
+    setCluster,
+    async permit(topic: Topic, secret = APP, isCached = false) {
+      const permit = view.permits!.get({ token: secret, origin: { node: 'c', address: '' } }, topic, isCached);
+      await settle();
+      return permit;
+    },
+    /** Runs `change` while the agent has no server. */
+    async reconnect(change: () => Promise<unknown>) {
+      server.isUp = false;
+      stream.close();
+      await settle();
+      await change();
+      server.isUp = true;
+      events.length = 0;
+      await settle(4_000);
+    },
+    receivedKeys: () =>
+      events
+        .flatMap((event) => ('rows' in event ? decodeDeltas(event.rows) : []))
+        .flatMap((delta) => (delta.table === 'kv' ? delta.row.key : [])),
+    deleteToken: () => apply({ type: 'entry-delete', kind: ACL_KINDS.token, name: secretName(APP) }),
+  };
+}
+
+test('a token gets a topic that it may read whole, and its changes', async () => {
+  const { permit, put, view, receivedKeys } = await scene();
+  expect(await permit(prefix('app/'))).toMatchObject({ accessor: 'a', isCurrent: true });
+  await put('app/b');
+  await put('other');
+  expect(receivedKeys()).toEqual(['app/a', 'app/b']);
+  expect(view.tables.kv.size).toBe(2);
+});
+
+test('rows of one token are no permit for another', async () => {
+  const { permit } = await scene();
+  await permit(prefix('app/'));
+  expect(await permit(prefix('app/'), '')).toBeUndefined();
+  expect(await permit(prefix('app/'), 'unknown')).toBeUndefined();
+});
+
+test.each([prefix(''), prefix('other'), prefix('missing'), { kind: 'settings' } as const])(
+  '%j is refused without a row',
+  async (topic) => {
+    const { permit, events } = await scene();
+    expect(await permit(topic)).toBeUndefined();
+    expect(events.filter((event) => 'rows' in event)).toEqual([]);
+  },
+);
+
+type Scene = Awaited<ReturnType<typeof scene>>;
+const CHANGES: [string, (scene: Scene) => Promise<unknown>][] = [
+  ['a hidden row', ({ put }) => put('app/secret')],
+  ['the deletion of the token', ({ deleteToken }) => deleteToken()],
+  ['a change of its policy', ({ setPolicy }) => setPolicy('key_prefix "" { policy = "read" }')],
+  ['a canary value', ({ apply }) => apply({ type: 'entry-set', kind: STAGED_KEY, name: 'app/a', value: '{}' })],
+  ['a rate limit', async ({ server, settle }) => ((server.countsReads = true), settle(5_000))],
+];
+
+describe.each(['while connected', 'during a change of servers'])('%s', (when) => {
+  test.each(CHANGES)('%s ends the permit before its rows disappear', async (_name, change) => {
+    const world = await scene();
+    const permit = (await world.permit(prefix('app/')))!;
+    const rowsAtEnd: number[] = [];
+    permit.hold(() => rowsAtEnd.push(world.view.tables.kv.size));
+    await (when === 'while connected' ? change(world) : world.reconnect(() => change(world)));
+    await world.put('app/later');
+    expect([permit.isCurrent, rowsAtEnd, world.view.tables.kv.size]).toEqual([false, [1], 0]);
+    expect(world.receivedKeys().filter((key) => key !== 'app/a')).toEqual([]);
+  });
+});
+
+test('after a change of servers only the topics that have changed are sent again', async () => {
+  const { permit, put, reconnect, view, receivedKeys } = await scene();
+  const permits = [await permit(prefix('app/a')), await permit(prefix('app/b'))];
+  await reconnect(() => put('app/b'));
+  expect(receivedKeys()).toEqual(['app/b']);
+  await put('app/a', 'new');
+  expect(permits.map((one) => one!.isCurrent)).toEqual([true, true]);
+  expect(Buffer.from(view.tables.kv.get('app/a')!.value).toString()).toBe('new');
+});
+
+test('nothing is resumed in another cluster', async () => {
+  const { permit, reconnect, setCluster, receivedKeys } = await scene();
+  await permit(prefix('app/a'));
+  await reconnect(() => setCluster('two'));
+  expect(receivedKeys()).toEqual(['app/a']);
+});
+
+test('a server that does not follow tokens is not asked to', async () => {
+  const { permit, reconnect, server, events, view } = await scene();
+  const before = await permit(prefix('app/a'));
+  await reconnect(async () => (server.followsTokens = false));
+  expect([before!.isCurrent, view.permits!.areServed, await permit(prefix('app/a'))]).toEqual([
+    false,
+    false,
+    undefined,
+  ]);
+  expect(events.filter(({ kind }) => kind !== 'progress')).toEqual([]);
+});
+
+test('without a server a permit lasts as long as down_policy allows', async () => {
+  const { permit, reconnect, settle } = await scene();
+  const granted = (await permit(prefix('app/a')))!;
+  await reconnect(async () => {
+    await settle(OFFLINE_MS - 1_000);
+    expect(granted.isCurrent).toBe(true);
+    await settle(2_000);
+    expect(granted.isCurrent).toBe(false);
+    await expect(permit(prefix('app/a'))).rejects.toMatchObject({ code: 'DENIED' });
+  });
+  expect(granted.isCurrent).toBe(true);
+});
+
+test('an unused topic is dropped, one for cached reads later', async () => {
+  const { permit, settle } = await scene();
+  const permits = [await permit(prefix('app/a')), await permit(prefix('app/b'), APP, true)];
+  await settle(120_000);
+  expect(permits.map((one) => one!.isCurrent)).toEqual([false, true]);
+});

@@ -1,0 +1,117 @@
+import { canReadRow, type Authorizer, type Grant } from '@tribune/acl';
+import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
+import { hasStaged, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
+
+/** What a server with access control knows about the tokens of clients. */
+export interface TokenSource {
+  readonly defaultPolicy: string;
+  readonly view: Pick<View, 'tables'>;
+  /** Undefined for a token that does not exist. */
+  grantOf(secret: string): Grant | undefined;
+  /** Whether reads count for a rate limit, so that the server must see each of them. */
+  countsReads(): boolean;
+}
+
+interface FollowedToken {
+  readonly secret: string;
+  readonly place: Sender;
+  readonly terms: string;
+  grant: Grant;
+}
+
+const TOKENS_MAX = 1_024;
+/** A larger catalog or key prefix is not copied to a client agent for a token. */
+const ROWS_MAX = 10_000;
+const VALUE_BYTES_MAX = 4 << 20;
+
+/**
+ * The tokens of the clients of one agent. A token gets a topic whole or not at all: only with all rows can the agent give the
+ * server's response, with its index and the header that tells of filtered rows.
+ */
+export class ClientTokens {
+  private readonly tokens = new Map<number, FollowedToken>();
+
+  constructor(private readonly source: TokenSource) {}
+
+  get defaultPolicy(): string {
+    return this.source.defaultPolicy;
+  }
+
+  follow({ id, secret, node, address }: FeedRequest & { kind: 'token' }): FeedEvent {
+    const grant = this.tokens.size < TOKENS_MAX ? this.source.grantOf(secret) : undefined;
+    const terms = grant?.terms?.();
+    if (!grant || terms === undefined) return { kind: 'refused', id };
+    const place = { node, address };
+    grant.usedFrom?.(place);
+    this.tokens.set(id, { secret, place, terms, grant });
+    return { kind: 'granted', id, terms };
+  }
+
+  /** False if the id is not that of a token. */
+  drop(id: number): boolean {
+    return this.tokens.delete(id);
+  }
+
+  /** The tokens that have been deleted, have expired or have other permissions. The others count as used. */
+  changed(): readonly number[] {
+    const ids: number[] = [];
+    for (const [id, token] of this.tokens) if (!this.isUnchanged(token)) ids.push(id);
+    return ids;
+  }
+
+  /** Whether the token may have the topic with its current rows. */
+  admits(id: number, topic: Topic): boolean {
+    const token = this.tokens.get(id);
+    const { tables } = this.source.view;
+    if (!token || !this.isUnchanged(token) || this.withholds(topic) || !isCopied(tables, topic)) return false;
+    const { authorizer } = token.grant;
+    return readsName(authorizer, topic) && readsAll(authorizer, topicSnapshot(tables, topic));
+  }
+
+  mayRead(id: number, deltas: readonly Delta[]): boolean {
+    const token = this.tokens.get(id);
+    return token !== undefined && this.isUnchanged(token) && readsAll(token.grant.authorizer, deltas);
+  }
+
+  /** Whether only a server can answer: it counts reads, or chooses the clients that get a canary value. */
+  withholds(topic: Topic): boolean {
+    return this.source.countsReads() || (topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix));
+  }
+
+  private isUnchanged(token: FollowedToken): boolean {
+    if (!token.grant.isCurrent) {
+      const grant = this.source.grantOf(token.secret);
+      if (grant?.terms?.() !== token.terms) return false;
+      token.grant = grant;
+    }
+    if (token.grant.lacksPlace) token.grant.usedFrom?.(token.place);
+    return true;
+  }
+}
+
+/** A forbidden name is refused even without rows, or the latency of a response would tell whether it has some. */
+function readsName(authorizer: Authorizer, topic: Topic): boolean {
+  if (topic.kind === 'kvPrefix') return authorizer.allows('key', 'read', topic.prefix);
+  if (topic.kind === 'service') return authorizer.allows('service', 'read', topic.service);
+  return topic.kind !== 'node' || authorizer.allows('node', 'read', topic.node);
+}
+
+function readsAll(authorizer: Authorizer, deltas: Iterable<Delta>): boolean {
+  if (authorizer.isUnlimited) return true;
+  for (const { table, row } of deltas) if (!canReadRow(authorizer, table, row)) return false;
+  return true;
+}
+
+function isCopied({ nodes, services, checks, kv }: ReadTables, topic: Topic): boolean {
+  if (topic.kind === 'catalog') return nodes.size + services.size + checks.size <= ROWS_MAX;
+  if (topic.kind !== 'kvPrefix') return topic.kind === 'service' || topic.kind === 'node';
+  let rows = 0;
+  let bytes = 0;
+  const fits = (): boolean => rows <= ROWS_MAX && bytes <= VALUE_BYTES_MAX;
+  kv.eachWithPrefix(topic.prefix, ({ value }) => {
+    rows++;
+    bytes += value.length;
+    return fits();
+  });
+  return fits();
+}

@@ -1,0 +1,103 @@
+import type { Authorizer, DecodedTerms, Grant } from '@tribune/acl';
+import type { Sender, Topic } from '@tribune/protocol';
+
+/** What the server has allowed a token on this agent: to be resolved here, or to read one topic here. */
+export interface Permit extends Grant {
+  /** False if the token itself has changed, not only its right to this topic. */
+  readonly isTokenCurrent: boolean;
+  /** Keeps the permit until the returned function is called. `ended` is called before its rows disappear. */
+  hold(ended: () => void): () => void;
+}
+
+/** A permit that was asked for on the feed. */
+abstract class Lease implements Permit {
+  stage: 'asked' | 'granted' | 'ended' = 'asked';
+  /** Resolves when the stage is no longer `asked`. */
+  readonly decided: Promise<void>;
+  /** It is kept for this long without use. */
+  keepMs = 0;
+  private idleMs = 0;
+  private readonly holders = new Set<() => void>();
+  private decide = (): void => undefined;
+
+  constructor(readonly id: number) {
+    this.decided = new Promise((resolve) => (this.decide = resolve));
+  }
+
+  abstract readonly accessor: string;
+  abstract readonly authorizer: Authorizer;
+  abstract readonly isTokenCurrent: boolean;
+
+  /** The question counts as a use, since cached responses ask nothing else. */
+  get isCurrent(): boolean {
+    this.idleMs = 0;
+    return this.stage === 'granted' && this.isTokenCurrent;
+  }
+
+  hold(ended: () => void): () => void {
+    this.holders.add(ended);
+    return () => void this.holders.delete(ended);
+  }
+
+  /** Adds to the time without use. True if the lease is no longer needed. */
+  age(passedMs: number): boolean {
+    this.idleMs = this.holders.size > 0 ? 0 : this.idleMs + passedMs;
+    return this.idleMs > this.keepMs;
+  }
+
+  settle(stage: 'granted' | 'ended'): void {
+    this.stage = stage;
+    this.decide();
+    if (stage === 'ended') for (const ended of [...this.holders]) ended();
+  }
+}
+
+export class TokenLease extends Lease {
+  /** By topic key. */
+  readonly topics = new Map<string, TopicLease>();
+  granted: (DecodedTerms & { readonly text: string }) | undefined;
+
+  constructor(
+    id: number,
+    readonly secret: string,
+    readonly place: Sender,
+    /** Whether a token with this expiry may be used now. */
+    private readonly isUsable: (expiresMs: number) => boolean,
+  ) {
+    super(id);
+  }
+
+  get accessor(): string {
+    return this.granted!.accessor;
+  }
+
+  get authorizer(): Authorizer {
+    return this.granted!.authorizer;
+  }
+
+  get isTokenCurrent(): boolean {
+    return this.stage === 'granted' && this.isUsable(this.granted!.expiresMs);
+  }
+}
+
+export class TopicLease extends Lease {
+  constructor(
+    id: number,
+    readonly token: TokenLease,
+    readonly topic: Topic,
+  ) {
+    super(id);
+  }
+
+  get accessor(): string {
+    return this.token.accessor;
+  }
+
+  get authorizer(): Authorizer {
+    return this.token.authorizer;
+  }
+
+  get isTokenCurrent(): boolean {
+    return this.token.isTokenCurrent;
+  }
+}

@@ -1,0 +1,213 @@
+import { decodeTerms, forbidden } from '@tribune/acl';
+import type { Clock } from '@tribune/platform';
+import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
+import { topicKey, type Replica } from '@tribune/state-store';
+import { TokenLease, TopicLease, type Permit } from './permit';
+
+export interface TokenOptions {
+  /** Responses name the default policy, so the agent answers only if the server has the same one. */
+  readonly defaultPolicy: string;
+  /** Without a server, permits stay valid for this long. */
+  readonly offlineMs: number;
+}
+
+/** Who asks for a permit. */
+export interface Applicant {
+  /** The secret; '' for the anonymous token. */
+  readonly token: string;
+  readonly origin: Sender;
+}
+
+/** The permits of the clients of an agent with access control. */
+export interface Permits {
+  /** The current server follows the tokens of clients. */
+  readonly areServed: boolean;
+  /**
+   * While the permit is current, the view has all rows of the topic, and the token may read them. Undefined if only a server can
+   * answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
+   *
+   * @param topic undefined for the token alone
+   * @param isCached the client relies on it during an outage, so it is kept for longer
+   */
+  get(who: Applicant, topic: Topic | undefined, isCached: boolean): Permit | undefined | Promise<Permit | undefined>;
+}
+
+export interface TokenFeed {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  send(request: FeedRequest): void;
+  /** The request for a topic, with the position from which it can be resumed. */
+  subscription(id: number, topic: Topic): FeedRequest & { kind: 'subscribe' };
+  disconnectedMs(): number;
+}
+
+/** The limit for tokens and their topics together. */
+const LEASES_MAX = 2_048;
+const SECRET_LENGTH_MAX = 1_024;
+const KEEP_MS = 60_000;
+const CACHED_KEEP_MS = 3_600_000;
+/** A refusal is not questioned for this long. */
+const REFUSED_MS = 30_000;
+/** The agent's own subscriptions have the lower ids. */
+const FIRST_ID = 2 ** 31;
+
+type Lease = TokenLease | TopicLease;
+
+/** The tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
+export class TokenTopics implements Permits {
+  /** In the order of creation, so a token comes before its topics. */
+  private readonly leases = new Map<number, Lease>();
+  private readonly tokens = new Map<string, TokenLease>();
+  private readonly filling = new Set<TopicLease>();
+  /** The end of each refusal, on the monotonic clock. */
+  private readonly refused = new Map<string, number>();
+  private server: 'unknown' | 'serves' | 'declines' = 'unknown';
+  private created = 0;
+
+  constructor(
+    private readonly options: TokenOptions,
+    private readonly feed: TokenFeed,
+  ) {}
+
+  get areServed(): boolean {
+    return this.server === 'serves';
+  }
+
+  get size(): number {
+    return this.leases.size;
+  }
+
+  get(who: Applicant, topic: Topic | undefined, isCached: boolean): ReturnType<Permits['get']> {
+    const token = this.tokens.get(who.token) ?? this.askForToken(who);
+    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.askForTopic(token, topic)) : token;
+    if (!lease) return undefined;
+    if (this.isOffline) throw forbidden('no server can confirm the token, and down_policy is deny');
+    lease.keepMs = Math.max(lease.keepMs, isCached ? CACHED_KEEP_MS : KEEP_MS);
+    const current = (): Permit | undefined => (lease.isCurrent ? lease : undefined);
+    return lease.stage === 'asked' ? lease.decided.then(current) : current();
+  }
+
+  /** Must be called before the replica gets the event. */
+  receive(event: FeedEvent): void {
+    if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event.defaultPolicy);
+    if (event.kind !== 'granted' && event.kind !== 'refused') return;
+    const lease = this.leases.get(event.id);
+    if (!lease) return;
+    if (event.kind === 'refused') this.refuse(lease);
+    else if (lease instanceof TokenLease) this.grant(lease, event.terms);
+  }
+
+  /** The replica has made new rows visible. */
+  shown(): void {
+    for (const lease of this.filling) {
+      if (!this.feed.replica.isReady(lease.id)) continue;
+      this.filling.delete(lease);
+      lease.settle('granted');
+    }
+  }
+
+  /** Granted permits outlast the stream: stale reads go on, and the next server is asked to confirm them. */
+  lost(): void {
+    this.server = 'unknown';
+    for (const lease of this.leases.values()) if (lease.stage === 'asked') this.end(lease);
+  }
+
+  /** Nothing is dropped during an outage, when it could not be fetched again. */
+  dropIdle(passedMs: number): void {
+    if (!this.areServed) return;
+    for (const lease of this.leases.values())
+      if (lease.age(passedMs) && (lease instanceof TopicLease || lease.topics.size === 0)) this.end(lease);
+    const nowMs = this.feed.clock.monotonicMs();
+    for (const [key, untilMs] of this.refused) if (untilMs <= nowMs) this.refused.delete(key);
+  }
+
+  private get isOffline(): boolean {
+    return this.feed.disconnectedMs() > this.options.offlineMs;
+  }
+
+  private readonly isUsable = (expiresMs: number): boolean =>
+    !this.isOffline && (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
+
+  private meet(defaultPolicy: string | undefined): void {
+    this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
+    for (const lease of this.leases.values()) {
+      if (this.areServed) this.send(lease);
+      else this.end(lease);
+    }
+  }
+
+  private askForToken({ token: secret, origin: { node, address } }: Applicant): TokenLease | undefined {
+    if (secret.length > SECRET_LENGTH_MAX || !this.mayAsk(refusalKey(secret))) return undefined;
+    const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable);
+    this.tokens.set(secret, lease);
+    this.leases.set(lease.id, lease);
+    this.send(lease);
+    return lease;
+  }
+
+  private askForTopic(token: TokenLease, topic: Topic): TopicLease | undefined {
+    if (!this.mayAsk(refusalKey(token.secret, topic))) return undefined;
+    const lease = new TopicLease(this.nextId(), token, topic);
+    token.topics.set(topicKey(topic), lease);
+    this.leases.set(lease.id, lease);
+    this.filling.add(lease);
+    this.feed.replica.subscribe(lease.id, topic);
+    this.send(lease);
+    return lease;
+  }
+
+  private mayAsk(key: string): boolean {
+    const isRefused = (this.refused.get(key) ?? -Infinity) > this.feed.clock.monotonicMs();
+    return this.areServed && !isRefused && this.leases.size < LEASES_MAX;
+  }
+
+  private nextId(): number {
+    return FIRST_ID + (this.created++ % FIRST_ID);
+  }
+
+  private send(lease: Lease): void {
+    const { feed } = this;
+    if (lease instanceof TokenLease) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
+    else feed.send({ ...feed.subscription(lease.id, lease.topic), tokenId: lease.token.id });
+  }
+
+  private grant(lease: TokenLease, text: string): void {
+    // The token may have changed while this agent changed servers.
+    if (lease.granted) return lease.granted.text === text ? undefined : this.end(lease);
+    try {
+      lease.granted = { ...decodeTerms(text), text };
+    } catch {
+      // A newer server knows rules that this agent does not, and answers in its place.
+      return this.refuse(lease);
+    }
+    lease.settle('granted');
+  }
+
+  /** A token that has changed is asked for again at once. */
+  private refuse(lease: Lease): void {
+    const isTopic = lease instanceof TopicLease;
+    if (isTopic || lease.stage === 'asked') {
+      if (this.refused.size >= LEASES_MAX) this.refused.delete(this.refused.keys().next().value!);
+      const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
+      this.refused.set(key, this.feed.clock.monotonicMs() + REFUSED_MS);
+    }
+    this.end(lease);
+  }
+
+  private end(lease: Lease): void {
+    if (!this.leases.delete(lease.id)) return;
+    this.feed.send({ kind: 'unsubscribe', id: lease.id });
+    if (lease instanceof TokenLease) {
+      this.tokens.delete(lease.secret);
+      lease.settle('ended');
+      for (const topic of lease.topics.values()) this.end(topic);
+      return;
+    }
+    lease.token.topics.delete(topicKey(lease.topic));
+    this.filling.delete(lease);
+    lease.settle('ended');
+    this.feed.replica.unsubscribe(lease.id);
+  }
+}
+
+const refusalKey = (secret: string, topic?: Topic): string => JSON.stringify([secret, topic && topicKey(topic)]);
