@@ -2,7 +2,13 @@ import { dnsGatewayDefaults, dnsSettingsDefaults } from './options';
 import { validateDnsOptions } from './options-validation';
 
 it('options that cannot be are refused with field, value and rule', () => {
-  const settings = { ...dnsSettingsDefaults, nodeTtl: -1, recursors: ['x'], udpAnswerLimit: 0.5, recursorTimeoutMs: 0 };
+  const settings = {
+    ...dnsSettingsDefaults,
+    nodeTtl: -1,
+    recursors: ['x y'],
+    udpAnswerLimit: 0.5,
+    recursorTimeoutMs: 0,
+  };
   const bounds = { ...dnsGatewayDefaults.bounds, waitingMax: 0 };
   const wrong = { ...dnsGatewayDefaults, domain: 'a..b', addresses: ['localhost'], port: 70_000, settings, bounds };
   expect(validateDnsOptions(wrong)).toEqual([
@@ -13,6 +19,6 @@ it('options that cannot be are refused with field, value and rule', () => {
     'nodeTtl: -1 is not a whole number of seconds',
     'udpAnswerLimit: 0.5 is not a whole number',
     'recursorTimeoutMs: 0 is not positive',
-    'recursors: "x" is not an IP address with or without a port',
+    'recursors: "x y" is not an IP address or host name with or without a port',
   ]);
 });

@@ -46,7 +46,7 @@ export function validateDnsSettings(settings: DnsSettings): string[] {
     problems.push(`recursorTimeoutMs: ${settings.recursorTimeoutMs} is not positive`);
   for (const recursor of settings.recursors) {
     if (!parseRecursor(recursor))
-      problems.push(`recursors: ${JSON.stringify(recursor)} is not an IP address with or without a port`);
+      problems.push(`recursors: ${JSON.stringify(recursor)} is not an IP address or host name with or without a port`);
   }
   return problems;
 }

@@ -27,6 +27,7 @@ export { ipVersion } from './network/ip-version';
 export { isLocalClient } from './network/local-client';
 export { isNetwork, Networks } from './network/networks';
 export { readLimited } from './network/read-limited';
+export { useHostResolver } from './names/process-lookup';
 export { makeFolder } from './files/make-folder';
 export { endProcess } from './lifecycle/process';
 export { runService, type OnShutdown } from './lifecycle/service-main';
@@ -34,6 +35,8 @@ export { firstNotReady, inSequence, type Readiness, type Startable } from './lif
 export { accessOptions, accessSpecs, type AccessOptions } from './environment/access-options';
 export { isCipherSuite } from './tls/cipher-suites';
 export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';
+export { systemAuthorityWarnings } from './tls/system-authorities';
+export { trustAnchors, withTrust } from './tls/trust';
 export { tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/tls-settings';
 export { reloadedAtHangup, serviceSecurity, tlsSettingsOf, tlsSpecs } from './tls/service-security';
 export { certificatesIn, leadsTo } from './x509/chain';

@@ -5,6 +5,7 @@ import { addressOf } from '@tribune/http-api/address';
 import { follow, type FollowOptions } from '../http/follow';
 import type { Json } from '../json/exact-json';
 import { uriOf } from './spiffe';
+import { trustAnchors } from '@tribune/platform';
 
 /** The certificate of a service, and whose certificates it accepts. */
 export interface Identity {
@@ -51,7 +52,7 @@ async function each<Name extends OperationName>(
 }
 
 function identityOf({ CertPEM, PrivateKeyPEM }: Leaf, { Roots }: Roots): Identity {
-  const ca = Roots.map(({ RootCert }) => RootCert);
+  const ca = trustAnchors(Roots.map(({ RootCert }) => RootCert));
   const tls = { cert: CertPEM, key: PrivateKeyPEM, ca, minVersion: 'TLSv1.2' } as const;
   return { uri: uriOf(new X509Certificate(CertPEM)) ?? '', tls, context: createSecureContext(tls) };
 }

@@ -19,3 +19,9 @@ export function localAddresses(wildcard: string, interfaces = networkInterfaces(
   );
   return new Map([...found.filter(([key]) => !isLinkLocal(key)), ...found.filter(([key]) => isLinkLocal(key))]);
 }
+
+/** Linux answers at all of 127.0.0.0/8, but lists only 127.0.0.1. These are the ones in use: Debian gives the host's name 127.0.1.1. */
+export const LOOPBACK_ALIASES: readonly string[] =
+  process.platform === 'linux'
+    ? [...Array.from({ length: 253 }, (_, index) => `127.0.0.${index + 2}`), '127.0.1.1']
+    : [];

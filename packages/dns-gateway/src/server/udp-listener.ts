@@ -31,6 +31,8 @@ export class UdpListener implements Startable {
     private readonly handler: Answering,
     /** Other sockets of ours may have the same port at addresses that this one includes. */
     private readonly sharesPort = false,
+    /** Returns true for a query whose answer it sends from another socket. */
+    private readonly divert?: (packet: Buffer, remote: RemoteInfo) => boolean,
   ) {}
 
   get port(): number {
@@ -76,8 +78,14 @@ export class UdpListener implements Startable {
     if (socket) await new Promise<void>((resolve) => socket.close(resolve));
   }
 
+  /** Sends the answer to a query that another socket has received. */
+  reply(response: Buffer, remote: RemoteInfo): void {
+    if (this.socket) this.send(this.socket, response, remote);
+  }
+
   private receive(socket: Socket, packet: Buffer, remote: RemoteInfo): void {
     this.receivedCount++;
+    if (this.divert?.(packet, remote)) return;
     const response = this.handler.handle(packet, 'udp', remote.address);
     if (!response) return;
     if (response instanceof Promise) this.sendLater(socket, response, remote);

@@ -42,25 +42,35 @@ onLinux('a listener at all addresses', () => {
   }
 
   it('answers from the address that was asked', async () => {
-    know('127.0.0.1', '127.0.0.2', '127.0.0.3');
+    know('127.0.0.1', '127.2.0.2', '127.2.0.3');
     await start();
     for (const address of known.keys()) expect(await sourceOfAnswer(address)).toBe(address);
   });
 
   it('has an answer for a new address within seconds, and none of its own for a lost one', async () => {
-    know('127.0.0.1', '127.0.0.2');
+    know('127.2.0.2');
     await start();
-    know('127.0.0.1', '127.0.0.3');
-    await sourceOfAnswer('127.0.0.3', 100);
+    know('127.2.0.3');
+    await sourceOfAnswer('127.2.0.3', 100);
     await clock.elapse(3000);
-    expect(await sourceOfAnswer('127.0.0.3')).toBe('127.0.0.3');
-    expect(await sourceOfAnswer('127.0.0.2', 100)).not.toBe('127.0.0.2');
+    expect(await sourceOfAnswer('127.2.0.3')).toBe('127.2.0.3');
+    expect(await sourceOfAnswer('127.2.0.2', 100)).not.toBe('127.2.0.2');
+  });
+
+  it('answers at the aliases of the loopback address, from the first query on', async () => {
+    know('127.0.0.1');
+    await start();
+    const client = createSocket('udp4');
+    client.connect(listener.port, '127.0.0.5', () => client.send('query'));
+    expect(String((await once(client, 'message'))[0])).toBe('query');
+    client.close();
+    expect(await sourceOfAnswer('127.0.0.53')).toBe('127.0.0.53');
   });
 
   it('has a limited number of sockets', async () => {
-    know('127.0.0.1', '127.0.0.2', '127.0.0.3');
+    know('127.2.0.1', '127.2.0.2', '127.2.0.3');
     await start(2);
-    expect(await sourceOfAnswer('127.0.0.2')).toBe('127.0.0.2');
-    expect(await sourceOfAnswer('127.0.0.3', 100)).not.toBe('127.0.0.3');
+    expect(await sourceOfAnswer('127.2.0.2')).toBe('127.2.0.2');
+    expect(await sourceOfAnswer('127.2.0.3', 100)).not.toBe('127.2.0.3');
   });
 });

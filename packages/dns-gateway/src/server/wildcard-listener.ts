@@ -1,5 +1,6 @@
+import type { RemoteInfo } from 'node:dgram';
 import { messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
-import { localAddresses } from './local-addresses';
+import { localAddresses, LOOPBACK_ALIASES } from './local-addresses';
 import type { Answering } from './answering';
 import { CAN_SHARE_PORTS, UdpListener } from './udp-listener';
 
@@ -33,6 +34,7 @@ export class WildcardListener implements Startable {
   private looking: Promise<void> = Promise.resolve();
   private next: { readonly timer: Timer; readonly dueMs: number } | undefined;
   private isWarned = false;
+  private isAliasAsked = false;
 
   constructor(
     private readonly host: string,
@@ -55,7 +57,7 @@ export class WildcardListener implements Startable {
         return handler.handle(packet, transport, address);
       },
     };
-    const common = new UdpListener(this.host, this.requestedPort, answering, true);
+    const common = new UdpListener(this.host, this.requestedPort, answering, true, (...query) => this.divert(...query));
     await common.start();
     this.common = common;
     this.boundPort = common.port;
@@ -82,6 +84,25 @@ export class WildcardListener implements Startable {
     await Promise.all(this.listeners().map((listener) => listener.stop()));
     this.common = undefined;
     this.own.clear();
+  }
+
+  /** A local query at the common socket was sent to an alias of the loopback address. */
+  private divert(packet: Buffer, from: RemoteInfo): boolean {
+    const address = from.address.replace(/^::ffff:/, '');
+    if (this.isAliasAsked || address !== '127.0.0.1' || !this.own.has(address)) return false;
+    this.isAliasAsked = true;
+    void this.answerFromAliases(packet, { ...from, address });
+    return true;
+  }
+
+  /** Which alias was asked is unknown this one time, so each of them answers. The client takes the answer of the one that it asked. */
+  private async answerFromAliases(packet: Buffer, client: RemoteInfo): Promise<void> {
+    const [response] = await Promise.all([
+      this.collaborators.handler.handle(packet, 'udp', client.address),
+      this.look(),
+    ]);
+    if (response)
+      for (const alias of [...LOOPBACK_ALIASES, client.address]) this.own.get(alias)?.reply(response, client);
   }
 
   private listeners(): readonly UdpListener[] {
@@ -111,6 +132,9 @@ export class WildcardListener implements Startable {
     const all = addressesOf(this.host);
     if (all.size > this.socketsMax) this.warn(all.size);
     const wanted = new Map([...all].slice(0, this.socketsMax));
+    // The aliases get sockets once one of them is asked, or at once if no common socket would notice that.
+    if (this.isAliasAsked || !this.common || !CAN_SHARE_PORTS)
+      for (const alias of LOOPBACK_ALIASES) wanted.set(alias, alias);
     for (const [key, listener] of this.own) {
       if (wanted.has(key)) continue;
       this.own.delete(key);

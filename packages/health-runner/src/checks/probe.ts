@@ -17,6 +17,10 @@ export const passing = (output: string): Observation => ({ status: 'passing', ou
 export const warning = (output: string): Observation => ({ status: 'warning', output });
 export const critical = (output: string): Observation => ({ status: 'critical', output });
 
+/** In Go, an address or URL with a port and no host means this machine. */
+export const withLocalHost = (target: string): string =>
+  target.replace(/^([a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?)?(?=:\d+(?:[/?#]|$))/i, (start) => `${start}127.0.0.1`);
+
 /** Consul's default timeout, except for scripts. */
 const PROBE_TIMEOUT_MS = 10_000;
 

@@ -6,6 +6,7 @@ import {
   messageOf,
   Metrics,
   splitHostPort,
+  systemAuthorityWarnings,
   systemClock,
   systemRandom,
   v8Tuning,
@@ -13,12 +14,11 @@ import {
   type Startable,
 } from '@tribune/platform';
 import type { AgentConfig } from '../config/agent-config';
-import { findFiles } from '../config/load/find-files';
 import { parseFlags, type Flags } from '../config/load/flags';
-import type { SourceFormat } from '../config/load/read-source';
 import { loadConfig } from '../config/load-config';
 import { ConfigError, problemLine } from '../config/schema/problem';
 import { Agent } from './agent';
+import { watchedFiles } from './auto-reload';
 import { banner } from './banner';
 import { composeAgent } from './compose-agent';
 import { ConfigWatcher } from '../host/config-watcher';
@@ -81,6 +81,8 @@ class Run {
   private readonly log: NodeJS.WritableStream;
   private readonly logger: LogSource;
   private readonly ended: Promise<number>;
+  private watcher: ConfigWatcher | undefined;
+  private latest: AgentConfig | undefined;
   private end!: (code: number) => void;
 
   constructor(
@@ -104,7 +106,7 @@ class Run {
     const lag = eventLoopLag(metrics, 'agent');
     const hooks = {
       received: this.received,
-      readConfig: () => loadConfig(this.flags, undefined, this.received?.settings),
+      readConfig: () => this.readConfig(),
       onJoined: () => notifySystemd(process.env.NOTIFY_SOCKET, logger),
       onFatal: (reason: Error) => this.fail(reason),
       onLeft: () => this.endSoon(),
@@ -112,7 +114,7 @@ class Run {
     };
     if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
-    for (const warning of config.warnings) logger.warn(warning);
+    for (const warning of [...config.warnings, ...systemAuthorityWarnings()]) logger.warn(warning);
     if (v8Tuning.warning) logger.warn(v8Tuning.warning);
     const agent = new Agent(
       config,
@@ -122,7 +124,7 @@ class Run {
       composeAgent,
     );
     const admin = this.adminServers(agent, metrics);
-    const watcher = config.keys.auto_reload_config ? this.configWatcher(agent) : undefined;
+    if (config.keys.auto_reload_config) this.watcher = this.configWatcher(agent);
     const signals = followSignals({
       stop: (signal) => this.onSignal(signal, agent),
       reload: () => void agent.reload(),
@@ -134,7 +136,7 @@ class Run {
     try {
       await lag.start();
       await admin.start();
-      await watcher?.start();
+      await this.watcher?.start();
       if (isLasting) await lastSeen.start();
       // A signal ends the start, too.
       if (await Promise.race([agent.start().then(() => true), this.ended.then(() => false)])) {
@@ -146,7 +148,7 @@ class Run {
     } finally {
       const hasStopped = await within(STOP_TIMEOUT_MS, agent.stop());
       await admin.stop();
-      await watcher?.stop();
+      await this.watcher?.stop();
       await lastSeen.stop();
       await lag.stop();
       signals.stop();
@@ -158,13 +160,15 @@ class Run {
     }
   }
 
+  private readConfig(): AgentConfig {
+    this.latest = loadConfig(this.flags, undefined, this.received?.settings);
+    this.watcher?.reloaded();
+    return this.latest;
+  }
+
   private configWatcher(agent: Agent): ConfigWatcher {
-    const { paths } = this.flags;
-    // Checked by `loadConfig`.
-    const format = (this.flags.format || undefined) as SourceFormat | undefined;
-    const content = (): string => JSON.stringify(findFiles(paths, format));
     return new ConfigWatcher(
-      { paths, content, changed: () => void agent.reload() },
+      { ...watchedFiles(this.flags, () => this.latest ?? this.config), changed: () => void agent.reload() },
       { clock: systemClock, logger: this.logger },
     );
   }

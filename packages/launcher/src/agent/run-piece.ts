@@ -5,6 +5,7 @@ import {
   Metrics,
   systemClock,
   systemRandom,
+  useHostResolver,
   type LogLevel,
   type LogRecord,
   type LogSource,
@@ -23,6 +24,7 @@ const STOP_TIMEOUT_MS = 2_500;
 
 /** Runs some pieces of the agent that has started this process, until that one stops it or ends. */
 export async function runPiece(): Promise<void> {
+  useHostResolver();
   const startedUp = keepHeapSmall();
   const run = new PieceRun();
   // In a terminal, Ctrl-C reaches this process, too. The agent decides, also about reloads.

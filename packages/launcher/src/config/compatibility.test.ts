@@ -135,6 +135,7 @@ describe('configuration that Consul accepts', () => {
     ['reconnect_timeout = "8h"', { gossip: { reconnectTimeoutMs: { lan: 28_800_000, wan: 259_200_000 } } }],
     ['start_join = ["a"] retry_join = ["b"]', { joinLan: { addresses: ['b', 'a'] } }],
     ['retry_join = ["provider=aws tag_key=x"]', { joinLan: { addresses: ['provider=aws tag_key=x'] } }],
+    ['recursors = ["dns.example.com:5353"]', { dnsRecursors: [{ host: 'dns.example.com', port: 5353 }] }],
     ['recursors = ["{{ GetPrivateIP }}"]', { dnsRecursors: [{ host: '10.1.2.3', port: 53 }] }],
     ['{"node_name": "a,}", "dns_config": {"enable_truncate": true,},}', { nodeName: 'a,}' }],
     ['check { id = "mem" ttl = "1s" }', { checks: [{ checkId: 'mem', name: '' }] }],

@@ -21,7 +21,7 @@ test('a changed file is noticed, also when another takes its place; the same con
   let changes = 0;
   const content = (): string => JSON.stringify(findFiles([file], undefined));
   const watcher = new ConfigWatcher(
-    { paths: [file], content, changed: () => void changes++ },
+    { paths: () => [file], content, changed: () => void changes++ },
     { clock, logger: silentLogger },
   );
   await watcher.start();

@@ -1,4 +1,4 @@
-import { createLogger, readOptions, runService, v8Tuning, type LogLevel } from '@tribune/platform';
+import { createLogger, readOptions, runService, useHostResolver, v8Tuning, type LogLevel } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
 import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program } from './program';
@@ -18,6 +18,7 @@ export function runProgram(name: PieceName): void {
     process.stderr.write(
       `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=FOLDER' instead, which reads the configuration of the agent.\n`,
     );
+    useHostResolver();
     const startedUp = keepHeapSmall();
     const { program } = PROGRAMS[name]() as { readonly program: Program };
     const flags = readOptions(program.specs);

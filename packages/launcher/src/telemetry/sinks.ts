@@ -1,5 +1,6 @@
-import { createSocket } from 'node:dgram';
-import { connect, isIPv6, type Socket } from 'node:net';
+import { createSocket, type Socket as UdpSocket } from 'node:dgram';
+import { lookup } from 'node:dns';
+import { connect, type Socket } from 'node:net';
 import type { HostPort } from '../config/agent-config';
 import { UnixDatagram } from '../host/unix-datagram';
 
@@ -33,32 +34,37 @@ export function packetsOf(lines: readonly string[]): readonly Buffer[] {
 /** Tells the outcome of each delivery; undefined: it was sent. */
 export type Outcome = (error?: Error | null) => void;
 
+/** A host name is resolved for each delivery, and can have an address of either family. */
 export class UdpSink implements Sink {
-  private readonly socket;
-  /** Packets that wait for the address of a host name. */
-  private waiting = 0;
+  private readonly sockets = new Map<number, UdpSocket>();
+  private isBusy = false;
+  private isClosed = false;
 
   constructor(
     private readonly to: HostPort,
     private readonly outcome: Outcome,
-  ) {
-    this.socket = createSocket(isIPv6(to.host) ? 'udp6' : 'udp4').unref();
-    this.socket.on('error', outcome);
-  }
+  ) {}
 
   send(lines: readonly string[]): void {
-    if (this.waiting > 0) return;
-    for (const packet of packetsOf(lines)) {
-      this.waiting++;
-      this.socket.send(packet, this.to.port, this.to.host, (error) => {
-        this.waiting--;
-        this.outcome(error);
-      });
-    }
+    if (this.isBusy) return;
+    this.isBusy = true;
+    lookup(this.to.host || '127.0.0.1', (error, address, family) => {
+      this.isBusy = false;
+      if (this.isClosed) return;
+      if (error) return this.outcome(error);
+      for (const packet of packetsOf(lines)) this.socketOf(family).send(packet, this.to.port, address, this.outcome);
+    });
   }
 
   close(): void {
-    this.socket.close();
+    this.isClosed = true;
+    for (const socket of this.sockets.values()) socket.close();
+  }
+
+  private socketOf(family: number): UdpSocket {
+    const socket = this.sockets.get(family) ?? createSocket(family === 6 ? 'udp6' : 'udp4').on('error', this.outcome);
+    this.sockets.set(family, socket);
+    return socket.unref();
   }
 }
 

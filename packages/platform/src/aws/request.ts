@@ -1,8 +1,5 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
-import { delimiter, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { rootCertificates } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { sendRequest } from '../http/send-request';
 import { throughProxy } from '../http/through-proxy';
@@ -27,7 +24,6 @@ export async function askAws({ method, url, headers, body }: AwsRequest): Promis
     ...urlToHttpOptions(url),
     method,
     headers,
-    ca: url.protocol === 'https:' ? trusted() : undefined,
   });
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = sendRequest(options, body, resolve).on('error', reject);
@@ -45,19 +41,3 @@ export const textOf = async (answer: IncomingMessage): Promise<string> =>
 /** The text of the first XML element with this name. */
 export const elementIn = (xml: string, name: string): string | undefined =>
   new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1];
-
-/** Go's programs trust what these variables name; HashiCorp's chart sets one of them. */
-function trusted(): string[] | undefined {
-  const { SSL_CERT_FILE: file = '', SSL_CERT_DIR: folders = '' } = process.env;
-  const files = [...(file === '' ? [] : [file]), ...folders.split(delimiter).filter(Boolean).flatMap(filesIn)];
-  return files.length === 0 ? undefined : [...rootCertificates, ...files.map((path) => readFileSync(path, 'utf8'))];
-}
-
-function filesIn(folder: string): readonly string[] {
-  try {
-    const paths = readdirSync(folder).map((name) => join(folder, name));
-    return paths.filter((path) => /\.(pem|crt)$/.test(path) && statSync(path).isFile());
-  } catch {
-    return [];
-  }
-}

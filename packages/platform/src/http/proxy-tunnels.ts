@@ -2,7 +2,7 @@ import { Agent, type AgentOptions } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions } from 'node:tls';
 import { joinHostPort } from '../errors/dial-error';
-import { senderFor, type Asked } from './send-request';
+import { openRequest, type Asked } from './send-request';
 import { dialSocks } from './socks';
 import { addressOf, isSocks, proxyHeaders } from './through-proxy';
 
@@ -42,7 +42,7 @@ export class ProxyTunnels extends Agent {
 function openTunnel(proxy: URL, target: string, signal: AbortSignal): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const asked = { ...addressOf(proxy), headers: { host: target, ...proxyHeaders(proxy) } };
-    senderFor(asked)({ ...asked, method: 'CONNECT', path: target, agent: false, signal })
+    openRequest({ ...asked, method: 'CONNECT', path: target, agent: false, signal })
       .once('connect', ({ statusCode, statusMessage }, socket) => {
         if (statusCode === 200) return resolve(socket);
         socket.destroy();

@@ -24,7 +24,7 @@ export function sendRequest(
   body: RequestBody | undefined,
   answered: (response: IncomingMessage) => void,
 ): ClientRequest {
-  const sent = senderFor(options)({ ...options, headers: headers && encoded(headers) }, answered);
+  const sent = openRequest({ ...options, headers: headers && encoded(headers) }, answered);
   if (body instanceof Readable) {
     body.on('error', (error) => sent.destroy(error)).pipe(sent);
     return sent;
@@ -36,8 +36,11 @@ export function sendRequest(
 }
 
 /** TLS is loaded only if it is needed. */
-export const senderFor = ({ protocol }: Pick<RequestOptions, 'protocol'>): typeof request =>
-  protocol === 'https:' ? (require('node:https') as typeof import('node:https')).request : request;
+export function openRequest(asked: Asked, answered?: (response: IncomingMessage) => void): ClientRequest {
+  if (asked.protocol !== 'https:') return request(asked, answered);
+  const { withTrust } = require('../tls/trust') as typeof import('../tls/trust');
+  return (require('node:https') as typeof import('node:https')).request(withTrust(asked), answered);
+}
 
 const encoded = (headers: OutgoingHttpHeaders): OutgoingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, encodedValue(value)]));

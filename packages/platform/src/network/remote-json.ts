@@ -31,7 +31,7 @@ export class RemoteError extends Error {
 export class RemoteJson {
   private readonly tls: AgentOptions;
 
-  /** `ca`: PEM; '' for the authorities that Node knows. */
+  /** `ca`: PEM; '' for the authorities of the system. */
   constructor({ ca, servername = '', ...tls }: AgentOptions) {
     this.tls = { ...tls, ca: ca || undefined, ...expectedServer(servername) };
   }

@@ -34,6 +34,13 @@ export class TestAuthority {
     return new TestAuthority({ certificate, privateKey });
   }
 
+  /** An authority below this one, whose `caFile` has only its own certificate. */
+  async intermediate(changed: Partial<CertificateContent> = {}): Promise<TestAuthority> {
+    const privateKey = newPrivateKey();
+    const content = { ...valid(`Test issuer ${randomBytes(4).toString('hex')}`), isAuthority: true, ...changed };
+    return new TestAuthority({ certificate: await issue(content, privateKey, this.issuer), privateKey });
+  }
+
   /** The settings for an agent with a certificate for `name`, `localhost` and 127.0.0.1. */
   async settings(name: string, changed: Partial<CertificateContent> = {}): Promise<TlsSettings> {
     await this.write(name, changed);

@@ -4,6 +4,8 @@ import type { DetailedPeerCertificate, SecureContextOptions, TlsOptions, TLSSock
 import { cipherList } from './cipher-suites';
 import { readTlsFiles, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
+import { pemBlocks } from './system-authorities';
+import { trustAnchors } from './trust';
 
 /** What servers issue to a client agent (`auto_encrypt`, `auto_config`). PEM. */
 export interface IssuedCertificate extends KeyPair {
@@ -116,7 +118,7 @@ export class TransportSecurity {
     // OpenSSL 3 allows the signatures of TLS 1.0 and 1.1 at its lowest security level only.
     const isOld = minVersion === 'TLSv1' || minVersion === 'TLSv1.1';
     return {
-      ...(this.authorities.length > 0 && { ca: [...this.authorities] }),
+      ...(this.authorities.length > 0 && { ca: trustAnchors(this.authorities) }),
       cert: this.servedKeyPair?.certificate,
       key: this.servedKeyPair?.privateKey,
       minVersion,
@@ -129,7 +131,7 @@ export class TransportSecurity {
   clientOptions(): Pick<SecureContextOptions, 'ca' | 'cert' | 'key'> {
     const { authorities, dialedKeyPair } = this;
     return {
-      ...(authorities.length > 0 && { ca: [...authorities] }),
+      ...(authorities.length > 0 && { ca: trustAnchors(authorities) }),
       ...(dialedKeyPair && { cert: dialedKeyPair.certificate, key: dialedKeyPair.privateKey }),
     };
   }
@@ -201,9 +203,7 @@ function chainOf(leaf: DetailedPeerCertificate): readonly X509Certificate[] {
 }
 
 const certificatesOf = (pem: string): readonly X509Certificate[] =>
-  (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
-    (one) => new X509Certificate(one),
-  );
+  pemBlocks(pem).map((one) => new X509Certificate(one));
 
 /** `'plain'`: no encryption. It must be written out, so that no listener and no client goes without TLS by accident. */
 export type Security = TransportSecurity | 'plain';

@@ -1,6 +1,6 @@
 import { checkServerIdentity } from 'node:tls';
 import { credentials, experimental, type ChannelCredentials, type ChannelOptions } from '@grpc/grpc-js';
-import type { Security, TransportSecurity } from '@tribune/platform';
+import { trustAnchors, type Security, type TransportSecurity } from '@tribune/platform';
 
 /** How a channel connects: each new connection uses the current certificates. */
 export function channelSecurity(security: Security): {
@@ -36,7 +36,9 @@ class CurrentCertificates implements experimental.CertificateProvider {
   constructor(private readonly security: TransportSecurity) {}
 
   addCaCertificateListener(listener: AuthorityListener): void {
-    this.add(listener, () => listener({ caCertificate: Buffer.from(this.security.authorities.join('\n')) }));
+    this.add(listener, () =>
+      listener({ caCertificate: Buffer.from(trustAnchors(this.security.authorities).join('\n')) }),
+    );
   }
 
   addIdentityCertificateListener(listener: KeyPairListener): void {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import { connect, createSecureContext, type ConnectionOptions, type SecureContextOptions } from 'node:tls';
+import { connect, type ConnectionOptions, type SecureContextOptions } from 'node:tls';
 import { ChannelCredentials, credentials } from '@grpc/grpc-js';
-import { splitHostPort } from '@tribune/platform';
+import { splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
 
 export interface ProbeTls {
@@ -22,12 +22,12 @@ export class ProbeCredentials extends ChannelCredentials {
 
   constructor({ address, tlsServerName, tlsSkipVerify, agentTls }: ProbeTls) {
     super();
-    this.options = {
+    this.options = withTrust({
       ...expectedServer(tlsServerName, splitHostPort(address)?.host),
-      secureContext: createSecureContext(agentTls),
+      ...agentTls,
       rejectUnauthorized: !tlsSkipVerify,
       ALPNProtocols: ['h2'],
-    };
+    });
   }
 
   override _isSecure(): boolean {

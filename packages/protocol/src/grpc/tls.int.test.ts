@@ -68,6 +68,15 @@ describe('gRPC with TLS', () => {
     expect(await hear(CLIENT)).toBe('');
   });
 
+  test('an intermediate authority is trusted without its root, and its siblings are not', async () => {
+    const [issuer, sibling] = [await ca.intermediate(), await ca.intermediate()];
+    await listen(await security(issuer, SERVER, STRICT));
+    await expect(ask(await security(issuer, CLIENT, STRICT))).resolves.toEqual(serving);
+    await expect(ask(await security(sibling, CLIENT, { ...STRICT, caFile: issuer.caFile }))).rejects.toThrow();
+    await expect(ask(await security(issuer, CLIENT, { ...STRICT, caFile: sibling.caFile }))).rejects.toThrow();
+    for (const one of [issuer, sibling]) one.remove();
+  });
+
   test('servers and clients of one authority reach each other; plain text does not', async () => {
     await listen(await security(ca, SERVER, STRICT));
     await expect(ask(await security(ca, CLIENT, STRICT))).resolves.toEqual(serving);

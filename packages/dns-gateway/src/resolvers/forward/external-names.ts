@@ -1,6 +1,6 @@
 import type { Clock, Random } from '@tribune/platform';
 import { Fetched } from '../../cache/fetched';
-import { HEADER_BYTES } from '../../wire/codes';
+import { FLAG, HEADER_BYTES } from '../../wire/codes';
 import { nameKey, type Name } from '../../wire/name';
 import type { ResourceRecord } from '../../wire/record';
 import { readAddressRecords } from '../../wire/response';
@@ -36,7 +36,10 @@ export class ExternalNames {
 
   private async ask(name: Name, type: number): Promise<readonly ResourceRecord[]> {
     const { forwarder, signal } = this.collaborators;
-    const answer = await forwarder.forward(addressQuery(name, type), 'udp', signal);
+    const query = addressQuery(name, type);
+    const first = await forwarder.forward(query, 'udp', signal);
+    const isTruncated = first !== undefined && (first.readUInt16BE(2) & FLAG.TC) !== 0;
+    const answer = isTruncated ? ((await forwarder.forward(query, 'tcp', signal)) ?? first) : first;
     return (answer && readAddressRecords(answer)) ?? [];
   }
 }

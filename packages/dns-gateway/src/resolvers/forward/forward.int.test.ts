@@ -12,8 +12,13 @@ class FakeRecursor {
   private readonly tcp: Server;
   readonly asked: string[] = [];
 
-  constructor(private readonly answers: (name: string, type: string) => Answer[]) {
-    this.udp.on('message', (packet, { port, address }) => this.udp.send(this.respond(packet), port, address));
+  constructor(
+    private readonly answers: (name: string, type: string) => Answer[],
+    truncates = false,
+  ) {
+    this.udp.on('message', (packet, { port, address }) =>
+      this.udp.send(this.respond(packet, truncates), port, address),
+    );
     this.tcp = createServer((socket) => {
       socket.on('error', () => undefined);
       socket.once('data', (data: Buffer) => socket.end(framed(this.respond(data.subarray(2)))));
@@ -33,7 +38,7 @@ class FakeRecursor {
     this.tcp.close();
   }
 
-  private respond(packet: Buffer): Buffer {
+  private respond(packet: Buffer, isTruncated = false): Buffer {
     const { id, questions } = decode(packet);
     const { name, type } = questions![0]!;
     this.asked.push(`${name} ${type}`);
@@ -41,9 +46,9 @@ class FakeRecursor {
     return encode({
       type: 'response',
       id: id!,
-      flags: 0x0180,
+      flags: isTruncated ? 0x0380 : 0x0180,
       questions: questions!,
-      answers: this.answers(name, type),
+      answers: isTruncated ? [] : this.answers(name, type),
     });
   }
 }
@@ -117,6 +122,32 @@ describe('names that are not ours', () => {
       'db.example.com. 5 A 192.0.2.7',
     ]);
     expect(recursor.asked).toEqual(['db.example.com A']);
+  });
+
+  it('that stand for a service are asked again by TCP when the answer is truncated', async () => {
+    const truncating = new FakeRecursor(
+      (name, type) => (type === 'A' ? [{ name, type: 'A', ttl: 77, data: '192.0.2.7' }] : []),
+      true,
+    );
+    const port = await truncating.start();
+    test = await startGateway({ settings: { recursors: [`127.0.0.1:${port}`], serviceTtl: { '*': 5 } } });
+    await test.catalog.register(registration('db', { address: 'db.example.com' }));
+    expect((await ask(test.gateway.port, { name: 'db.service.consul', type: 'A' })).answer).toEqual([
+      'db.example.com. 5 A 192.0.2.7',
+      'db.service.consul. 5 CNAME db.example.com.',
+    ]);
+    expect((await ask(test.gateway.port, { name: 'db.service.consul', type: 'SRV' })).additional).toEqual([
+      'db.example.com. 5 A 192.0.2.7',
+    ]);
+    truncating.stop();
+  });
+
+  it('go to a recursor that is given by its name', async () => {
+    test = await startGateway({ settings: { recursors: [`localhost:${port}`] } });
+    expect(await ask(test.gateway.port, { name: 'example.com', type: 'A' })).toMatchObject({
+      rcode: 'NOERROR',
+      ra: true,
+    });
   });
 
   it('are SERVFAIL when a recursor refuses, after the next one was asked', async () => {

@@ -1,11 +1,12 @@
 import { createSocket } from 'node:dgram';
-import { connect, isIPv6 } from 'node:net';
+import { connect, isIP, isIPv6 } from 'node:net';
 import { shuffle, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { DnsSettings } from '../../options';
 import { FLAG, HEADER_BYTES, RCODE } from '../../wire/codes';
 import { nameKey } from '../../wire/name';
 import { parseQuery } from '../../wire/query';
 import { parseRecursor, type RecursorAddress } from './recursor-address';
+import { RecursorNames } from './recursor-names';
 
 const ID_BYTES = 2;
 
@@ -25,6 +26,7 @@ const PENDING_MAX = 1024;
 /** Forwards queries for other names to the recursors, one after the other. */
 export class Forwarder {
   private readonly pending = new Map<string, Promise<Buffer | undefined>>();
+  private names: RecursorNames | undefined;
 
   constructor(
     private readonly settings: () => Pick<DnsSettings, 'recursors' | 'recursorStrategy' | 'recursorTimeoutMs'>,
@@ -51,7 +53,8 @@ export class Forwarder {
     const { recursors, recursorStrategy, recursorTimeoutMs } = this.settings();
     const order = recursorStrategy === 'random' ? shuffle([...recursors], this.collaborators.random) : recursors;
     for (const recursor of order) {
-      const address = parseRecursor(recursor);
+      const given = parseRecursor(recursor);
+      const address = !given || isIP(given.host) ? given : await this.resolved(given, recursorTimeoutMs);
       const answer = address && (await this.ask(address, request, transport, recursorTimeoutMs, signal));
       if (answer && isUseful(answer)) return answer;
       if (signal.aborted) return undefined;
@@ -59,6 +62,11 @@ export class Forwarder {
       this.collaborators.logger.debug('recursor failed', { recursor, transport });
     }
     return undefined;
+  }
+
+  private async resolved({ host: name, port }: RecursorAddress, waitMs: number): Promise<RecursorAddress | undefined> {
+    const host = await (this.names ??= new RecursorNames(this.collaborators)).addressOf(name, waitMs);
+    return host === undefined ? undefined : { host, port };
   }
 
   /** Each question has a new socket and a random id, against spoofed answers (RFC 5452). */

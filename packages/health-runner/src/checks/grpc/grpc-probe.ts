@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { openHealthProbe, type HealthProbeClient } from '@tribune/protocol';
-import { critical, passing, type AgentTls, type Probe } from '../probe';
+import { critical, passing, withLocalHost, type AgentTls, type Probe } from '../probe';
 
 export interface GrpcProbeOptions {
   /** `host:port`, or `host:port/service`. */
@@ -16,7 +16,7 @@ export interface GrpcProbeOptions {
 /** Calls `grpc.health.v1.Health/Check`; only SERVING is passing. The channel is reused between runs. */
 export function grpcProbe(options: GrpcProbeOptions): Probe {
   const { target, timeoutMs } = options;
-  const [address, ...service] = target.split('/');
+  const [address, ...service] = withLocalHost(target).split('/');
   let client: HealthProbeClient | undefined;
   let agentTls: ReturnType<AgentTls> | undefined;
   return {

@@ -1,7 +1,7 @@
-import { connect } from 'node:http2';
-import { dialErrorText, splitHostPort } from '@tribune/platform';
+import { connect, type SecureClientSessionOptions } from 'node:http2';
+import { dialErrorText, splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
-import { critical, passing, type AgentTls, type Probe } from '../probe';
+import { critical, passing, withLocalHost, type AgentTls, type Probe } from '../probe';
 
 export interface H2PingProbeOptions {
   /** `host:port` */
@@ -18,14 +18,11 @@ export interface H2PingProbeOptions {
 /** Passing when a PING frame is answered (RFC 9113 §6.7). */
 export function h2pingProbe(options: H2PingProbeOptions): Probe {
   const { target, useTls, timeoutMs } = options;
+  const address = withLocalHost(target);
   return {
     run: (signal) =>
       new Promise((resolve) => {
-        const session = connect(`${useTls ? 'https' : 'http'}://${target}`, {
-          ...options.agentTls?.(),
-          ...expectedServer(options.tlsServerName, splitHostPort(target)?.host),
-          rejectUnauthorized: !options.tlsSkipVerify,
-        });
+        const session = useTls ? connect(`https://${address}`, tlsOf(options, address)) : connect(`http://${address}`);
         const settle = (observation: ReturnType<typeof passing>): void => {
           clearTimeout(limit);
           signal.removeEventListener('abort', abandon);
@@ -54,3 +51,13 @@ export function h2pingProbe(options: H2PingProbeOptions): Probe {
       }),
   };
 }
+
+const tlsOf = (
+  { agentTls, tlsServerName, tlsSkipVerify }: H2PingProbeOptions,
+  address: string,
+): SecureClientSessionOptions =>
+  withTrust({
+    ...agentTls?.(),
+    ...expectedServer(tlsServerName, splitHostPort(address)?.host),
+    rejectUnauthorized: !tlsSkipVerify,
+  });

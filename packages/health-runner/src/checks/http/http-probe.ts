@@ -4,7 +4,7 @@ import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit } from
 import { expectedServer, proxyOf, redirectOf, REQUESTS_MAX, sendRequest, throughProxy } from '@tribune/platform/http';
 import type { Observation } from '../../core/check-state';
 import { cutHead } from '../../core/output';
-import { critical, passing, type AgentTls, type Probe, warning } from '../probe';
+import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
 import { urlProblem } from './url-problem';
 
 export interface HttpProbeOptions {
@@ -26,17 +26,18 @@ export interface HttpProbeOptions {
 /** 2xx is passing, 429 warning, everything else critical. Every run uses a new connection (no keep-alive). */
 export function httpProbe(options: HttpProbeOptions): Probe {
   const method = options.method || 'GET';
-  const problem = urlProblem(options.url);
+  const url = options.url.startsWith(':') ? options.url : withLocalHost(options.url);
+  const problem = urlProblem(url);
   return {
     async run(signal) {
       if (problem !== undefined) return critical(`parse "${options.url}": ${problem}`);
       const limit = withTimeLimit(signal, options.timeoutMs);
       try {
-        const { response, body } = await follow(options, firstHop(options, method), limit);
+        const { response, body } = await follow(options, firstHop({ ...options, url }, method), limit);
         const status = `${response.statusCode} ${response.statusMessage}`;
         return observationOf(response.statusCode!, `HTTP ${method} ${options.url}: ${status} Output: ${body}`);
       } catch (thrown) {
-        return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, options.url, limit)}`);
+        return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, url, limit)}`);
       }
     },
   };

@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { addressProblem, dialErrorText, splitHostPort } from '@tribune/platform';
+import { addressProblem, dialErrorText, splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
 import { critical, passing, type AgentTls, type Probe } from '../probe';
 
@@ -53,9 +53,11 @@ interface Target {
 }
 
 const openTls = (to: Target, { tlsServerName, tlsSkipVerify, agentTls }: TcpProbeOptions): Socket =>
-  connectTls({
-    ...to,
-    ...agentTls?.(),
-    ...expectedServer(tlsServerName, to.host),
-    rejectUnauthorized: !tlsSkipVerify,
-  });
+  connectTls(
+    withTrust({
+      ...to,
+      ...agentTls?.(),
+      ...expectedServer(tlsServerName, to.host),
+      rejectUnauthorized: !tlsSkipVerify,
+    }),
+  );

@@ -27,6 +27,7 @@ import { buildSegments, checkSegmentTags } from './segments';
 import { buildUi } from './ui';
 
 const RETRY_INTERVAL_MS_MIN = 1_000;
+const HOST_NAME = /^(?![\d.]+$)[\w-]+(\.[\w-]+)*\.?$/;
 const SEGMENT_META = 'consul-network-segment';
 const RECONNECT_TIMEOUT_MS = 72 * 3_600_000;
 
@@ -281,8 +282,8 @@ function buildDns(given: DecodedAgent, reader: AddressReader, report: Report) {
   const recursors = [...new Set(reader.list('recursors', given.recursors))];
   const dnsRecursors = recursors.flatMap((text) => {
     const parsed = parseHostPort(text, 53);
-    if (!parsed || isIP(parsed.host) === 0 || isAny(parsed.host))
-      report('recursors', `expected an IP address with an optional port, got ${JSON.stringify(text)}`);
+    if (!parsed || !(isIP(parsed.host) || HOST_NAME.test(parsed.host)) || isAny(parsed.host))
+      report('recursors', `expected an IP address or host name with an optional port, got ${JSON.stringify(text)}`);
     return parsed ? [parsed] : [];
   });
   return { dnsRecursors, dnsServiceTtlMs };

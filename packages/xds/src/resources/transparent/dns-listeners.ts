@@ -1,5 +1,5 @@
 import type { Sidecar } from '@tribune/mesh';
-import { joinHostPort, splitHostPort } from '@tribune/platform';
+import { ipVersion, joinHostPort, splitHostPort } from '@tribune/platform';
 import { extension, type Message } from '../message';
 import { reachedByAddress } from './listener';
 
@@ -17,7 +17,8 @@ export function dnsListeners(state: Sidecar): readonly Message[] {
   const virtualDomains = domains(state);
   const resolvers = state.transparent!.recursors.flatMap((recursor) => {
     const address = splitHostPort(recursor);
-    return address ? [udpAddress(address.host, address.port)] : [];
+    // Envoy takes only addresses here, and a recursor can be given by name.
+    return address && ipVersion(address.host) ? [udpAddress(address.host, address.port)] : [];
   });
   return [
     ...(virtualDomains.length > 0 ? [listener('virtual_dns', MESH_PORT, { virtualDomains })] : []),
