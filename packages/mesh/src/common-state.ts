@@ -1,6 +1,6 @@
-import { mesh, type Extension, type Mesh } from '@tribune/config-entry';
+import { extensionsFor, jwtProvider, mesh, type Extension, type Mesh } from '@tribune/config-entry';
 import type { Locality, ServiceInstance } from '@tribune/model';
-import { hasIpv6, ownHosts, type OwnHosts } from './own-hosts';
+import { ownHosts, type OwnHosts } from './own-hosts';
 import type { AccessLogs, Registration } from './registration/registration';
 import type { ProxySettings } from './registration/settings';
 import type { Surroundings } from './surroundings';
@@ -8,7 +8,7 @@ import type { Trust } from './trust';
 
 /** What proxies and gateways have in common. */
 export interface CommonState extends Trust {
-  /** The same object for as long as nothing else here has changed. */
+  /** Proxies have the same object here while they differ in nothing else here but `address` and `port`. */
   readonly revision: object;
   /** The service that its certificate names. */
   readonly identity: string;
@@ -31,36 +31,34 @@ export interface CommonState extends Trust {
   readonly isAllowedByDefault: boolean;
 }
 
-export function commonState(
-  instance: ServiceInstance,
-  registration: Registration,
-  { catalog, configuration, sources, trust }: Surroundings,
-): CommonState {
-  const { address, port, locality } = instance;
+/** What the proxies of a service at one place share. */
+export type SharedState = Omit<CommonState, 'address' | 'port'>;
+
+export type Place = Pick<CommonState, 'hosts' | 'locality'>;
+
+export function placeOf(instance: ServiceInstance, { catalog }: Surroundings): Place {
   const node = catalog.node(instance.node);
-  return {
-    ...trust,
-    ...placeOf(registration, ownHosts(node?.address ?? '')),
-    identity: registration.identity,
-    datacenter: sources.datacenter,
-    locality: locality ?? node?.locality ?? null,
-    address,
-    port,
-    protocol: registration.Config.Protocol.toLowerCase() || 'tcp',
-    settings: registration.Config,
-    accessLogs: registration.AccessLogs,
-    extensions: registration.extensions,
-    mesh: configuration.entries.get(mesh, mesh.type.zero.Name),
-    isAllowedByDefault: sources.isAllowedByDefault,
-  };
+  return { hosts: ownHosts(node?.address ?? ''), locality: instance.locality ?? node?.locality ?? null };
 }
 
-const withIpv6 = new WeakMap<object, object>();
-
-/** The revision is another one when the node gets an address of the other kind. */
-function placeOf(registration: Registration, hosts: OwnHosts): Pick<CommonState, 'revision' | 'hosts'> {
-  if (!hasIpv6(hosts)) return { revision: registration, hosts };
-  const revision = withIpv6.get(registration) ?? {};
-  withIpv6.set(registration, revision);
-  return { revision, hosts };
+export function sharedState(registration: Registration, place: Place, surroundings: Surroundings): SharedState {
+  const { configuration, sources, trust } = surroundings;
+  const { identity, Config: settings, AccessLogs: accessLogs } = registration;
+  return configuration.once(`shared state ${JSON.stringify([identity, settings, accessLogs, place])}`, () => {
+    // The resources of gateways name the providers, so a change of one needs another revision.
+    configuration.rows(jwtProvider.kind);
+    return {
+      ...trust,
+      ...place,
+      revision: {},
+      identity,
+      datacenter: sources.datacenter,
+      protocol: settings.Protocol.toLowerCase() || 'tcp',
+      settings,
+      accessLogs,
+      extensions: extensionsFor(identity, configuration.entries),
+      mesh: configuration.entries.get(mesh, mesh.type.zero.Name),
+      isAllowedByDefault: sources.isAllowedByDefault,
+    };
+  });
 }

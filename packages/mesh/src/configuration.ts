@@ -1,99 +1,96 @@
-import { entriesIn, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
-import {
-  CERTIFICATE_ROOT,
-  CHOSEN_ADDRESSES,
-  CONFIG_ENTRY_KINDS,
-  FEATURE_GATE_SETTING,
-  FEDERATION_STATE,
-  gateChoices,
-  PEER_ADDRESS,
-  PEER_MESH,
-  VIRTUAL_ADDRESS,
-} from '@tribune/model';
-import { latestEntryIndex, type EntryRow, type ReadTables, type WatchKey } from '@tribune/state-store';
-import type { PartialResult } from './recorded-catalog';
+import { entriesIn, entryOf, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
+import { CERTIFICATE_ROOT, FEATURE_GATE_SETTING, gateChoices } from '@tribune/model';
+import { entryWatch, latestEntryIndex, settingWatch, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { Recorder, SharedResults, type ReadSources, type ResultKey } from './results';
 
-const KINDS: readonly string[] = [
-  ...CONFIG_ENTRY_KINDS,
-  CERTIFICATE_ROOT,
-  VIRTUAL_ADDRESS,
-  CHOSEN_ADDRESSES,
-  PEER_ADDRESS,
-  PEER_MESH,
-  FEDERATION_STATE,
-];
-
-/** More results than this are not kept. */
-const RESULTS_MAX = 16_384;
-
-/**
- * Everything that is not about single instances: configuration entries, certificates that are trusted, virtual addresses. It
- * changes rarely, and instances often, so what follows from it alone is computed once.
- */
+/** Reads everything that is not about single instances: configuration entries, trusted certificates and virtual addresses. */
 export class Configuration {
-  static readonly watch: readonly WatchKey[] = ['settings', ...KINDS.map((kind) => `entries/${kind}` as const)];
   readonly entries: Entries;
-  private readonly results = new Map<unknown, unknown>();
-  /** What also follows from instances: see {@link RecordedCatalog}. */
-  partialResults = new WeakMap<object, PartialResult>();
-  private index = 0;
 
-  constructor(private readonly tables: ReadTables) {
+  constructor(
+    private readonly tables: ReadTables,
+    private readonly recorder: Recorder,
+  ) {
     this.entries = entriesIn({
       get: (kind, name) => this.row(kind, name),
       ofKind: (kind) => this.rows(kind),
     });
   }
 
-  /** Forgets results after a change. */
-  refreshed(): this {
-    const index = Math.max(latestEntryIndex(this.tables, KINDS), this.gates?.modifyIndex ?? 0);
-    if (index !== this.index || this.results.size > RESULTS_MAX) this.forget();
-    this.index = index;
-    return this;
-  }
-
-  private forget(): void {
-    this.results.clear();
-    this.partialResults = new WeakMap();
-  }
-
-  private get gates() {
-    return this.tables.settings.get(FEATURE_GATE_SETTING);
-  }
-
   /** Whether an operator has switched a feature on. */
   isOpen(gate: string): boolean {
-    return this.gates !== undefined && gateChoices(this.gates.value)[gate]?.enabled === true;
+    const { tables } = this;
+    const gates = this.recorder.read(settingWatch(FEATURE_GATE_SETTING), gatesIn(tables));
+    return gates !== undefined && gateChoices(gates)[gate]?.enabled === true;
   }
 
-  /** The result of `make`, which must depend on nothing but this configuration and the key. */
-  once<T>(key: unknown, make: () => T): T {
-    if (!this.results.has(key)) this.results.set(key, make());
-    return this.results.get(key) as T;
+  /** See {@link Recorder.once}. */
+  once<T>(key: ResultKey, make: () => T): T {
+    return this.recorder.once(key, make);
+  }
+
+  /** Returns the same object for equal values, so that all proxies with this value share what is computed from it. */
+  shared<T extends object>(value: T): T {
+    return this.once(`value ${JSON.stringify(value)}`, () => value);
   }
 
   row(kind: string, name: string): EntryRow | undefined {
-    return this.tables.entries.named(kind, name);
+    return this.recorder.read(entryWatch(kind, name), rowIn(this.tables, kind, name));
   }
 
   rows(kind: string): readonly EntryRow[] {
+    this.recorder.read(`entries/${kind}`, indexIn(this.tables, kind));
     return this.tables.entries.ofKind(kind);
   }
 
+  /** The names of the entries of a service and of its named ports. Entries of other services do not count as read. */
+  namesAround(kind: string, service: string): readonly string[] {
+    const watch = entryWatch(kind, service);
+    return JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as string[];
+  }
+
   stored<E extends Entry>(kind: Kind<E>): readonly Stored<E>[] {
-    return this.once(kind, () => {
-      const entries = this.entries.ofKind(kind);
-      return this.rows(kind.kind).map((row, place) => ({ ...row, entry: entries[place]! }));
-    });
+    return this.once(`stored ${kind.kind}`, () => this.rows(kind.kind).map((row) => storedOf<E>(row)));
+  }
+
+  storedNamed<E extends Entry>({ kind }: Kind<E>, name: string): Stored<E> | undefined {
+    const row = this.row(kind, name);
+    return row && this.once([row, 'stored'], () => storedOf<E>(row));
   }
 }
 
-/** The proxies that use the same tables share it. */
-const known = new WeakMap<ReadTables, Configuration>();
+const storedOf = <E extends Entry>(row: EntryRow): Stored<E> => ({ ...row, entry: entryOf(row) as E });
 
-export function configurationIn(tables: ReadTables): Configuration {
-  let configuration = known.get(tables);
-  if (!configuration) known.set(tables, (configuration = new Configuration(tables)));
-  return configuration.refreshed();
+// Results keep these functions, which therefore refer to nothing but the tables.
+const gatesIn = (tables: ReadTables) => () => tables.settings.get(FEATURE_GATE_SETTING)?.value;
+const rowIn = (tables: ReadTables, kind: string, name: string) => () => tables.entries.named(kind, name);
+const indexIn = (tables: ReadTables, kind: string) => () => latestEntryIndex(tables, [kind]);
+const namesIn = (tables: ReadTables, kind: string, watch: string) => () =>
+  JSON.stringify(namesByWatch(tables, kind).get(watch) ?? []);
+
+function namesByWatch(tables: ReadTables, kind: string): ReadonlyMap<string, readonly string[]> {
+  const { configuration } = readingOf({ tables });
+  return configuration.once(`names of ${kind}`, () => {
+    const groups = new Map<string, string[]>();
+    for (const { name } of configuration.rows(kind)) {
+      const watch = entryWatch(kind, name);
+      groups.set(watch, [...(groups.get(watch) ?? []), name]);
+    }
+    return groups;
+  });
+}
+
+const known = new WeakMap<ReadTables, { readonly rootsIndex: number; readonly results: SharedResults }>();
+
+/** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change. */
+export function readingOf(sources: ReadSources): {
+  readonly recorder: Recorder;
+  readonly configuration: Configuration;
+} {
+  const { tables } = sources;
+  const rootsIndex = latestEntryIndex(tables, [CERTIFICATE_ROOT]);
+  if (known.get(tables)?.rootsIndex !== rootsIndex)
+    known.set(tables, { rootsIndex, results: new SharedResults(tables) });
+  const recorder = new Recorder(sources, known.get(tables)!.results);
+  return { recorder, configuration: new Configuration(tables, recorder) };
 }

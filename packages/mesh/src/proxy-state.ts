@@ -1,7 +1,7 @@
 import type { ServiceInstance } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
 import { apiGatewayState, type ApiGatewayState } from './api-gateway/api-gateway';
-import { Configuration, configurationIn } from './configuration';
+import { readingOf } from './configuration';
 import { ingressGatewayState, type IngressGatewayState } from './ingress/ingress-gateway';
 import { meshGatewayState, type MeshGatewayState } from './mesh-gateway/mesh-gateway';
 import { RecordedCatalog } from './recorded-catalog';
@@ -19,18 +19,28 @@ export interface ProxyResult {
   readonly state: ProxyState | undefined;
   /** What was read: the result stays the same until one of these changes. */
   readonly watch: readonly WatchKey[];
+  /** The same keys in groups. Proxies that share a result have the same array for it. */
+  readonly watchGroups: readonly (readonly WatchKey[])[];
   /** What other datacenters were asked. The same holds for their answers. */
   readonly asked: readonly RemoteQuestion[];
 }
 
 /** @param id of the instance that is the proxy: `web-sidecar-proxy` */
 export function proxyState(sources: Sources, node: string, id: string): ProxyResult {
-  const configuration = configurationIn(sources.tables);
-  const catalog = new RecordedCatalog(sources, configuration.partialResults);
+  const { recorder, configuration } = readingOf(sources);
+  const catalog = new RecordedCatalog(sources.tables, recorder);
   const instance = catalog.instance(node, id);
   const trust = trustIn(configuration);
   const state = instance && stateOf(instance, { configuration, catalog, sources, trust });
-  return { state, watch: [...Configuration.watch, ...catalog.watch], asked: catalog.asked };
+  const { whole } = recorder;
+  return {
+    state,
+    get watch() {
+      return whole.watch;
+    },
+    watchGroups: whole.watchGroups,
+    asked: whole.remote.map(({ question }) => question),
+  };
 }
 
 function stateOf(instance: ServiceInstance, surroundings: Surroundings): ProxyState | undefined {

@@ -4,6 +4,8 @@ import type { ReadTables } from '@tribune/state-store';
 /** What the state of a proxy is made from. */
 export interface Sources {
   readonly tables: ReadTables;
+  /** A number that changes with every change of the tables. With it, shared results are checked once for all proxies. */
+  readonly revision?: number;
   /** Of the tables. */
   readonly datacenter: string;
   /** Whether a service may connect to another when no intention says anything. */

@@ -4,4 +4,4 @@ import type { Configuration } from './configuration';
 export type { Trust };
 
 export const trustIn = (configuration: Configuration): Trust =>
-  configuration.once(CERTIFICATE_ROOT, () => ownTrust(configuration.rows(CERTIFICATE_ROOT)));
+  configuration.once('trust', () => ownTrust(configuration.rows(CERTIFICATE_ROOT)));

@@ -110,3 +110,4 @@ export { topicSnapshot } from './view/topic-snapshot';
 export { isReadOnlyTxn, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
+export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch } from './view/row-watches';

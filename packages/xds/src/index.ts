@@ -17,3 +17,5 @@ export { serverDiscovery } from './server/dataplane/server-discovery';
 export { meshAuthority } from './server/dataplane/mesh-authority';
 export { discoveryService } from './server/discovery-service';
 export type { XdsCollaborators, XdsOptions } from './server/proxy-configuration';
+export { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './server/envoy-stream';
+export { SigningQueue } from './server/signing-queue';

@@ -94,9 +94,13 @@ function gatewayListener(
   surroundings: Surroundings,
 ): ApiGatewayListener {
   const { Port: port, Protocol: protocol, MaxRequestHeadersKB } = listener;
-  const { configuration, catalog } = surroundings;
+  const { configuration } = surroundings;
   const { entries } = configuration;
-  const routes = boundRoutes(binding.Routes, entries);
+  // This list is another object after each change of the gateway, its binding or a route, so it is the key of what follows from them.
+  const routes = configuration.once([binding, 'routes'], () => {
+    entries.get(apiGateway, gateway.Name);
+    return boundRoutes(binding.Routes, entries);
+  });
   const services = routedServices(routes);
   const limitsOf = serviceLimits(services, gateway);
   const tls = listenerTls(gateway.TLS, ownTls(listener, gateway));
@@ -104,7 +108,7 @@ function gatewayListener(
   const isRouted = isHttpLike(protocol);
   const upstreams = isRouted
     ? httpUpstreams(gateway.Name, listener, routes, surroundings)
-    : catalog.once(listener, () => tcpUpstreams(routes, surroundings));
+    : configuration.once([routes, 'upstreams'], () => tcpUpstreams(routes, surroundings));
   return {
     ...{ port, protocol, MaxRequestHeadersKB },
     // A listener for connections leads to one service.
@@ -115,7 +119,9 @@ function gatewayListener(
       entries,
       secrets.flatMap(({ hosts }) => hosts),
     ),
-    upstreams: upstreams.map((upstream) => catalog.once(upstream, () => limited(upstream, limitsOf))),
+    upstreams: upstreams.map((upstream) =>
+      configuration.once([upstream, 'limited'], () => limited(upstream, limitsOf)),
+    ),
   };
 }
 
@@ -150,9 +156,9 @@ function httpUpstreams(
   bound: readonly BoundRoute[],
   surroundings: Surroundings,
 ): readonly HostUpstream[] {
-  const { configuration, catalog, sources, trust } = surroundings;
+  const { configuration, sources, trust } = surroundings;
   const { entries } = configuration;
-  const chains = configuration.once(listener, () => {
+  const chains = configuration.once([bound, 'chains'], () => {
     const routes = bound.flatMap((route) => ('Rules' in route ? route : []));
     const request = { datacenter: sources.datacenter, trustDomain: trust.trustDomain };
     return hostChains({ gateway, listener, routes, obeysRouters: configuration.isOpen(ROUTING) }, request, entries);
@@ -162,7 +168,7 @@ function httpUpstreams(
     ...upstreamOf({ id: chain.service, settings }, chain, surroundings),
     hosts: [host],
   });
-  return chains.map((one) => catalog.once(one, () => resolve(one)));
+  return chains.map((one) => configuration.once([one, 'upstream'], () => resolve(one)));
 }
 
 const tcpUpstreams = (routes: readonly BoundRoute[], surroundings: Surroundings): readonly HostUpstream[] =>

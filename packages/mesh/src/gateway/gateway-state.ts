@@ -1,5 +1,5 @@
 import type { ServiceInstance } from '@tribune/model';
-import { commonState, type CommonState } from '../common-state';
+import { placeOf, sharedState, type CommonState } from '../common-state';
 import { registrationOf } from '../registration/registration';
 import type { Surroundings } from '../surroundings';
 import { gatewayBindings, type GatewayBinding } from './bindings';
@@ -13,10 +13,12 @@ export interface GatewayState extends CommonState {
 
 export function gatewayState(instance: ServiceInstance, surroundings: Surroundings): GatewayState {
   const { configuration } = surroundings;
-  const registration = configuration.once(instance, () => registrationOf(instance, configuration.entries));
-  const common = commonState(instance, registration, surroundings);
+  const registration = registrationOf(instance, configuration);
+  const common = sharedState(registration, placeOf(instance, surroundings), surroundings);
   return {
     ...common,
+    address: instance.address,
+    port: instance.port,
     bindings: gatewayBindings(instance, registration.Config, common.hosts),
     problems: registration.problems,
   };

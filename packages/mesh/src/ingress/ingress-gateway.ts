@@ -1,4 +1,4 @@
-import { ingressGateway, oneNamed, type GatewayService, type IngressGateway, type Stored } from '@tribune/config-entry';
+import { ingressGateway, type GatewayService, type IngressGateway, type Stored } from '@tribune/config-entry';
 import { hostNameOf, type ServiceInstance } from '@tribune/model';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
@@ -38,10 +38,10 @@ export interface IngressGatewayState extends GatewayState {
 }
 
 export function ingressGatewayState(instance: ServiceInstance, surroundings: Surroundings): IngressGatewayState {
-  const { configuration, catalog } = surroundings;
+  const { configuration } = surroundings;
   const common = gatewayState(instance, surroundings);
-  const stored = oneNamed(configuration.stored(ingressGateway), instance.service, ({ entry }) => entry.Name);
-  const wanted = stored ? catalog.once(stored, () => wantedListeners(stored, surroundings)) : [];
+  const stored = configuration.storedNamed(ingressGateway, instance.service);
+  const wanted = stored ? configuration.once([stored, 'listeners'], () => wantedListeners(stored, surroundings)) : [];
   const found = wanted.map(({ upstreams, ...listener }) => ({ listener, ...resolveAll(upstreams, surroundings) }));
   const listeners = found.map(({ listener, upstreams }) => ({ ...listener, upstreams }));
   return {

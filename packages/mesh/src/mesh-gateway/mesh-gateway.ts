@@ -41,7 +41,7 @@ export interface MeshGatewayState extends GatewayState {
 }
 
 export function meshGatewayState(instance: ServiceInstance, surroundings: Surroundings): MeshGatewayState {
-  const { configuration, catalog } = surroundings;
+  const { configuration } = surroundings;
   const common = gatewayState(instance, surroundings);
   const exported = exportedUpstreams(surroundings);
   return {
@@ -49,7 +49,7 @@ export function meshGatewayState(instance: ServiceInstance, surroundings: Surrou
     ...common,
     problems: [...common.problems, ...exported.problems],
     services: [...configuration.rows(VIRTUAL_ADDRESS), ...linkedServices(surroundings)].flatMap(
-      (row) => catalog.once(row, () => gatewayedService(row.name, surroundings)) ?? [],
+      (row) => configuration.once([row, 'gatewayed'], () => gatewayedService(row.name, surroundings)) ?? [],
     ),
     datacenters: remoteDatacenters(surroundings),
     exported: exported.upstreams,

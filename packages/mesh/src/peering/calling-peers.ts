@@ -17,9 +17,9 @@ const NONE: readonly never[] = [];
 /** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it. */
 export function callingPeers(service: string, { configuration, sources }: Surroundings): readonly Peer[] {
   const { entries } = configuration;
-  const exported = entries.get(exportedServices, ENTRY);
-  if (!exported) return NONE;
+  if (!entries.get(exportedServices, ENTRY)) return NONE;
   return configuration.once(`peers that call ${service}`, () => {
+    const exported = entries.get(exportedServices, ENTRY)!;
     const names = servicesLinkedTo(service, entries).filter(
       (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
     );

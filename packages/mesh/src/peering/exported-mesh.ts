@@ -8,10 +8,11 @@ import {
 } from '@tribune/config-entry';
 import type { PeerMesh, PeerService } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
-import { Configuration, configurationIn } from '../configuration';
+import { readingOf, type Configuration } from '../configuration';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingInstances, isInMesh } from '../endpoint/gateways';
 import { RecordedCatalog } from '../recorded-catalog';
+import type { Recorder } from '../results';
 import type { Sources } from '../sources';
 import { trustIn, type Trust } from '../trust';
 
@@ -19,11 +20,14 @@ import { trustIn, type Trust } from '../trust';
 export class ExportedMesh {
   readonly configuration: Configuration;
   readonly catalog: RecordedCatalog;
+  private readonly recorder: Recorder;
   private readonly trust: Trust;
 
   constructor(private readonly sources: Pick<Sources, 'tables' | 'datacenter'>) {
-    this.configuration = configurationIn(sources.tables);
-    this.catalog = new RecordedCatalog(sources, this.configuration.partialResults);
+    const { recorder, configuration } = readingOf({ tables: sources.tables });
+    this.recorder = recorder;
+    this.configuration = configuration;
+    this.catalog = new RecordedCatalog(sources.tables, recorder);
     this.trust = trustIn(this.configuration);
   }
 
@@ -45,13 +49,12 @@ export class ExportedMesh {
 
   /** With each change of what was read here, one of these rows has changed. */
   get watch(): readonly WatchKey[] {
-    return [...Configuration.watch, ...this.catalog.watch];
+    return this.recorder.whole.watchGroups.flat();
   }
 
   /** The same as {@link service}, with its health, and the same object as long as nothing has changed that it follows from. */
   knownService(name: string): PeerService | undefined {
-    const key = this.configuration.once(`service for peers ${name}`, () => ({ name }));
-    return this.catalog.once(key, () => {
+    return this.configuration.once(`service for peers ${name}`, () => {
       const service = this.service(name);
       return service && !this.canAnswer(name) ? { ...service, isDown: true } : service;
     });

@@ -9,7 +9,7 @@ export interface Peer extends PeerMesh {
 }
 
 export const peersIn = (configuration: Configuration): readonly Peer[] =>
-  configuration.once(PEER_MESH, () =>
+  configuration.once('peers', () =>
     configuration.rows(PEER_MESH).map(({ name, value }) => ({ ...(JSON.parse(value) as PeerMesh), name })),
   );
 

@@ -1,16 +1,14 @@
 import {
   accessLogs,
   expose,
-  extensionsFor,
   meshGateway,
   transparentProxy,
   withCentralConfig,
-  type Entries,
-  type Extension,
   type Proxy,
 } from '@tribune/config-entry';
 import { bool, int, list, MapReading, record, text, type ValueOf } from '@tribune/http-api';
 import type { ServiceInstance } from '@tribune/model';
+import type { Configuration } from '../configuration';
 import { proxySettings, upstreamSettings } from './settings';
 
 const upstream = record('Upstream', {
@@ -37,7 +35,6 @@ export type RegisteredPort = ValueOf<typeof localPort>;
 
 const type = record('ConnectProxyConfig', {
   DestinationServiceName: text,
-  DestinationServiceID: text,
   LocalServiceAddress: text,
   LocalServicePort: int,
   LocalServicePorts: list(localPort),
@@ -56,17 +53,23 @@ export type AccessLogs = ValueOf<typeof accessLogs>;
 export interface Registration extends ValueOf<typeof type> {
   /** The service that it presents itself as. */
   readonly identity: string;
-  readonly extensions: readonly Extension[];
   /** Values that have no effect because they are wrong. */
   readonly problems: readonly string[];
 }
 
-export function registrationOf(instance: ServiceInstance, entries: Entries): Registration {
-  const given = (instance.proxy ?? {}) as Proxy;
-  const identity = identityOf(instance);
-  const reading = new MapReading();
-  const values = type.read(withCentralConfig(identity, given, entries), reading);
-  return { ...values, identity, extensions: extensionsFor(identity, entries), problems: reading.problems };
+/** The proxies of a service mostly differ only in the instance that they stand for. They then share one object. */
+export function registrationOf(instance: ServiceInstance, configuration: Configuration): Registration {
+  const given = configuration.once([instance, 'given'], () => {
+    const { DestinationServiceID: _id, ...proxy } = (instance.proxy ?? {}) as Proxy;
+    return configuration.shared({ identity: identityOf(instance), proxy });
+  });
+  return configuration.once([given, 'registration'], () => {
+    const { identity, proxy } = given;
+    const { entries } = configuration;
+    const reading = new MapReading();
+    const values = type.read(withCentralConfig(identity, proxy, entries), reading);
+    return { ...values, identity, problems: reading.problems };
+  });
 }
 
 /** The service that a proxy or gateway presents itself as. */

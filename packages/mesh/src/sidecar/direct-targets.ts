@@ -23,17 +23,27 @@ export function directTargets(upstreams: readonly Upstream[], surroundings: Surr
   for (const upstream of upstreams)
     for (const target of upstream.chain.targets.values()) {
       if (target.peer !== '' || upstream.targets.get(target.id)?.port) continue;
-      for (const instance of acceptingFor(target, surroundings).instances ?? []) {
-        const { proxy, modifyIndex } = instance.service;
-        const settings = proxy?.TransparentProxy as { readonly DialedDirectly?: boolean } | undefined;
-        if (!target.isDialedDirectly && !settings?.DialedDirectly) continue;
-        const { address } = endpointOf(instance);
+      for (const { address, modifyIndex } of dialedDirectly(target, surroundings)) {
         const owner = owners.get(address);
         if (!owner || owner.modifyIndex <= modifyIndex) owners.set(address, { target, upstream, modifyIndex });
       }
     }
   return byTarget(owners);
 }
+
+const dialedDirectly = (
+  target: Target,
+  surroundings: Surroundings,
+): readonly { address: string; modifyIndex: number }[] =>
+  surroundings.configuration.once([target, 'dialed directly'], () =>
+    (acceptingFor(target, surroundings).instances ?? []).flatMap((instance) => {
+      const { proxy, modifyIndex } = instance.service;
+      const settings = proxy?.TransparentProxy as { readonly DialedDirectly?: boolean } | undefined;
+      return target.isDialedDirectly || settings?.DialedDirectly
+        ? { address: endpointOf(instance).address, modifyIndex }
+        : [];
+    }),
+  );
 
 function byTarget(owners: ReadonlyMap<string, Owner>): readonly DirectTarget[] {
   const targets = new Map<Target, DirectTarget & { readonly addresses: string[] }>();

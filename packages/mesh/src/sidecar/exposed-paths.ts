@@ -27,13 +27,15 @@ export const exposedPaths = ({ Expose }: Registration): readonly ExposedPath[] =
 /** Paths for the checks of the service that its agent sends through the proxy. */
 export function exposedChecks(
   instance: ServiceInstance,
-  { Expose, DestinationServiceID, identity }: Registration,
+  { Expose, identity }: Registration,
   { catalog }: Surroundings,
 ): readonly ExposedPath[] {
   if (!Expose.Checks) return NONE;
   const own = catalog
     .instances(identity)
-    .find(({ node, service }) => node.node === instance.node && service.id === DestinationServiceID);
+    .find(
+      ({ node, service }) => node.node === instance.node && service.id === instance.proxy?.['DestinationServiceID'],
+    );
   return own ? own.checks.flatMap((check) => pathOf(check, own) ?? []) : NONE;
 }
 

@@ -1,3 +1,4 @@
+import { entryWatch, instanceWatch } from '@tribune/state-store';
 import { TestMesh } from '../testing';
 
 const web = { Upstreams: [{ DestinationName: 'api', LocalBindPort: 9191 }] };
@@ -29,7 +30,11 @@ test('when most instances of an upstream have failed, requests still go to those
 test('what was read is known, so that a change of something else does not matter', () => {
   const { watch } = new TestMesh().sidecar('web', web).sidecar('db').result('web-sidecar-proxy');
   expect(watch).toEqual(
-    expect.arrayContaining(['service/web-sidecar-proxy', 'connect/api', 'entries/service-defaults']),
+    expect.arrayContaining([
+      instanceWatch('n1', 'web-sidecar-proxy'),
+      'connect/api',
+      entryWatch('service-defaults', 'api'),
+    ]),
   );
   expect(watch).not.toContain('connect/db');
 });
@@ -54,7 +59,7 @@ test('a setting that is no JSON is told', () => {
 test('there is no state without a proxy', () => {
   expect(new TestMesh().sidecar('web').result('web').state).toBeUndefined();
   expect(new TestMesh().result('web-sidecar-proxy').state).toBeUndefined();
-  expect(new TestMesh().result('web-sidecar-proxy').watch).toContain('node/n1');
+  expect(new TestMesh().result('web-sidecar-proxy').watch).toContain(instanceWatch('n1', 'web-sidecar-proxy'));
 });
 
 test('changes of entries and of instances are seen', () => {

@@ -8,7 +8,7 @@ import {
   type JwtProvider,
 } from '@tribune/config-entry';
 import type { ServiceInstance } from '@tribune/model';
-import { commonState, type CommonState } from '../common-state';
+import { placeOf, sharedState, type CommonState, type Place } from '../common-state';
 import { registrationOf, type Registration } from '../registration/registration';
 import { intentionsFor } from '../intentions';
 import type { OwnHosts } from '../own-hosts';
@@ -32,6 +32,10 @@ export interface LocalService {
 /** The proxy beside one instance of a service. */
 export interface Sidecar extends CommonState {
   readonly kind: 'connect-proxy';
+  /** Sidecars have the same object here while they differ only in their upstreams, `address`, `port` and `exposedPaths`. */
+  readonly inboundRevision: object;
+  /** This object stays the same while nothing but the upstreams of this sidecar changes. */
+  readonly ownRevision: object;
   readonly local: LocalService;
   /** Further ports of the service. */
   readonly ports: readonly LocalPort[];
@@ -54,48 +58,64 @@ export interface Sidecar extends CommonState {
 const NONE: readonly never[] = [];
 const WITHOUT_REQUESTS = 'RateLimits of service-defaults have no effect, as the protocol of the service is not HTTP';
 
+type Own = Pick<Sidecar, 'address' | 'port' | 'exposedPaths' | 'ownRevision'>;
+type Outbound = Pick<Sidecar, 'upstreams' | 'transparent' | 'problems'>;
+type Inbound = Omit<Sidecar, keyof Own | keyof Outbound> & Pick<Sidecar, 'problems'>;
+
+/** The inbound and the outbound half are each computed once for all sidecars that are registered alike. */
 export function sidecarState(instance: ServiceInstance, surroundings: Surroundings): Sidecar {
   const { configuration } = surroundings;
+  const { registration, whole } = configuration.once([instance, 'sidecar'], () => ownPart(instance, surroundings));
+  const outbound = configuration.once([registration, 'outbound'], () => outboundPart(registration, surroundings));
+  const problems = [...registration.problems, ...outbound.problems, ...whole.problems];
+  // V8 copies a single spread object much faster than several.
+  return { ...whole, upstreams: outbound.upstreams, transparent: outbound.transparent, problems };
+}
+
+/** Returns the sidecar without its upstreams. */
+function ownPart(
+  instance: ServiceInstance,
+  surroundings: Surroundings,
+): { readonly registration: Registration; readonly whole: Sidecar } {
+  const { configuration } = surroundings;
+  const registration = registrationOf(instance, configuration);
+  const place = placeOf(instance, surroundings);
+  const inbound = configuration.once([registration, `inbound ${JSON.stringify(place)}`], () =>
+    inboundPart(registration, place, surroundings),
+  );
+  const paths = [...exposedPaths(registration), ...exposedChecks(instance, registration, surroundings)];
+  const own = { address: instance.address, port: instance.port, exposedPaths: paths, ownRevision: {} };
+  return { registration, whole: { ...inbound, ...own, upstreams: NONE, transparent: undefined } };
+}
+
+function inboundPart(registration: Registration, place: Place, surroundings: Surroundings): Inbound {
+  const { configuration } = surroundings;
   const { entries } = configuration;
-  const registration = configuration.once(instance, () => registrationOf(instance, entries));
-  const bound = boundUpstreams(registration.Upstreams ?? NONE, surroundings);
-  const checks = exposedChecks(instance, registration, surroundings);
-  const common = commonState(instance, registration, surroundings);
+  const shared = sharedState(registration, place, surroundings);
   const rateLimits = rateLimitsOf(defaultPortName(registration), entries);
-  const virtual = registration.Mode === 'transparent' ? transparentProxy(registration, surroundings) : undefined;
   return {
     kind: 'connect-proxy',
-    ...common,
-    revision: checks.length === 0 ? common.revision : revisionWith(checks, common.revision),
-    local: localService(registration, common.hosts),
+    ...shared,
+    inboundRevision: {},
+    local: localService(registration, shared.hosts),
     ports: localPorts(registration, surroundings),
     intentions: intentionsFor(defaultPortName(registration), configuration),
     callingPeers: callingPeers(registration.identity, surroundings),
     jwtProviders: entries.ofKind(jwtProvider),
-    exposedPaths: [...exposedPaths(registration), ...checks],
-    upstreams: bound.upstreams,
-    transparent: virtual?.transparent,
-    isPermissive: virtual !== undefined && mutualTlsMode(registration.identity, entries) === 'permissive',
+    isPermissive: registration.Mode === 'transparent' && mutualTlsMode(registration.identity, entries) === 'permissive',
     rateLimits,
-    problems: [
-      ...registration.problems,
-      ...bound.problems,
-      ...(virtual?.problems ?? []),
-      ...(rateLimits && !isHttpLike(common.protocol) ? [WITHOUT_REQUESTS] : []),
-    ],
+    problems: rateLimits && !isHttpLike(shared.protocol) ? [WITHOUT_REQUESTS] : NONE,
   };
 }
 
-const revisions = new WeakMap<object, { readonly checks: string; readonly revision: object }>();
-
-/** Another one when the paths for checks change: they come from the catalog. */
-function revisionWith(paths: readonly ExposedPath[], registration: object): object {
-  const checks = JSON.stringify(paths);
-  const known = revisions.get(registration);
-  if (known?.checks === checks) return known.revision;
-  const revision = {};
-  revisions.set(registration, { checks, revision });
-  return revision;
+function outboundPart(registration: Registration, surroundings: Surroundings): Outbound {
+  const bound = boundUpstreams(registration.Upstreams ?? NONE, surroundings);
+  const virtual = registration.Mode === 'transparent' ? transparentProxy(registration, surroundings) : undefined;
+  return {
+    upstreams: bound.upstreams,
+    transparent: virtual?.transparent,
+    problems: [...bound.problems, ...(virtual?.problems ?? NONE)],
+  };
 }
 
 const localService = (registration: Registration, { loopback }: OwnHosts): LocalService => ({

@@ -1,19 +1,14 @@
-import {
-  Decisions,
-  matchIntentions,
-  serviceDefaults,
-  serviceIntentions,
-  type Entries,
-  type ServiceDefaults,
-} from '@tribune/config-entry';
+import { Decisions, matchIntentions, serviceDefaults, type Entries, type ServiceDefaults } from '@tribune/config-entry';
+import { VIRTUAL_ADDRESS } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { terminatingGateways } from '../endpoint/gateways';
+import { entriesWithSource } from '../intentions';
 import type { Registration, RegisteredUpstream } from '../registration/registration';
 import { upstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
 import type { Upstream, WantedUpstream } from '../upstream/upstream';
 import { isService, registeredFor, resolveAll, type Resolved } from '../upstream/upstreams';
-import { addressedServices, virtualAddresses } from '../upstream/virtual-addresses';
+import { virtualAddresses } from '../upstream/virtual-addresses';
 import { answeredNames, askedForOthers } from './answered-names';
 import { importedUpstreams } from './imported-upstreams';
 import { directTargets, type DirectTarget } from './direct-targets';
@@ -53,7 +48,7 @@ export function transparentProxy(
   registration: Registration,
   surroundings: Surroundings,
 ): Resolved<VirtualUpstream> & { readonly transparent: TransparentProxy } {
-  const { services, destinations } = surroundings.configuration.once(registration, () =>
+  const { services, destinations } = surroundings.configuration.once([registration, 'reachable'], () =>
     reachable(registration, surroundings),
   );
   const { upstreams, problems } = resolveAll(services, surroundings, ({ service, peer, addresses }) => ({
@@ -84,7 +79,9 @@ function reachable(registration: Registration, surroundings: Surroundings): Reac
     ...importedUpstreams(registration, surroundings.configuration),
   ];
   return {
-    services: services.map((one) => ({ ...one, names: answeredNames(one, surroundings) })),
+    services: services.map((one) =>
+      surroundings.configuration.shared({ ...one, names: answeredNames(one, surroundings) }),
+    ),
     destinations: reachableServices(identity, surroundings, 'destination'),
   };
 }
@@ -96,13 +93,16 @@ function reachableServices(
   kind: 'service' | 'destination',
 ): readonly string[] {
   const isDestination = (service: string): boolean => destinationOf(service, configuration.entries) !== undefined;
-  const candidates =
-    kind === 'service'
-      ? addressedServices(configuration)
-      : configuration.entries.ofKind(serviceDefaults).map(({ Name }) => Name);
   const options = kind === 'service' ? { isExternal: isDestination } : {};
-  const intentions = matchIntentions(configuration.stored(serviceIntentions), 'source', own, options);
+  const intentions = matchIntentions(entriesWithSource(own, configuration), 'source', own, options);
   const decisions = new Decisions(intentions, 'destination', sources.isAllowedByDefault);
+  const listedIn = kind === 'service' ? VIRTUAL_ADDRESS : serviceDefaults.kind;
+  // Where intentions name all that is allowed, a new service concerns only the proxies that may call it.
+  const candidates = decisions.mayConnect('*')
+    ? configuration.rows(listedIn).map(({ name }) => name)
+    : [
+        ...new Set(intentions.flatMap(({ DestinationName }) => configuration.namesAround(listedIn, DestinationName))),
+      ].sort();
   return candidates.filter(
     (service) => service !== own && decisions.mayConnect(service) && (kind === 'service' || isDestination(service)),
   );

@@ -2,7 +2,6 @@ import {
   defaultsOf,
   isSameName,
   jwtProvider,
-  oneNamed,
   protocolOf,
   resolverOf,
   serviceResolver,
@@ -58,13 +57,15 @@ export function terminatingGatewayState(
   instance: ServiceInstance,
   surroundings: Surroundings,
 ): TerminatingGatewayState {
-  const { configuration, catalog } = surroundings;
-  const stored = oneNamed(configuration.stored(terminatingGateway), instance.service, ({ entry }) => entry.Name);
-  const links = stored ? catalog.once(stored, () => servedBy(stored, surroundings)) : [];
+  const { configuration } = surroundings;
+  const stored = configuration.storedNamed(terminatingGateway, instance.service);
+  const links = stored ? configuration.once([stored, 'links'], () => servedBy(stored, surroundings)) : [];
   return {
     kind: 'terminating-gateway',
     ...gatewayState(instance, surroundings),
-    services: links.flatMap((link) => catalog.once(link, () => linkedBy(link, links, surroundings))),
+    services: links.flatMap((link) =>
+      configuration.once([link, 'services'], () => linkedBy(link, links, surroundings)),
+    ),
     jwtProviders: configuration.entries.ofKind(jwtProvider),
   };
 }

@@ -23,5 +23,5 @@ function chainOf(
     meshGatewayMode: gatewayMode,
   };
   const request = { service, datacenter, trustDomain: trust.trustDomain, overrides };
-  return configuration.once(JSON.stringify(request), () => compileChain(request, configuration.entries));
+  return configuration.once(`chain ${JSON.stringify(request)}`, () => compileChain(request, configuration.entries));
 }

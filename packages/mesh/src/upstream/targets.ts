@@ -14,7 +14,11 @@ export function upstreamOf(
   chain: DiscoveryChain,
   surroundings: Surroundings,
 ): Upstream {
-  const targets = [...chain.targets].map(([target, found]) => [target, upstreamTarget(found, surroundings)] as const);
+  const { configuration } = surroundings;
+  const targets = [...chain.targets].map(
+    ([name, target]) =>
+      [name, configuration.once([target, 'target'], () => upstreamTarget(target, surroundings))] as const,
+  );
   return {
     id,
     protocol: settings.Protocol.toLowerCase() || chain.protocol,

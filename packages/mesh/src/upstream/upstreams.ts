@@ -17,10 +17,10 @@ export function boundUpstreams(
   registered: readonly RegisteredUpstream[],
   surroundings: Surroundings,
 ): Resolved<BoundUpstream> {
-  const wanted = surroundings.configuration.once(registered, () =>
+  const wanted = surroundings.configuration.once([registered, 'wanted'], () =>
     registered.flatMap((one) => {
       const binding = bindingOf(one);
-      return binding ? [{ ...wantedUpstream(one, surroundings), binding }] : [];
+      return binding ? [surroundings.configuration.shared({ ...wantedUpstream(one, surroundings), binding })] : [];
     }),
   );
   return resolveAll(wanted, surroundings);
@@ -39,7 +39,9 @@ export function resolveAll<T extends WantedUpstream>(
   const problems: string[] = [];
   for (const one of wanted)
     try {
-      upstreams.push(surroundings.catalog.once(one, () => ({ ...resolved(one, surroundings), ...more(one) })));
+      upstreams.push(
+        surroundings.configuration.once([one, 'resolved'], () => ({ ...resolved(one, surroundings), ...more(one) })),
+      );
     } catch (error) {
       if (!(error instanceof ChainError)) throw error;
       problems.push(`upstream ${JSON.stringify(one.id)}: ${error.message}`);

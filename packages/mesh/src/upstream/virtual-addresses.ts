@@ -1,10 +1,6 @@
 import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS } from '@tribune/model';
 import type { Configuration } from '../configuration';
 
-/** Services that can be reached by a virtual address: those in the mesh, and those with entries that lead to others. */
-export const addressedServices = (configuration: Configuration): readonly string[] =>
-  configuration.rows(VIRTUAL_ADDRESS).map(({ name }) => name);
-
 /** The address that a service was given, and those that somebody has chosen for it. */
 export function virtualAddresses(service: string, configuration: Configuration): readonly string[] {
   const own = configuration.row(VIRTUAL_ADDRESS, service.toLowerCase());

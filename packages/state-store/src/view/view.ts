@@ -40,7 +40,7 @@ export type ChangeListener = (revision: number, deltas: readonly Delta[], isRepl
 /**
  * The rows that a query has read: `kv/<key>`, `kv-prefix/<prefix>`, `node/<name>`, `service/<name>`, `connect/<name>`,
  * `session/<id>`, `node-sessions/<node>`, `entries/<kind>`, or a whole table: `nodes`, `services`, `checks`, `kv`,
- * `sessions`, `coordinates`, `settings`.
+ * `sessions`, `coordinates`, `settings`. `row-watches.ts` has the keys for single rows.
  */
 export type WatchKey = string;
 

@@ -1,6 +1,7 @@
 import { STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import { connectTarget } from '../tables/services';
 import type { Delta } from './delta';
+import { ROW_WATCH, touchRow } from './row-watches';
 import type { WatchKey } from './view';
 import type { ReadTables } from '../tables/tables';
 
@@ -19,6 +20,8 @@ export class WaitIndex {
   private readonly waiters = new Map<WatchKey, Set<Waiter>>();
   /** Prefix length → number of waiters on a `kv-prefix/` key of that length. */
   private readonly prefixLengths = new Map<number, number>();
+  /** The number of keys for single rows that have waiters. */
+  private rowKeys = 0;
 
   park(keys: readonly WatchKey[], wake: () => void): () => void {
     const waiter: Waiter = { keys, wake };
@@ -45,6 +48,7 @@ export class WaitIndex {
     const waiters = this.waiters.get(key);
     if (waiters) return void waiters.add(waiter);
     this.waiters.set(key, new Set([waiter]));
+    if (key.startsWith(ROW_WATCH)) this.rowKeys++;
     const length = prefixLength(key);
     if (length >= 0) this.prefixLengths.set(length, (this.prefixLengths.get(length) ?? 0) + 1);
   }
@@ -54,6 +58,7 @@ export class WaitIndex {
       const waiters = this.waiters.get(key);
       if (!waiters?.delete(waiter) || waiters.size > 0) continue;
       this.waiters.delete(key);
+      if (this.rowKeys > 0 && key.startsWith(ROW_WATCH)) this.rowKeys--;
       this.dropLength(prefixLength(key));
     }
   }
@@ -74,6 +79,7 @@ export class WaitIndex {
     // Some clients have another value from now on, or no longer.
     if (delta.table === 'entries' && delta.row.kind === STAGED_KEY) this.touchKv(delta.row.name, touch);
     touchCatalog(tables, delta, touch);
+    if (this.rowKeys > 0) touchRow(delta, touch);
   }
 
   private touchKv(key: string, touch: (key: WatchKey) => void): void {

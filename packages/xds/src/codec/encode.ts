@@ -5,6 +5,7 @@ import { isWrapper, WELL_KNOWN } from './well-known';
 
 const URL_PREFIX = 'type.googleapis.com/';
 const ANY = 'google.protobuf.Any';
+const FILTER_CHAIN = 'envoy.config.listener.v3.FilterChain';
 
 /** How protobuf marks the length of a value: https://protobuf.dev/programming-guides/encoding/ */
 const WIRE_TYPES = {
@@ -102,10 +103,24 @@ function writeValue(writer: Writer, type: string, value: unknown, path: string):
   if (type in WIRE_TYPES) return void (writer[type as Scalar] as (value: unknown) => Writer)(value);
   const values = valuesOf(type);
   if (values) return void writer.int32(numberOf(values, type, value, path));
+  if (type === FILTER_CHAIN && typeof value === 'object' && value !== null)
+    return void writer.bytes(chainBytes(value, path));
   writer.fork();
   if (type === ANY) writeAny(writer, value, path);
   else writeMembers(writer, messageNamed(type), plain(type, value, path), path);
   writer.ldelim();
+}
+
+const chains = new WeakMap<object, Uint8Array>();
+
+/** Each proxy has a public listener of its own, but those of a service share the filter chains, which are most of it. */
+function chainBytes(chain: object, path: string): Uint8Array {
+  if (!chains.has(chain)) {
+    const writer = Writer.create();
+    writeMembers(writer, messageNamed(FILTER_CHAIN), chain, path);
+    chains.set(chain, writer.finish());
+  }
+  return chains.get(chain)!;
 }
 
 function numberOf(values: ReadonlyMap<string, number>, type: string, value: unknown, path: string): number {

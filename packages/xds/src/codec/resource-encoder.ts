@@ -13,72 +13,88 @@ export const TYPE_NAMES: { readonly [kind in Kind]: string } = {
   routes: 'envoy.config.route.v3.RouteConfiguration',
 };
 
-interface Encoded {
+interface Encoded extends Resource {
   readonly message: Message;
-  readonly text: string;
-  /** Or why it cannot be encoded. */
-  readonly result: Resource | string;
 }
 
-/** Encodes the resources of one Envoy. Those that have not changed since the last call are not encoded again. */
+type EncodedSet = { readonly [kind in Kind]: ReadonlyMap<string, Encoded> };
+
+const NONE: ReadonlyMap<string, Encoded> = new Map();
+const NOTHING: EncodedSet = { secrets: NONE, clusters: NONE, endpoints: NONE, listeners: NONE, routes: NONE };
+
+/** A message is encoded once, however many proxies have it. A text says why it cannot be encoded. */
+const known = new WeakMap<Message, Encoded | string>();
+
+/** Encodes the resources of one Envoy. A kind in which nothing has changed since the last call keeps its map. */
 export class ResourceEncoder {
-  private known = new Map<string, Encoded>();
+  private last = NOTHING;
 
   /** `problems`: what users have written themselves and Envoy does not know. These resources are left out. */
   encode(resources: Resources): { readonly resources: ResourceSet; readonly problems: readonly string[] } {
-    const before = this.known;
     const problems: string[] = [];
-    this.known = new Map();
-    const encoded = (kind: Kind): ReadonlyMap<string, Resource> => {
-      const found = new Map<string, Resource>();
+    const encoded = (kind: Kind): ReadonlyMap<string, Encoded> => {
+      const before = this.last[kind];
+      const found = new Map<string, Encoded>();
+      let isSame = true;
       for (const [name, message] of resources[kind]) {
-        const { result } = this.remember(`${kind}/${name}`, encodedOnce(kind, message, before.get(`${kind}/${name}`)));
+        const earlier = before.get(name);
+        const result = encodedOnce(kind, message, earlier);
         if (typeof result === 'string') problems.push(`${kind} ${name}: ${result}`);
         else found.set(name, result);
+        isSame &&= result === earlier;
       }
-      return found;
+      return isSame && found.size === before.size ? before : found;
     };
-    const set = {
+    this.last = {
       secrets: encoded('secrets'),
       clusters: encoded('clusters'),
       endpoints: encoded('endpoints'),
       listeners: encoded('listeners'),
       routes: encoded('routes'),
     };
-    return { resources: set, problems };
-  }
-
-  private remember(key: string, one: Encoded): Encoded {
-    this.known.set(key, one);
-    return one;
+    return { resources: this.last, problems };
   }
 }
 
-function encodedOnce(kind: Kind, message: Message, before: Encoded | undefined): Encoded {
-  if (before?.message === message) return before;
-  const text = JSON.stringify(message);
-  return { message, text, result: before?.text === text ? before.result : resourceOf(kind, message) };
+function encodedOnce(kind: Kind, message: Message, before: Encoded | undefined): Encoded | string {
+  let result = known.get(message);
+  if (result !== undefined) return result;
+  result = before && isSameValue(before.message, message) ? before : resourceOf(kind, message);
+  known.set(message, result);
+  return result;
 }
 
-function resourceOf(kind: Kind, message: Message): Resource | string {
+/** Compares JSON values. The order of members counts, as that of a map is encoded. */
+function isSameValue(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  const [names, others] = [Object.keys(a), Object.keys(b)];
+  return (
+    Array.isArray(a) === Array.isArray(b) &&
+    names.length === others.length &&
+    names.every((name, place) => name === others[place] && isSameValue((a as Message)[name], (b as Message)[name]))
+  );
+}
+
+function resourceOf(kind: Kind, message: Message): Encoded | string {
   try {
     const bytes = encode(TYPE_NAMES[kind], message);
     const version = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
-    return { version, bytes, parts: [...partsOf(kind, message)] };
+    return { message, version, bytes, parts: partsOf(kind, message) };
   } catch (error) {
     return messageOf(error);
   }
 }
 
 /** The endpoints of a cluster have its name. Routes are named somewhere inside of their listener. */
-function partsOf(kind: Kind, message: Message): Iterable<string> {
+function partsOf(kind: Kind, message: Message): readonly string[] {
   if (kind === 'clusters') return 'edsClusterConfig' in message ? [String(message.name)] : [];
-  return kind === 'listeners' ? routeNames(message) : [];
+  return kind === 'listeners' ? routeNames(message, []) : [];
 }
 
-function* routeNames(value: unknown): Generator<string> {
-  if (typeof value !== 'object' || value === null) return;
-  for (const [name, inner] of Object.entries(value))
-    if (name === 'routeConfigName') yield String(inner);
-    else yield* routeNames(inner);
+function routeNames(value: unknown, found: string[]): string[] {
+  if (typeof value !== 'object' || value === null) return found;
+  if ('routeConfigName' in value) found.push(String(value.routeConfigName));
+  for (const inner of Object.values(value)) routeNames(inner, found);
+  return found;
 }

@@ -69,7 +69,7 @@ export class DeltaStream {
 
   private response(kind: Kind, changesFor: (subscription: Subscription) => Changes): DeltaResponse | undefined {
     const subscription = this.subscriptions.get(kind);
-    if (!subscription || subscription.isWaiting) return undefined;
+    if (!subscription || subscription.isWaiting || subscription.isSettled(this.resources![kind])) return undefined;
     const changes = changesFor(subscription);
     if (!subscription.needs(changes)) return undefined;
     const nonce = (++this.count).toString(16).padStart(8, '0');

@@ -18,6 +18,8 @@ export class Subscription {
   private hasAnswer = false;
   /** What Envoy has not answered yet. One response at a time: a slow Envoy gets the newest state, not every one. */
   private awaited: { readonly nonce: string; readonly changes: Changes } | undefined;
+  /** Envoy has been sent exactly these, so they need no further comparison. */
+  private settled: ReadonlyMap<string, Resource> | undefined;
 
   /** The first request of a stream. Without names, it asks for everything. */
   constructor({ subscribe, initialVersions }: DeltaRequest) {
@@ -31,6 +33,8 @@ export class Subscription {
 
   /** Who asks for a name again wants an answer, even if nothing has changed. */
   change({ subscribe, unsubscribe }: DeltaRequest): void {
+    if (subscribe.length + unsubscribe.length === 0) return;
+    this.settled = undefined;
     for (const name of unsubscribe) {
       this.names.delete(name);
       this.versions.delete(name);
@@ -49,19 +53,31 @@ export class Subscription {
 
   /** Envoy has dropped these. If it had them, it needs them again. */
   dropped(names: readonly string[]): void {
+    if (names.length > 0) this.settled = undefined;
     for (const name of names) if (this.versions.has(name)) this.versions.set(name, UNANSWERED);
+  }
+
+  /** Whether there is nothing to send or to remove. */
+  isSettled(resources: ReadonlyMap<string, Resource>): boolean {
+    if (this.settled === resources) return true;
+    if (this.needs({ changed: this.missing(resources), removed: this.surplus(resources) })) return false;
+    this.settled = resources;
+    return true;
   }
 
   /** What Envoy lacks, or has in another version. */
   missing(resources: ReadonlyMap<string, Resource>): ReadonlyMap<string, Resource> {
-    return new Map(
-      [...resources].filter(([name, { version }]) => this.wants(name) && this.versions.get(name) !== version),
-    );
+    const missing = new Map<string, Resource>();
+    for (const [name, resource] of resources)
+      if (this.versions.get(name) !== resource.version && this.wants(name)) missing.set(name, resource);
+    return missing;
   }
 
   /** Names that do not exist, but that Envoy has or waits for. */
   surplus(resources: ReadonlyMap<string, Resource>): readonly string[] {
-    return [...this.versions.keys()].filter((name) => !resources.has(name));
+    const surplus: string[] = [];
+    for (const name of this.versions.keys()) if (!resources.has(name)) surplus.push(name);
+    return surplus;
   }
 
   /** Of the surplus, the names that Envoy waits for. */
@@ -77,6 +93,7 @@ export class Subscription {
   sent(nonce: string, changes: Changes): void {
     this.awaited = { nonce, changes };
     this.hasAnswer = true;
+    this.settled = undefined;
     const { changed, removed } = changes;
     for (const [name, { version }] of changed) this.versions.set(name, version);
     for (const name of removed) this.versions.delete(name);

@@ -1,33 +1,34 @@
 import { fitsConstraints } from '@tribune/config-entry';
 import type { Message } from './message';
+import { Variants } from './remembered';
 import type { ResourceLists } from './resource-lists';
 
-interface Known {
-  readonly message: Message;
-  readonly version: string;
-}
-
-/** Messages that stay the same are rewritten once. */
-const rewritten = new WeakMap<Message, Known>();
+/** Messages that stay the same are rewritten once for each version. */
+const rewritten = new Variants<Message>();
 
 /**
  * Resources have the newest fields of Envoy's. Earlier versions know some of them by names that are deprecated today, and would ignore
  * the new ones.
  */
 export function forVersion(resources: ResourceLists, version: string | undefined): ResourceLists {
-  if (version === undefined || fitsConstraints(version, '>= 1.40')) return resources;
-  const earlier = (messages: readonly Message[]): readonly Message[] => messages.map((one) => rewrite(one, version));
+  if (version === undefined || isNewest(version)) return resources;
+  const earlier = (messages: readonly Message[]): readonly Message[] =>
+    messages.map((one) => rewritten.of(one, version, () => rewrite(one, version)));
   return { ...resources, listeners: earlier(resources.listeners), routes: earlier(resources.routes) };
 }
 
+let lastChecked = { version: '', isNewest: false };
+
+/** This is asked for each proxy and change, and most proxies have the same version. */
+function isNewest(version: string): boolean {
+  if (lastChecked.version !== version) lastChecked = { version, isNewest: fitsConstraints(version, '>= 1.40') };
+  return lastChecked.isNewest;
+}
+
 function rewrite(message: Message, version: string): Message {
-  const before = rewritten.get(message);
-  if (before?.version === version) return before.message;
   const text = JSON.stringify(message);
   const isAffected = /"(?:sourcedMetadata|failurePolicy|capabilityRestrictionConfig|logName)":/.test(text);
-  const result = isAffected ? (JSON.parse(text, earlierNames(version)) as Message) : message;
-  rewritten.set(message, { message: result, version });
-  return result;
+  return isAffected ? (JSON.parse(text, earlierNames(version)) as Message) : message;
 }
 
 /** Inner messages come first. */

@@ -12,9 +12,16 @@ export interface ResourceLists {
 export const NO_RESOURCES: ResourceLists = { secrets: [], clusters: [], endpoints: [], listeners: [], routes: [] };
 
 export const together = (parts: readonly ResourceLists[]): ResourceLists => ({
-  secrets: parts.flatMap(({ secrets }) => secrets),
-  clusters: parts.flatMap(({ clusters }) => clusters),
-  endpoints: parts.flatMap(({ endpoints }) => endpoints),
-  listeners: parts.flatMap(({ listeners }) => listeners),
-  routes: parts.flatMap(({ routes }) => routes),
+  secrets: joined(parts, 'secrets'),
+  clusters: joined(parts, 'clusters'),
+  endpoints: joined(parts, 'endpoints'),
+  listeners: joined(parts, 'listeners'),
+  routes: joined(parts, 'routes'),
 });
+
+/** This runs for each proxy and change, and `flatMap` takes several times as long. */
+function joined(parts: readonly ResourceLists[], kind: keyof ResourceLists): readonly Message[] {
+  const all: Message[] = [];
+  for (const part of parts) for (const message of part[kind]) all.push(message);
+  return all;
+}

@@ -43,5 +43,8 @@ function resourceLists(state: ProxyState): ResourceLists {
   }
 }
 
-const byName = (messages: readonly Message[], key = 'name'): ReadonlyMap<string, Message> =>
-  new Map(messages.map((message) => [String(message[key]), message]));
+function byName(messages: readonly Message[], key = 'name'): ReadonlyMap<string, Message> {
+  const named = new Map<string, Message>();
+  for (const message of messages) named.set(String(message[key]), message);
+  return named;
+}

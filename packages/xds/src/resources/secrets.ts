@@ -2,6 +2,7 @@ import type { CommonState, Trust, UpstreamTarget } from '@tribune/mesh';
 import type { Certificates } from './certificates';
 import { adsSource } from './cluster/ads';
 import { extension, type Message } from './message';
+import { Variants } from './remembered';
 
 /** PEM texts one behind the other. */
 export const inline = (...pems: readonly string[]): Message => ({
@@ -22,16 +23,20 @@ export const callersName = (service: string): string => `callers~${service}`;
 export const rootsName = ({ peer, trustDomain }: Pick<UpstreamTarget, 'peer' | 'trustDomain'>): string =>
   `roots~${peer ?? trustDomain}`;
 
-export const leafSecrets = (certificates: Certificates): readonly Message[] =>
-  [...certificates].map(([service, { certificate, privateKey }]) => ({
-    name: leafName(service),
-    tlsCertificate: { certificateChain: inline(certificate), privateKey: inline(privateKey) },
-  }));
+const secrets = new Variants<Message>();
 
-export const rootsSecret = (cluster: Trust & Pick<UpstreamTarget, 'peer'>): Message => ({
-  name: rootsName(cluster),
-  validationContext: { trustedCa: inline(...cluster.roots) },
-});
+export const leafSecrets = (certificates: Certificates): readonly Message[] =>
+  [...certificates].map(([service, leaf]) =>
+    secrets.of(leaf, service, () => ({
+      name: leafName(service),
+      tlsCertificate: { certificateChain: inline(leaf.certificate), privateKey: inline(leaf.privateKey) },
+    })),
+  );
+
+export function rootsSecret(cluster: Trust & Pick<UpstreamTarget, 'peer'>): Message {
+  const name = rootsName(cluster);
+  return secrets.of(cluster.roots, name, () => ({ name, validationContext: { trustedCa: inline(...cluster.roots) } }));
+}
 
 /** Callers come from the own cluster, and from these peered ones. */
 export const callersSecret = (service: string, own: Trust, peers: readonly Trust[] = []): Message => ({

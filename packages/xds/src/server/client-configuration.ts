@@ -51,7 +51,8 @@ export class ClientConfiguration {
       const listeners = new Map(readable.map(({ name, service }) => [name, listener(name, service)]));
       const { resources, problems } = this.encoder.encode(merged(services, listeners));
       this.report([...services.flatMap((one) => one.problems), ...problems, ...hidden(targets, readable, grant)]);
-      return { watch: services.flatMap(({ watch }) => watch), use: () => use(resources) };
+      use(resources);
+      return [services.flatMap(({ watch }) => watch)];
     });
   }
 

@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
-import { senderOf, type DiscoveryProto, type Implementation } from '@tribune/protocol';
-import { EnvoyStream } from './envoy-stream';
+import { senderOf, tokenOf, type DiscoveryProto, type Implementation } from '@tribune/protocol';
+import { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './envoy-stream';
 import { GrpcClientStream } from './grpc-client-stream';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import type { ReportCollaborators } from './rejection-report';
@@ -18,7 +18,18 @@ export function discoveryService(
   return {
     deltaAggregatedResources(call) {
       count(call, collaborators);
-      return new EnvoyStream(call, senderOf(call).relayed?.node ?? '', options, collaborators);
+      const envoy: EnvoyConnection = {
+        token: tokenOf(call),
+        agentNode: senderOf(call).relayed?.node ?? '',
+        write: (response) => void call.write(response),
+        refuse: (code, details) => void call.emit('error', { code, details }),
+      };
+      const stream = new EnvoyStream(envoy, options, collaborators);
+      call.on('data', (request: EnvoyRequest) => stream.receive(request));
+      call.on('end', () => call.end());
+      // An Envoy that goes away is no error.
+      call.on('error', () => undefined);
+      for (const event of ['cancelled', 'close', 'end'] as const) call.on(event, () => stream.close());
     },
     streamAggregatedResources(call) {
       count(call, collaborators);

@@ -1,14 +1,25 @@
-import { status, type ServerDuplexStream } from '@grpc/grpc-js';
+import { status } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
-import { tokenOf, type DiscoveryProto, type Received, type Sent } from '@tribune/protocol';
+import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
 import { DeltaStream } from '../delta/delta-stream';
 import { ProxyConfiguration, type XdsCollaborators, type XdsOptions } from './proxy-configuration';
 import { RejectionReport, type ReportCollaborators } from './rejection-report';
 import { statusOf } from './status';
 import { envoyVersionOf, nodeNameOf, requestFromWire, responseToWire } from './wire';
 
-type Request = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
-type Call = ServerDuplexStream<Request, Sent<DiscoveryProto['DeltaDiscoveryResponse']>>;
+export type EnvoyRequest = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
+
+/** The way to one Envoy: a gRPC call, or a stream in the tunnel from the agent. */
+export interface EnvoyConnection {
+  readonly token: string;
+  /** The node of the agent that Envoy is connected to. */
+  readonly agentNode: string;
+  write(response: Sent<DiscoveryProto['DeltaDiscoveryResponse']>): void;
+  refuse(code: status, details: string): void;
+}
+
+/** Without a reason, each abort would create an exception with a stack trace. */
+const CLOSED = new Error('the stream has ended');
 
 /** The connection of one Envoy, from its first request to its end. */
 export class EnvoyStream {
@@ -17,21 +28,18 @@ export class EnvoyStream {
   private proxy = '';
   private report: RejectionReport | undefined;
 
-  /** @param agentNode the node of the agent that Envoy is connected to */
   constructor(
-    private readonly call: Call,
-    private readonly agentNode: string,
+    private readonly envoy: EnvoyConnection,
     private readonly options: XdsOptions,
     private readonly collaborators: XdsCollaborators & ReportCollaborators,
-  ) {
-    call.on('data', (request: Request) => this.receive(request));
-    call.on('end', () => call.end());
-    // An Envoy that goes away is no error.
-    call.on('error', () => undefined);
-    for (const event of ['cancelled', 'close', 'end'] as const) call.on(event, () => this.ended.abort());
+  ) {}
+
+  /** Envoy has gone away. */
+  close(): void {
+    this.ended.abort(CLOSED);
   }
 
-  private receive(wire: Request): void {
+  receive(wire: EnvoyRequest): void {
     if (this.ended.signal.aborted) return;
     if (this.proxy === '') {
       if (!wire.node?.id) return this.fail(status.INVALID_ARGUMENT, 'the first request must have a node with an id');
@@ -47,8 +55,8 @@ export class EnvoyStream {
 
   private async follow(wire: Received<DiscoveryProto['Node']>): Promise<void> {
     const { options, collaborators, ended } = this;
-    const node = nodeNameOf(wire) || this.agentNode;
-    const proxy = { node, id: wire.id, token: tokenOf(this.call), envoyVersion: envoyVersionOf(wire) };
+    const node = nodeNameOf(wire) || this.envoy.agentNode;
+    const proxy = { node, id: wire.id, token: this.envoy.token, envoyVersion: envoyVersionOf(wire) };
     this.report = new RejectionReport({ node, proxy: wire.id }, collaborators);
     try {
       await new ProxyConfiguration(proxy, options, collaborators, ended.signal).follow((resources) => {
@@ -62,12 +70,12 @@ export class EnvoyStream {
 
   private send(): void {
     for (let response = this.delta.next(); response; response = this.delta.next())
-      this.call.write(responseToWire(response));
+      this.envoy.write(responseToWire(response));
   }
 
   private fail(code: status, details: string): void {
     this.collaborators.logger.warn('the connection of a proxy was refused', { proxy: this.proxy, reason: details });
-    this.ended.abort();
-    this.call.emit('error', { code, details });
+    this.close();
+    this.envoy.refuse(code, details);
   }
 }

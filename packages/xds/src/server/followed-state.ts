@@ -1,6 +1,9 @@
-import { VisibleTables, type Grant, type LocalAccessControl } from '@tribune/acl';
-import { sleep, type Clock } from '@tribune/platform';
-import type { ReadTables, View, WatchKey } from '@tribune/state-store';
+import type { Grant, LocalAccessControl } from '@tribune/acl';
+import type { Clock, Timer } from '@tribune/platform';
+import { ApiError } from '@tribune/protocol';
+import type { ReadTables, View } from '@tribune/state-store';
+import { followersOf, type Follower, type Followers } from './followers';
+import type { WatchGroup } from './shared-watches';
 
 export interface StateCollaborators {
   readonly view: View;
@@ -10,73 +13,91 @@ export interface StateCollaborators {
   readonly admit?: () => void;
 }
 
-/** What was made from the state. */
-export interface Made {
-  /** What was read. */
-  readonly watch: readonly WatchKey[];
-  use(): void | Promise<void>;
-}
+/** Makes a result and uses it. Returns what it has read. `revision` changes whenever the tables do. */
+export type Make = (tables: ReadTables, grant: Grant, revision: number) => readonly WatchGroup[];
 
-/** Changes that follow one another within this time are used together, as in Consul. */
+/** A client gets a change at once. Those that follow within this time are used together. */
 const PAUSE_MS = 200;
-/** A token that was deleted, or has lost its access, is noticed after this time at the latest. */
-const RECHECK_MS = 10_000;
+/** New clients that may wait for their first result. */
+export const WAITING_MAX = 20_000;
 
 /** The state as one token may read it, for as long as its client is connected. */
-export class FollowedState {
-  private wake = (): void => undefined;
-  private visible:
-    | { readonly of: ReadTables; readonly by: Grant['authorizer']; readonly tables: ReadTables }
-    | undefined;
+export class FollowedState implements Follower {
+  private readonly followers: Followers;
+  private following: { readonly make: Make; readonly end: (error?: unknown) => void } | undefined;
+  private grant: Grant | undefined;
+  private groups: readonly WatchGroup[] = [];
+  private pause: Timer | undefined;
+  private madeMs = -Infinity;
 
   constructor(
     private readonly token: string,
     private readonly collaborators: StateCollaborators,
     private readonly signal: AbortSignal,
   ) {
-    signal.addEventListener('abort', this.changed, { once: true });
+    this.followers = followersOf(collaborators.view, collaborators.clock);
   }
 
-  /** Something else has changed that the result is made from. */
-  readonly changed = (): void => this.wake();
+  /** Something has changed that the result is made from. */
+  readonly changed = (): void => {
+    if (!this.following || !this.grant || this.pause) return;
+    const { clock } = this.collaborators;
+    const leftMs = this.madeMs + PAUSE_MS - clock.monotonicMs();
+    if (leftMs > 0) this.pause = clock.setTimer(leftMs, this.resume);
+    else this.resume();
+  };
+
+  /** Makes the result again without a pause. */
+  readonly resume = (): void => {
+    this.pause?.cancel();
+    this.pause = undefined;
+    if (this.following) this.followers.queue.add(this.run, false);
+  };
+
+  /** Ends `follow`, which rejects if there is an error. */
+  readonly end = (error?: unknown): void => {
+    const { following, followers } = this;
+    this.following = undefined;
+    this.pause?.cancel();
+    followers.queue.remove(this.run);
+    followers.watches.replace(this.changed, this.groups, []);
+    followers.delete(this);
+    following?.end(error);
+  };
 
   /** Makes the result again after each change of what it was made from. Rejects when the token does not exist, or when `make` throws. */
-  async follow(make: (tables: ReadTables, grant: Grant) => Made): Promise<void> {
-    const { view, access, clock, admit } = this.collaborators;
-    while (!this.signal.aborted) {
+  follow(make: Make): Promise<void> {
+    const { followers, signal } = this;
+    if (signal.aborted) return Promise.resolve();
+    if (followers.queue.arrivalCount >= WAITING_MAX)
+      return Promise.reject(
+        new ApiError({ code: 'RESOURCE_EXHAUSTED' }, `${WAITING_MAX} xDS streams are waiting for their configuration`),
+      );
+    return new Promise((resolve, reject) => {
+      this.following = { make, end: (error) => (error === undefined ? resolve() : reject(error as Error)) };
+      signal.addEventListener('abort', () => this.end(), { once: true });
+      followers.add(this);
+      followers.queue.add(this.run, true);
+    });
+  }
+
+  recheckToken(): void {
+    if (this.grant?.isCurrent === false) this.changed();
+  }
+
+  private readonly run = (): void => {
+    const { access, clock, admit } = this.collaborators;
+    const { followers } = this;
+    try {
       admit?.();
-      const grant = access.resolve(this.token);
-      const changed = new Promise<void>((resolve) => (this.wake = resolve));
-      const made = make(this.tablesFor(grant), grant);
-      const unpark = view.park(made.watch, this.changed);
-      try {
-        await made.use();
-        await this.untilChanged(changed, grant);
-      } finally {
-        unpark();
-      }
-      await sleep(clock, PAUSE_MS, this.signal);
+      this.grant = access.resolve(this.token);
+      this.madeMs = clock.monotonicMs();
+      const groups = this.following!.make(followers.catalogFor(this.grant.authorizer), this.grant, followers.revision);
+      if (!this.following) return;
+      followers.watches.replace(this.changed, this.groups, groups);
+      this.groups = groups;
+    } catch (error) {
+      this.end(error);
     }
-  }
-
-  /** The same object as before while the tables and permissions are: results are kept with it. */
-  private tablesFor({ authorizer: by }: Grant): ReadTables {
-    const { tables: of } = this.collaborators.view;
-    if (by.isUnlimited) return of;
-    if (this.visible?.of !== of || this.visible.by !== by) this.visible = { of, by, tables: new VisibleTables(of, by) };
-    return this.visible.tables;
-  }
-
-  /** Also returns when the token has changed. */
-  private async untilChanged(changed: Promise<void>, grant: Grant): Promise<void> {
-    const { clock } = this.collaborators;
-    for (let isChanged = false; !isChanged && grant.isCurrent;)
-      isChanged = await new Promise<boolean>((resolve) => {
-        const timer = clock.setTimer(RECHECK_MS, () => resolve(false));
-        void changed.then(() => {
-          timer.cancel();
-          resolve(true);
-        });
-      });
-  }
+  };
 }

@@ -1,3 +1,4 @@
+import { sleep, type Clock } from '@tribune/platform';
 import type { CertificateOwner, Certificates, LeafCertificate } from '../resources/certificates';
 
 interface Leaf extends LeafCertificate {
@@ -14,45 +15,62 @@ export interface LeafSource {
   ): Promise<Leaf>;
 }
 
+/** Is told what happens to the certificates of a proxy. */
+export interface Holder {
+  /** A certificate that was missing has arrived. */
+  readonly resume: () => void;
+  /** A certificate was renewed, or must be requested again. */
+  readonly changed: () => void;
+  /** A certificate was refused. */
+  readonly end: (error: unknown) => void;
+}
+
+/** After a failed renewal, the certificate is requested again after this time at the latest. */
+const RETRY_MS = 10_000;
+
 /** The certificates that one proxy uses. */
 export class HeldCertificates {
-  private readonly held = new Map<string, Leaf>();
-  /** Of each service, as text: with other names, it needs another certificate. */
-  private readonly owners = new Map<string, string>();
+  /** `owner` is JSON: with other names, a service needs another certificate. `leaf` is missing until it has arrived. */
+  private readonly held = new Map<string, { readonly owner: string; leaf?: Leaf }>();
 
-  /** @param renewed called when there is a later certificate */
   constructor(
-    private readonly source: LeafSource,
+    private readonly collaborators: { readonly leaves: LeafSource; readonly clock: Clock },
     private readonly token: string,
     private readonly signal: AbortSignal,
-    private readonly renewed: () => void,
+    private readonly holder: Holder,
   ) {}
 
-  async of(owners: readonly CertificateOwner[]): Promise<Certificates> {
-    const missing = owners.filter((owner) => !this.isHeld(owner));
-    await Promise.all(missing.map((owner) => this.hold(owner)));
-    return new Map(owners.map(({ service }) => [service, this.held.get(service)!]));
-  }
-
-  private isHeld(owner: CertificateOwner): boolean {
-    return this.owners.get(owner.service) === JSON.stringify(owner);
+  /** Requests those that are missing, and returns undefined until all have arrived. */
+  of(owners: readonly CertificateOwner[]): Certificates | undefined {
+    const found = new Map<string, Leaf>();
+    for (const owner of owners) {
+      if (this.held.get(owner.service)?.owner !== JSON.stringify(owner)) this.hold(owner).catch(this.holder.end);
+      const { leaf } = this.held.get(owner.service)!;
+      if (leaf) found.set(owner.service, leaf);
+    }
+    return owners.every(({ service }) => found.has(service)) ? found : undefined;
   }
 
   private async hold(owner: CertificateOwner): Promise<void> {
-    const leaf = await this.source.current(owner, this.token);
-    this.held.set(owner.service, leaf);
-    this.owners.set(owner.service, JSON.stringify(owner));
-    void this.renew(owner, leaf);
-  }
-
-  private async renew(owner: CertificateOwner, leaf: Leaf): Promise<void> {
-    for (let held = leaf; !this.signal.aborted; this.renewed()) {
-      const question = { token: this.token, index: held.index, signal: this.signal };
-      const next = await this.source.next(owner, question).catch(() => undefined);
-      if (!this.isHeld(owner)) return;
-      // Asked for anew with the next change: the servers may be away, or the token may have lost its access.
-      if (!next) return void this.owners.delete(owner.service);
-      this.held.set(owner.service, (held = next));
+    const { collaborators, token, signal, holder } = this;
+    const { leaves, clock } = collaborators;
+    const held: { readonly owner: string; leaf?: Leaf } = { owner: JSON.stringify(owner) };
+    this.held.set(owner.service, held);
+    held.leaf = await leaves.current(owner, token);
+    if ([...this.held.values()].every(({ leaf }) => leaf)) holder.resume();
+    else holder.changed();
+    while (!signal.aborted) {
+      const next: Leaf | undefined = await leaves
+        .next(owner, { token, index: held.leaf.index, signal })
+        .catch(() => undefined);
+      if (this.held.get(owner.service) !== held) return;
+      if (!next) break;
+      held.leaf = next;
+      holder.changed();
     }
+    // The servers may be away, or the token may have lost its access.
+    this.held.delete(owner.service);
+    await sleep(clock, RETRY_MS, signal);
+    holder.changed();
   }
 }

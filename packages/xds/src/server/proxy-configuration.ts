@@ -18,7 +18,7 @@ export interface XdsCollaborators extends StateCollaborators {
   readonly logger: Logger;
 }
 
-export type XdsOptions = Omit<Sources, 'tables' | 'remote'>;
+export type XdsOptions = Omit<Sources, 'tables' | 'remote' | 'revision'>;
 
 /** A proxy, and the token that it shows. */
 export interface ProxyKey {
@@ -45,7 +45,7 @@ export class ProxyConfiguration {
     const { token } = proxy;
     this.state = new FollowedState(token, collaborators, signal);
     const { changed } = this.state;
-    this.certificates = new HeldCertificates(collaborators.leaves, token, signal, changed);
+    this.certificates = new HeldCertificates(collaborators, token, signal, this.state);
     this.remote = new RemoteInstances(
       collaborators.catalogFor(() => token),
       collaborators,
@@ -56,12 +56,14 @@ export class ProxyConfiguration {
 
   /** Calls `use` with every new configuration. Rejects when the token may not, or no longer, act for the proxy. */
   follow(use: (resources: ResourceSet) => void): Promise<void> {
-    return this.state.follow((tables, grant) => {
+    return this.state.follow((tables, grant, revision) => {
       this.authorize(grant);
-      const sources = { ...this.options, tables, remote: this.remote };
-      const { state, watch, asked } = proxyState(sources, this.proxy.node, this.proxy.id);
+      const sources = { ...this.options, tables, revision, remote: this.remote };
+      const { state, watchGroups, asked } = proxyState(sources, this.proxy.node, this.proxy.id);
       this.remote.follow(asked);
-      return { watch, use: async () => void (state && use(await this.resources(state, grant))) };
+      const resources = state && this.resources(state, grant);
+      if (resources) use(resources);
+      return watchGroups;
     });
   }
 
@@ -72,12 +74,14 @@ export class ProxyConfiguration {
     if (instance) enforce(grant, write('service', identityOf(instance)));
   }
 
-  private async resources(state: ProxyState, { authorizer }: Grant): Promise<ResourceSet> {
+  /** Returns undefined while a certificate is missing. */
+  private resources(state: ProxyState, { authorizer }: Grant): ResourceSet | undefined {
     // All proxies share the certificates, so their source does not ask who may have them.
     const mayPresent = ({ service }: CertificateOwner): boolean =>
       service === '' ? authorizer.allows('mesh', 'write') : authorizer.allows('service', 'write', service);
     const needed = certificatesNeeded(state);
-    const certificates = await this.certificates.of(needed.filter(mayPresent));
+    const certificates = this.certificates.of(needed.filter(mayPresent));
+    if (!certificates) return undefined;
     const refused = needed.filter((owner) => !mayPresent(owner)).map(refusal);
     const { resources, problems } = this.encoder.encode(resourcesOf(state, certificates, this.proxy.envoyVersion));
     this.report([...state.problems, ...refused, ...problems].join('; '));

@@ -47,6 +47,7 @@ export class RemoteInstances implements RemoteDatacenters {
 
   /** Keeps the answers to these questions current, and forgets all others. */
   follow(asked: readonly RemoteQuestion[]): void {
+    if (asked.length + this.answers.size === 0) return;
     const wanted = new Map(asked.map((question) => [nameOf(question), question]));
     for (const [name, answer] of this.answers) {
       if (wanted.has(name)) continue;

@@ -2,9 +2,13 @@ import { hasIpv6, type CommonState, type Endpoint } from '@tribune/mesh';
 import { ipVersion } from '@tribune/platform';
 import { lbEndpoint } from '../endpoint/load-assignment';
 import type { Message } from '../message';
+import { Variants } from '../remembered';
+
+const checked = new Variants<boolean>();
 
 /** Endpoints that Envoy asks for have IP addresses only, so clusters with names contain them. */
-export const hasNames = (endpoints: readonly Endpoint[]): boolean => endpoints.some(isNamed);
+export const hasNames = (endpoints: readonly Endpoint[]): boolean =>
+  checked.of(endpoints, '', () => endpoints.some(isNamed));
 
 const isNamed = ({ address }: Endpoint): boolean => ipVersion(address) === 0;
 

@@ -8,6 +8,7 @@ import { listener } from '../listener/listener';
 import { ORIGINAL_DESTINATION, TLS_INSPECTOR } from '../listener/listener-filters';
 import { tcpProxy } from '../listener/tcp-proxy';
 import { extension, milliseconds, type Message } from '../message';
+import { remembered } from '../remembered';
 import { ALL_REQUESTS } from '../route/route-match';
 import { inboundTls, portProtocol } from '../tls';
 import { callerMembers, hidesCaller, requestFilters } from './inbound-http';
@@ -22,11 +23,10 @@ export const inboundAddress = ({ settings, address, hosts }: Sidecar): string =>
 
 /** Accepts connections of other services. */
 export function inboundListener(state: Sidecar): Message {
-  const { settings, accessLogs, isPermissive, local } = state;
+  const { settings, accessLogs } = state;
   if (settings.EnvoyPublicListenerJSON) return ownInboundListener(settings.EnvoyPublicListenerJSON, state);
-  const takesOthers = isPermissive && local.port > 0;
   const listenerFilters = [
-    ...(takesOthers ? [ORIGINAL_DESTINATION] : []),
+    ...(takesOthers(state) ? [ORIGINAL_DESTINATION] : []),
     ...(state.ports.length > 0 ? [TLS_INSPECTOR] : []),
   ];
   return {
@@ -36,15 +36,20 @@ export function inboundListener(state: Sidecar): Message {
       direction: 'INBOUND',
       accessLogs,
       balance: settings.BalanceInboundConnections,
-      filterChains: [
-        ...state.ports.map((port) => portChain(port, state)),
-        { filters: filters(state, LOCAL_APP), transportSocket: inboundTls(state) },
-        ...(takesOthers ? [withoutMesh(state)] : []),
-      ],
+      filterChains: filterChains(state.inboundRevision, state),
     }),
     listenerFilters: listenerFilters.length > 0 ? listenerFilters : undefined,
   };
 }
+
+const takesOthers = ({ isPermissive, local }: Sidecar): boolean => isPermissive && local.port > 0;
+
+/** The sidecars of a service share them, so that they are encoded once. */
+const filterChains = remembered((_: object, state: Sidecar): readonly Message[] => [
+  ...state.ports.map((port) => portChain(port, state)),
+  { filters: filters(state, LOCAL_APP), transportSocket: inboundTls(state) },
+  ...(takesOthers(state) ? [withoutMesh(state)] : []),
+]);
 
 /** Connections whose callers have named a port. */
 function portChain({ name, protocol, intentions, rateLimits }: LocalPort, all: Sidecar): Message {

@@ -17,28 +17,37 @@ import { outboundListener } from './outbound';
 
 export const sidecarResources = (state: Sidecar): ResourceLists =>
   together([
-    ownResources(state.revision, state),
-    ...(state.transparent?.upstreams ?? []).map((upstream) => routedResources(upstream, state)),
-    // Chains can lead to the same clusters. What is registered for a peer counts more, so it comes last.
-    ...state.upstreams
-      .toSorted((a, b) => Number(Boolean(a.peer)) - Number(Boolean(b.peer)))
-      .map((upstream) => boundResources(upstream, state)),
-    ...(state.transparent ? [transparentResources(state)] : []),
+    inboundResources(state.inboundRevision, state),
+    ownResources(state.ownRevision, state),
+    outboundResources(state.upstreams, state),
   ]);
 
-/** What does not depend on instances. */
-const ownResources = remembered((_: object, state: Sidecar): ResourceLists => ({
+/** The sidecars of a service share these. */
+const inboundResources = remembered((_: object, state: Sidecar): ResourceLists => ({
   ...NO_RESOURCES,
   // Transparent proxies need the roots for what is outside of the mesh, too.
   secrets: [callersSecret(state.identity, state, state.callingPeers), rootsSecret(state)],
-  clusters: [
-    localCluster(state),
-    ...state.ports.map((port) => localPortCluster(port, state)),
-    ...exposedClusters(state),
-    ...jwtClusters(state.jwtProviders),
-  ],
+  clusters: [localCluster(state), ...state.ports.map((port) => localPortCluster(port, state))],
+}));
+
+/** These depend on the address of the sidecar, or on the paths that it exposes. */
+const ownResources = remembered((_: object, state: Sidecar): ResourceLists => ({
+  ...NO_RESOURCES,
+  clusters: [...exposedClusters(state), ...jwtClusters(state.jwtProviders)],
   listeners: [inboundListener(state), ...state.exposedPaths.map((path) => exposedListener(path, state))],
 }));
+
+/** The list of upstreams is another object after each change of an upstream, also of a transparent one. */
+const outboundResources = remembered((upstreams: readonly BoundUpstream[], state: Sidecar): ResourceLists =>
+  together([
+    ...(state.transparent?.upstreams ?? []).map((upstream) => routedResources(upstream, state)),
+    // Chains can lead to the same clusters. What is registered for a peer counts more, so it comes last.
+    ...upstreams
+      .toSorted((a, b) => Number(Boolean(a.peer)) - Number(Boolean(b.peer)))
+      .map((upstream) => boundResources(upstream, state)),
+    ...(state.transparent ? [transparentResources(state)] : []),
+  ]),
+);
 
 const routedResources = remembered((upstream: Upstream, state: CommonState): ResourceLists => ({
   ...upstreamResources(upstream, state),

@@ -2,7 +2,8 @@ import { status, type handleUnaryCall, type ServerWritableStream } from '@grpc/g
 import { ANONYMOUS_ACCESSOR, type Grant, type LocalAccessControl } from '@tribune/acl';
 import { messageOf } from '@tribune/platform';
 import { RpcError, tokenOf, unary } from '@tribune/protocol';
-import { FollowedState, type Made, type StateCollaborators } from '../followed-state';
+import type { ReadTables, WatchKey } from '@tribune/state-store';
+import { FollowedState, type StateCollaborators } from '../followed-state';
 import { statusOf } from '../status';
 
 const failure = (thrown: unknown): RpcError =>
@@ -24,10 +25,7 @@ export const answered = <Request, Response>(
 export const followed =
   <Request, Response>(
     collaborators: StateCollaborators,
-    make: (
-      request: Request,
-      tables: Parameters<Parameters<FollowedState['follow']>[0]>[0],
-    ) => Pick<Made, 'watch'> & { readonly answer: Response },
+    make: (request: Request, tables: ReadTables) => { readonly watch: readonly WatchKey[]; readonly answer: Response },
     arranged: (answer: Response) => Response = (answer) => answer,
   ) =>
   (call: ServerWritableStream<Request, Response>): void => {
@@ -43,7 +41,8 @@ export const followed =
       .follow((tables, grant) => {
         requireToken(collaborators.access, grant);
         const { watch, answer } = make(call.request, tables);
-        return { watch, use: () => send(answer) };
+        send(answer);
+        return [watch];
       })
       .catch((thrown: unknown) => {
         const { message, detail } = failure(thrown);

@@ -1,0 +1,185 @@
+import type { ReadTables, WatchKey } from '@tribune/state-store';
+import type { RemoteDatacenters, RemoteQuestion, Sources } from './sources';
+
+/** Something that was read from the tables. */
+interface TableRead {
+  readonly watch: WatchKey;
+  /** What `current` returned at the time. It returns something else after a change. */
+  readonly version: unknown;
+  readonly current: () => unknown;
+}
+
+/** An answer of another datacenter, or of a prepared query. */
+interface RemoteRead {
+  readonly question: RemoteQuestion;
+  readonly version: unknown;
+}
+
+const GROUP_KEYS_MIN = 4;
+
+/** A computed value, with everything that it follows from. */
+export class Result<T = unknown> {
+  value!: T;
+  readonly reads: TableRead[] = [];
+  readonly parts: Result[] = [];
+  /** This list includes the remote reads of its parts. */
+  readonly remote: RemoteRead[] = [];
+  /** The revision of the tables at which it was last found to be current. */
+  checkedAt: unknown;
+  isOutdated = false;
+  private keys: readonly WatchKey[] | undefined;
+
+  /** The watch keys of all reads, also those of its parts. It is the same array each time. */
+  get watch(): readonly WatchKey[] {
+    return (this.keys ??= [...this.collect(new Set(), new Set())]);
+  }
+
+  /** The same keys in groups. A part with many keys is a group of its own, which all users of that part share. */
+  get watchGroups(): readonly (readonly WatchKey[])[] {
+    const own = new Set(this.reads.map(({ watch }) => watch));
+    const groups = new Set<readonly WatchKey[]>();
+    for (const { watch } of this.parts)
+      if (watch.length >= GROUP_KEYS_MIN) groups.add(watch);
+      else for (const key of watch) own.add(key);
+    return [[...own], ...groups];
+  }
+
+  private collect(keys: Set<WatchKey>, seen: Set<Result>): Set<WatchKey> {
+    seen.add(this);
+    for (const { watch } of this.reads) keys.add(watch);
+    for (const part of this.parts) if (!seen.has(part)) part.collect(keys, seen);
+    return keys;
+  }
+}
+
+/** A text names a result, or an object together with an aspect of it. */
+export type ResultKey = string | readonly [owner: object, aspect: string];
+
+/** A generation has room for this many named results, and for some more with each instance in the catalog. */
+const NAMED_MIN = 16_384;
+const NAMED_PER_INSTANCE = 4;
+
+/** Results of objects last as long as the objects. Named results are forgotten after a generation in which nobody used them. */
+class ResultStore {
+  private readonly owned = new WeakMap<object, Map<string, Result>>();
+  private recent = new Map<string, Result>();
+  private earlier = new Map<string, Result>();
+
+  constructor(private readonly tables: ReadTables) {}
+
+  get(key: ResultKey): Result | undefined {
+    if (typeof key !== 'string') return this.owned.get(key[0])?.get(key[1]);
+    const recent = this.recent.get(key);
+    const earlier = recent ? undefined : this.earlier.get(key);
+    if (earlier) this.set(key, earlier);
+    return recent ?? earlier;
+  }
+
+  set(key: ResultKey, result: Result): void {
+    if (typeof key !== 'string') {
+      const [owner, aspect] = key;
+      return void this.owned.set(owner, (this.owned.get(owner) ?? new Map<string, Result>()).set(aspect, result));
+    }
+    if (this.recent.size >= NAMED_MIN + NAMED_PER_INSTANCE * this.tables.services.size) {
+      this.earlier = this.recent;
+      this.recent = new Map();
+    }
+    this.recent.set(key, result);
+  }
+}
+
+/** The results of all proxies that read the same tables. */
+export class SharedResults {
+  readonly common: ResultStore;
+  private readonly byRemote = new WeakMap<RemoteDatacenters, ResultStore>();
+
+  constructor(private readonly tables: ReadTables) {
+    this.common = new ResultStore(tables);
+  }
+
+  /** Other datacenters answer each token differently, so what follows from their answers is not shared. */
+  of(remote: RemoteDatacenters, isNeeded: boolean): ResultStore | undefined {
+    if (isNeeded && !this.byRemote.has(remote)) this.byRemote.set(remote, new ResultStore(this.tables));
+    return this.byRemote.get(remote);
+  }
+}
+
+export type ReadSources = Pick<Sources, 'tables' | 'remote' | 'revision'>;
+
+/** Records what one computation reads, and reuses the results of earlier ones whose reads have not changed. */
+export class Recorder {
+  /** What has been read outside of any `once`, and the results that were used there. */
+  readonly whole = new Result();
+  private open = this.whole;
+  private readonly revision: unknown;
+
+  constructor(
+    private readonly sources: ReadSources,
+    private readonly results: SharedResults,
+  ) {
+    this.revision = sources.revision ?? {};
+  }
+
+  /** Returns what `current` returns, which must change whenever the rows behind the watch key do. */
+  read<T>(watch: WatchKey, current: () => T): T {
+    const version = current();
+    this.open.reads.push({ watch, version, current });
+    return version;
+  }
+
+  ask(question: RemoteQuestion): ReturnType<RemoteDatacenters['answer']> {
+    const version = this.sources.remote?.answer(question);
+    this.open.remote.push({ question, version });
+    return version;
+  }
+
+  /**
+   * Returns the result of `make`, and runs it again only after a change of what it has read. Every input of `make` must either
+   * follow from the key or be read inside of it: a value that was read before the call is not noticed when it changes.
+   */
+  once<T>(key: ResultKey, make: () => T): T {
+    const known = this.known(key);
+    if (known) return this.use(known).value as T;
+    const outer = this.open;
+    const result = (this.open = new Result<T>());
+    try {
+      result.value = make();
+      result.checkedAt = this.revision;
+      this.storeFor(result)?.set(key, result);
+      return result.value;
+    } finally {
+      // A failure also follows from what was read.
+      this.open = outer;
+      this.use(result);
+    }
+  }
+
+  private use(result: Result): Result {
+    if (this.open.parts.at(-1) !== result) this.open.parts.push(result);
+    for (const read of result.remote) this.open.remote.push(read);
+    return result;
+  }
+
+  private known(key: ResultKey): Result | undefined {
+    const { remote } = this.sources;
+    const common = this.results.common.get(key);
+    if (common && this.isCurrent(common)) return common;
+    const own = remote && this.results.of(remote, false)?.get(key);
+    if (!own || !this.isCurrent(own)) return undefined;
+    return own.remote.every(({ question, version }) => remote.answer(question) === version) ? own : undefined;
+  }
+
+  private storeFor(result: Result): ResultStore | undefined {
+    const { remote } = this.sources;
+    return result.remote.length === 0 ? this.results.common : remote && this.results.of(remote, true);
+  }
+
+  private isCurrent(result: Result): boolean {
+    if (result.isOutdated || result.checkedAt === this.revision) return !result.isOutdated;
+    result.checkedAt = this.revision;
+    result.isOutdated =
+      result.reads.some(({ version, current }) => current() !== version) ||
+      result.parts.some((part) => !this.isCurrent(part));
+    return !result.isOutdated;
+  }
+}

@@ -1,0 +1,65 @@
+import { NO_ACCESS_CONTROL, UNLIMITED, unknownToken, type LocalAccessControl } from '@tribune/acl';
+import { TestMesh } from '@tribune/mesh/testing';
+import { SimClock } from '@tribune/testkit';
+import { FollowedState, WAITING_MAX } from './followed-state';
+
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+function clients(access: LocalAccessControl = NO_ACCESS_CONTROL) {
+  const { store } = new TestMesh();
+  const clock = new SimClock();
+  const made: string[] = [];
+  const follow = (name: string, ended = new AbortController()) =>
+    new FollowedState(name, { view: store.machine.view, access, clock }, ended.signal).follow(() => {
+      made.push(name);
+      return [[`kv/${name}`]];
+    });
+  return { store, clock, made, follow };
+}
+
+test('a change is used at once, and those that follow it are used together', async () => {
+  const { store, clock, made, follow } = clients();
+  const ended = new AbortController();
+  const following = follow('a', ended);
+  await turn();
+  clock.advance(1_000);
+  for (const value of ['1', '2', '3']) {
+    store.set('a', value);
+    await turn();
+  }
+  expect(made).toHaveLength(2);
+  clock.advance(200);
+  await turn();
+  expect(made).toHaveLength(3);
+  ended.abort();
+  await following;
+  expect(clock.pending).toBe(0);
+});
+
+test('a deleted token ends its client within ten seconds, although nothing else changes', async () => {
+  const grant = { accessor: 'a', authorizer: UNLIMITED, isCurrent: true };
+  const resolve = () => {
+    if (!grant.isCurrent) throw unknownToken();
+    return grant;
+  };
+  const { clock, follow } = clients({ isEnabled: true, defaultPolicy: 'deny', resolve });
+  const following = follow('a');
+  await turn();
+  grant.isCurrent = false;
+  clock.advance(10_000);
+  await expect(following).rejects.toThrow('ACL not found');
+});
+
+test('new clients wait up to a limit, and do not hold up the update of a connected one', async () => {
+  const { store, clock, made, follow } = clients();
+  void follow('connected');
+  await turn();
+  clock.advance(1_000);
+  for (let i = 0; i < WAITING_MAX; i++) void follow('new');
+  const refused = follow('late').catch((error: unknown) => error);
+  store.set('connected', 'changed');
+  expect(await refused).toMatchObject({ code: 'RESOURCE_EXHAUSTED' });
+  await turn();
+  expect(made.lastIndexOf('connected')).toBe(1);
+  expect(made).toHaveLength(WAITING_MAX + 2);
+});
