@@ -160,7 +160,7 @@ export { RequiredServices } from './client/required-services';
 export { connectMembership, type MembershipClient } from './client/membership-client';
 export { AgentService } from './grpc/agent-service';
 export { connectAgent, type AgentClient } from './client/agent-client';
-export { addRelay, type RelayOptions } from './grpc/relayed-service';
+export { addRelay, type OfferedStream, type RelayOptions } from './grpc/relayed-service';
 export { tunnelService } from './grpc/tunnel-service';
 export { PEER_RESOURCES, type InstanceRecord, type PeerResources } from './grpc/peer-resources';
 export {

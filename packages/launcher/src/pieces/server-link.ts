@@ -1,5 +1,5 @@
 import type { Startable } from '@tribune/platform';
-import { connectAuthority, connectJournal, connectState, ServersChannel, type MembershipApi } from '@tribune/protocol';
+import { connectAuthority, connectJournal, connectState, type MembershipApi } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
@@ -7,6 +7,7 @@ import type { CompositionInput } from '../composition/composition';
 import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
+import { ProxyRoute } from '../xds/proxy-route';
 import type { StatePiece } from './piece';
 import { withRecentStatus } from './recent-status';
 
@@ -40,8 +41,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     },
   };
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
-  const channel = new ServersChannel({ servers: () => servers.addresses(), security: security.internalRpc });
-  const discovery = { client: () => channel.client() };
+  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc);
   const forUsers = failWithoutServers(
     isEnabled ? { ...data, state: withRecentStatus(state, ports.clock) } : data,
     () => servers.addresses().length > 0,
@@ -55,12 +55,12 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       ),
     ],
     data,
-    clients: { ...forUsers, ...answers, permits: view.permits, discovery },
+    clients: { ...forUsers, ...answers, permits: view.permits, discovery: proxies.relay },
     followAnswers: (again) => servers.followAccessControl(again),
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {
       close();
-      channel.close();
+      proxies.close();
       for (const client of [state, journal, authority]) client.close();
     },
   };

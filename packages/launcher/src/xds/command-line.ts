@@ -22,6 +22,7 @@ export const commandLineSpecs = {
     default: '',
   },
   'grpc-address': { help: "host:port or unix:/path of Envoy's discovery service", default: '127.0.0.1:8331' },
+  'tunnel-path': { help: 'Unix socket for the streams that the agent passes on; empty: none', default: '' },
   'admin-address': { help: 'host:port of /healthz, /readyz and /metrics', default: '127.0.0.1:8332' },
   'log-level': { help: LOG_LEVELS.join(', '), default: 'info' },
   'log-json': logJsonSpec,

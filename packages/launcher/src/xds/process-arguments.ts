@@ -4,8 +4,8 @@ import type { AgentConfig } from '../config/agent-config';
 type Flags = Readonly<Record<string, string | number | boolean>>;
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
 
-/** @param socket the path where the process listens for the agent */
-export function xdsArguments(config: AgentConfig, state: string, socket: string): string[] {
+/** @param sockets the paths where the process listens for the agent */
+export function xdsArguments(config: AgentConfig, state: string, sockets: Record<'grpc' | 'tunnel', string>): string[] {
   const { domain, altDomain, settings } = dnsOptionsOf(config);
   return argumentsOf({
     ...tlsArguments(config),
@@ -14,7 +14,8 @@ export function xdsArguments(config: AgentConfig, state: string, socket: string)
     'primary-datacenter': config.primaryDatacenter,
     'default-intention-policy': config.defaultIntentionPolicy ?? '',
     'state-address': state,
-    'grpc-address': `unix:${socket}`,
+    'grpc-address': `unix:${sockets.grpc}`,
+    'tunnel-path': sockets.tunnel,
     'admin-address': '127.0.0.1:0',
     'log-level': config.log.level,
     'log-json': config.log.json,

@@ -10,7 +10,17 @@ import {
 } from '@tribune/protocol';
 import { LeafCertificates, leafMetrics } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { dataplaneService, discoveryService, loginService, meshAuthority, serverDiscovery } from '@tribune/xds';
+import {
+  dataplaneService,
+  discoveryService,
+  EnvoyStream,
+  loginService,
+  meshAuthority,
+  serverDiscovery,
+  SigningQueue,
+} from '@tribune/xds';
+import { envoyMethod } from './envoy-method';
+import type { TunnelCall, TunnelStream } from './tunnel/tunnel-server';
 
 export interface ProxyServicesOptions {
   readonly datacenter: string;
@@ -41,27 +51,45 @@ export interface ProxyServicesCollaborators {
   readonly admit?: () => void;
 }
 
-/** Everything that proxies, and the programs that start them, ask a server for. */
+/** Everything that proxies, and the programs that start them, ask a server for. Returns what serves an Envoy in the tunnel. */
 export function addProxyServices(
   grpc: GrpcServer,
   options: ProxyServicesOptions,
   collaborators: ProxyServicesCollaborators,
-): void {
-  const { answering } = collaborators;
-  const leaves = new LeafCertificates(collaborators);
+): (call: TunnelCall) => TunnelStream {
+  const { answering, clock, random, view } = collaborators;
+  const leaves = new LeafCertificates({
+    clock,
+    random,
+    view,
+    authority: new SigningQueue(collaborators.authority, clock),
+  });
   leafMetrics(collaborators.metrics, 'proxies', leaves);
-  const discovery = discoveryService(
-    { ...options, compileFilter: instanceFilter },
-    {
-      ...{ ...collaborators, logger: collaborators.logger.child('xds') },
-      leaves,
-      catalogFor: (token) => answering.publicApi.catalogFor(token),
-    },
-  );
+  const xdsOptions = { ...options, compileFilter: instanceFilter };
+  const xds = {
+    ...collaborators,
+    logger: collaborators.logger.child('xds'),
+    leaves,
+    catalogFor: (token: () => string) => answering.publicApi.catalogFor(token),
+  };
   grpc
-    .add(DISCOVERY_SERVICE, discovery)
+    .add(DISCOVERY_SERVICE, discoveryService(xdsOptions, xds))
     .add('hashicorp.consul.dataplane.DataplaneService', dataplaneService(options, collaborators))
     .add('hashicorp.consul.serverdiscovery.ServerDiscoveryService', serverDiscovery(collaborators))
     .add('hashicorp.consul.acl.ACLService', loginService(answering.agent))
     .add('hashicorp.consul.connectca.ConnectCAService', meshAuthority(collaborators));
+  return (call) => {
+    const method = envoyMethod();
+    const stream = new EnvoyStream(
+      {
+        token: call.token,
+        agentNode: call.agentNode,
+        write: (response) => call.write(method.responseSerialize(response)),
+        refuse: (code, details) => call.end({ code, details }),
+      },
+      xdsOptions,
+      xds,
+    );
+    return { receive: (request) => stream.receive(method.requestDeserialize(request)), close: () => stream.close() };
+  };
 }

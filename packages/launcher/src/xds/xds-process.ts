@@ -15,6 +15,7 @@ import { connectAnsweringServers, connectAuthority, connectState, GrpcServer } f
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import type { CommandLine, Flags } from './command-line';
 import { addProxyServices } from './proxy-services';
+import { tunnelServer } from './tunnel/tunnel-server';
 
 export interface XdsProcess extends Startable {
   readonly grpcPort: number;
@@ -40,7 +41,7 @@ export function createXdsProcess(flags: Flags, line: CommandLine, logSource: Log
     : NO_ACCESS_CONTROL;
   const dnsDomains = [flags.domain, flags['alt-domain']].filter((domain) => domain !== '');
   const grpc = new GrpcServer({ address: flags['grpc-address'], security: security.services }, logSource.child('xds'));
-  addProxyServices(
+  const serveEnvoy = addProxyServices(
     grpc,
     {
       datacenter,
@@ -52,7 +53,8 @@ export function createXdsProcess(flags: Flags, line: CommandLine, logSource: Log
   );
   const admin = new AdminServer(line.admin, { metrics, readiness: () => view.readiness() });
   const uses = new TokenUseReport({ access, view, state, clock: systemClock, node: '' });
-  const parts = inSequence([eventLoopLag(metrics, 'xds'), admin, view, uses, grpc]);
+  const tunnel = flags['tunnel-path'] === '' ? [] : [tunnelServer(flags['tunnel-path'], serveEnvoy)];
+  const parts = inSequence([eventLoopLag(metrics, 'xds'), admin, view, uses, ...tunnel, grpc]);
   return {
     get grpcPort() {
       return grpc.port;

@@ -1,6 +1,7 @@
 import type { Writable } from 'node:stream';
 import {
   Metadata,
+  status,
   type Client,
   type ClientReadableStream,
   type MethodDefinition,
@@ -27,6 +28,18 @@ export interface RelayOptions {
   readonly isPatient?: boolean;
   /** Open streams. */
   readonly streams?: { count: number };
+  /** Is offered each stream in both directions, and returns whether it has taken it. @default all go to `client` */
+  readonly take?: (stream: OfferedStream) => boolean;
+  /** Is called with the address of a server that has ended a stream because it has too many. */
+  readonly overloaded?: (address: string) => void;
+}
+
+/** A call whose messages are bytes. */
+export interface OfferedStream {
+  readonly path: string;
+  readonly call: ServerDuplexStream<Buffer, Buffer>;
+  readonly token: string;
+  readonly sender: Sender;
 }
 
 type Method = MethodDefinition<Buffer, Buffer>;
@@ -63,6 +76,7 @@ const streamRelay =
   ({ path, requestSerialize: asIs, requestStream }: Method, options: RelayOptions) =>
   (call: ServerStream): void => {
     try {
+      if (requestStream && isTaken(path, call as OfferedStream['call'], options)) return;
       const client = options.client();
       const metadata = metadataOf(call, options);
       const asked = requestStream
@@ -79,11 +93,21 @@ const streamRelay =
         streams.count++;
         asked.once('status', () => streams.count--);
       }
+      asked.once('status', ({ code }) => code === status.RESOURCE_EXHAUSTED && options.overloaded?.(asked.getPeer()));
       join(call, asked, requestStream);
     } catch (thrown) {
       call.emit('error', apiErrorToStatus(thrown));
     }
   };
+
+function isTaken(path: string, call: OfferedStream['call'], { take, sender = asSaid, streams }: RelayOptions): boolean {
+  if (!take?.({ path, call, token: tokenOf(call), sender: sender(senderOf(call)) })) return false;
+  if (streams) {
+    streams.count++;
+    call.once('close', () => streams.count--);
+  }
+  return true;
+}
 
 function join(call: ServerStream, asked: ClientReadableStream<Buffer>, hasRequests: boolean): void {
   asked.on('metadata', () => call.sendMetadata(new Metadata()));

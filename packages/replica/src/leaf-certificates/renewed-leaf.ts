@@ -6,7 +6,7 @@ import { leafOf, type Leaf, type LeafOwner } from './leaf';
 import { renewalMs, spreadMs } from './renewal-time';
 
 export interface LeafCollaborators {
-  readonly authority: AuthorityApi;
+  readonly authority: Pick<AuthorityApi, 'signLeaf'>;
   readonly view: View;
   readonly clock: Clock;
   readonly random: Random;

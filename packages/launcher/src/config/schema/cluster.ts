@@ -99,7 +99,7 @@ export const clusterFields = {
     rpc_hold_timeout: duration('7s'),
     grpc_keepalive_interval: duration('30s', '1s'),
     grpc_keepalive_timeout: duration('20s', '1s'),
-    enable_xds_load_balancing: inert(bool(true)),
+    enable_xds_load_balancing: bool(true),
   }),
   autopilot: group({
     cleanup_dead_servers: bool(true),
