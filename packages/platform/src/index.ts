@@ -9,7 +9,7 @@ export { timeLimit, withTimeLimit } from './clock/time-limit';
 export { firstEvent } from './event-loop/first-event';
 export { EventLoopTurns, eventLoopTurns, SLICE_MS } from './event-loop/turns';
 export { seededRandom, shuffle, systemRandom, type Random } from './random/random';
-export { assert, CodedError, messageOf } from './errors/coded-error';
+export { assert, CodedError, isBrokenInvariant, messageOf } from './errors/coded-error';
 export {
   addressProblem,
   dialErrorText,

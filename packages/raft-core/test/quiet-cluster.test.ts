@@ -95,6 +95,19 @@ describe('servers without work (R25)', () => {
     expect(outcome).toMatchObject({ kind: 'notLeader' });
   });
 
+  it('send a lost append again at the usual time', async () => {
+    const { nodes, leader, silent, pass, count } = await cluster();
+    while (count(await pass(1), 'heartbeat') === 0);
+    await pass(5);
+    for (const node of nodes) if (node !== leader) silent.add(node.status().id);
+    let outcome;
+    void leader.propose(Buffer.from('x')).then((result) => (outcome = result));
+    await pass(5);
+    silent.clear();
+    await pass(220);
+    expect(outcome).toMatchObject({ kind: 'applied' });
+  });
+
   it('do not rest while there are writes', async () => {
     const { leader, pass, count } = await cluster();
     let ms = 0;
@@ -239,4 +252,15 @@ describe('writers that wait for their answers (R28)', () => {
 
   it('do not wait when there is one', async () => expect((await written(1, 2)).slowestMs).toBeLessThanOrEqual(5));
   it('do not wait when followers are far', async () => expect((await written(6, 4)).slowestMs).toBeLessThanOrEqual(9));
+});
+
+it('a message that breaks an invariant stops the server (R23)', async () => {
+  const { leader, follower, receivers, pass } = await cluster();
+  const { id, term } = leader.status();
+  const events: string[] = [];
+  leader.on(({ kind }) => events.push(kind));
+  receivers.get(id)!.message({ type: 'heartbeat', from: follower, to: id, term, commitIndex: 0, readToken: 0 });
+  expect(events).toEqual(['failed']);
+  expect(leader.status().failure?.message).toBe('broken invariant: at most one leader per term');
+  expect((await pass(1_000)).filter(({ from }) => from === id)).toEqual([]);
 });

@@ -29,6 +29,9 @@ class AssertionFailure extends Error {
   }
 }
 
+/** Code that catches errors of others must let these pass. */
+export const isBrokenInvariant = (thrown: unknown): boolean => thrown instanceof AssertionFailure;
+
 /** The text to show for anything that was thrown. */
 export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);

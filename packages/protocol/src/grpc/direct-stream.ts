@@ -9,6 +9,7 @@
 import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
 import type { Http2Stream, ServerHttp2Stream } from 'node:http2';
 import type { Readable, Writable } from 'node:stream';
+import { isBrokenInvariant } from '@tribune/platform';
 import { framed, MessageFrames } from './message-frames';
 import { toServiceError } from './server';
 
@@ -88,6 +89,7 @@ function readDirectly({ call, stream, codec, fail }: End, bytesMax: number): voi
     try {
       frames.add(chunk);
     } catch (thrown) {
+      if (isBrokenInvariant(thrown)) throw thrown;
       stream.removeAllListeners('data');
       fail(thrown);
     }

@@ -71,8 +71,19 @@ export class DriveLoop {
   input(give: (raft: Raft) => void): void {
     if (!this.isRunning) return;
     this.core.timeIs(this.collaborators.clock.monotonicMs());
-    give(this.core);
+    this.ask(give);
     this.wake();
+  }
+
+  /** Calls the core. If it throws, its state may be half changed: the node stops, and the result is undefined. */
+  ask<Result>(call: (raft: Raft) => Result): Result | undefined {
+    if (!this.isRunning) return undefined;
+    try {
+      return call(this.core);
+    } catch (error) {
+      this.fail(error);
+      return undefined;
+    }
   }
 
   wake(): void {

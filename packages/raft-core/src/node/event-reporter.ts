@@ -1,4 +1,4 @@
-import type { Logger } from '@tribune/platform';
+import { isBrokenInvariant, type Logger } from '@tribune/platform';
 import type { Fact } from '../core/ready';
 import type { Role } from '../core/role';
 import type { RaftMetrics } from './metrics';
@@ -31,6 +31,7 @@ export class EventReporter {
       try {
         listener(event);
       } catch (error) {
+        if (isBrokenInvariant(error) && event.kind !== 'failed') throw error;
         this.logger.error('event listener failed', { event: event.kind, error });
       }
     }

@@ -77,7 +77,7 @@ export class ProposalIntake {
 
   private enter({ command, answer, proposedMs }: Write): LogIndex | undefined {
     const { loop, proposals } = this.collaborators;
-    const result = loop.isRunning ? loop.core.propose([command]) : notRunning;
+    const result = loop.ask((raft) => raft.propose([command])) ?? notRunning;
     if (result.kind !== 'accepted') return void this.refuse(result, answer);
     loop.wake();
     proposals.wait(result.firstIndex, result.term, proposedMs, answer);

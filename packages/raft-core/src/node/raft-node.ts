@@ -63,6 +63,7 @@ export interface RaftNodeCollaborators {
 
 /** The rest of the program is loaded after the start of this node, and blocks the event loop. Milliseconds. */
 const LOADING_MS = 10_000;
+const NOT_LEADER = { kind: 'notLeader' } as const;
 
 /**
  * One Raft server: accepts requests and connects the parts. Requests are inputs of the core through the {@link DriveLoop};
@@ -125,6 +126,7 @@ export class RaftNode implements Startable {
       nextTurn,
       (stalledMs) => this.tick(stalledMs),
       () => this.raft?.ticksToSpare ?? 1,
+      () => this.raft?.role === 'leader',
     );
     this.spaceGuard = new SpaceGuard(
       { freeBytesMin },
@@ -189,11 +191,12 @@ export class RaftNode implements Startable {
 
   /** Only on the leader. Resolves once the command is applied here. */
   propose(command: Uint8Array): Promise<ProposeOutcome> {
-    return new Promise((resolve) => this.intake.propose(command, resolve));
+    return new Promise((resolve) => this.proposeWithCallback(command, resolve));
   }
 
   /** The same with a callback, for callers that have their own promise. It is called once, possibly before this returns. */
   proposeWithCallback(command: Uint8Array, answer: Answer): void {
+    this.endRest();
     this.intake.propose(command, answer);
   }
 
@@ -206,13 +209,14 @@ export class RaftNode implements Startable {
   readIndexOfLeader(): ReadIndexOutcome | Promise<ReadIndexOutcome> {
     const { loop } = this;
     const { reads } = this.waiting;
-    if (!loop.isRunning) return { kind: 'notLeader' };
+    if (!loop.isRunning) return NOT_LEADER;
     const shared = reads.ofThisTurn;
     if (shared) return shared;
     loop.core.timeIs(this.collaborators.clock.monotonicMs());
     const context = reads.nextContext();
-    const result = loop.core.readIndexOfLeader(context);
+    const result = loop.ask((raft) => raft.readIndexOfLeader(context)) ?? NOT_LEADER;
     if (result.kind !== 'pending') return result;
+    this.endRest();
     loop.wake();
     return reads.wait(context);
   }
@@ -261,8 +265,7 @@ export class RaftNode implements Startable {
   /** All changes as one atomic step. Resolves when the final configuration is committed. */
   async changeMembership(changes: readonly MembershipChange[]): Promise<MembershipOutcome> {
     const { loop } = this;
-    if (!loop.isRunning) return { kind: 'notLeader' };
-    const start = loop.core.proposeConfChange(changes);
+    const start = loop.ask((raft) => raft.proposeConfChange(changes)) ?? NOT_LEADER;
     if (start.kind !== 'accepted') return start;
     loop.wake();
     return this.waiting.requests.change(start.index);
@@ -271,8 +274,7 @@ export class RaftNode implements Startable {
   /** To `target`, or to the most up-to-date voter. */
   async transferLeadership(target?: ServerId): Promise<TransferOutcome> {
     const { loop } = this;
-    if (!loop.isRunning) return { kind: 'notLeader' };
-    const start = loop.core.transferLeadership(target);
+    const start = loop.ask((raft) => raft.transferLeadership(target)) ?? NOT_LEADER;
     if (start.kind !== 'started') return start;
     loop.wake();
     return this.waiting.requests.transfer(start.target);
@@ -359,6 +361,11 @@ export class RaftNode implements Startable {
     loop.input(give);
     ticker.rest(loop.core.takeRest());
     if (loop.core.leaderId === undefined) ticker.resume();
+  }
+
+  /** A leader with work notices lost messages at the usual time. A follower must rest for as long as its leader may. */
+  private endRest(): void {
+    if (this.raft?.role === 'leader') this.ticker.endRest();
   }
 
   /** Log and events first, then the requests that depend on them. */

@@ -22,7 +22,7 @@ class HandClock implements Clock {
   }
 }
 
-const setUp = (ticksToSpare?: () => number): { clock: HandClock; ticks: number[]; ticker: Ticker } => {
+const setUp = (ticksToSpare?: () => number, isLeader = false): { clock: HandClock; ticks: number[]; ticker: Ticker } => {
   const clock = new HandClock();
   const ticks: number[] = [];
   const ticker = new Ticker(
@@ -31,6 +31,7 @@ const setUp = (ticksToSpare?: () => number): { clock: HandClock; ticks: number[]
     (run) => run(),
     (stalledMs) => ticks.push(stalledMs),
     ticksToSpare,
+    () => isLeader,
   );
   ticker.start();
   return { clock, ticks, ticker };
@@ -64,9 +65,24 @@ it('has one timer, also when an input comes between the end of a timer and its t
 it('ticks once after a stall, and reports its duration', () => {
   const { clock, ticks } = setUp();
   clock.move(2000);
-  expect(ticks).toEqual([2000]);
+  expect(ticks).toEqual([1990]);
   clock.move(10);
-  expect(ticks).toEqual([2000, 0]);
+  expect(ticks).toEqual([1990, 0]);
+});
+
+it.each([
+  [205, 0],
+  [325, 225],
+])('a leader whose heartbeat was due after 100 ms gets those ticks when it wakes after %i ms', (wakeMs, stalledMs) => {
+  const { clock, ticks } = setUp(() => 10, true);
+  clock.move(wakeMs);
+  expect(ticks).toEqual([...Array<number>(9).fill(0), stalledMs]);
+});
+
+it('a follower gets one tick for its sleep and a stall together, and the sleep is not reported', () => {
+  const { clock, ticks } = setUp(() => 10);
+  clock.move(205);
+  expect(ticks).toEqual([0]);
 });
 
 it('sleeps until a tick matters, and delivers those before it together', () => {
@@ -109,7 +125,7 @@ it('an input after a stall comes before the only tick', () => {
   clock.now += 2000;
   ticker.inTime(() => expect(ticks).toEqual([]));
   clock.move(0);
-  expect(ticks).toEqual([2000]);
+  expect(ticks).toEqual([1950]);
 });
 
 it('does not tick after the stop', () => {

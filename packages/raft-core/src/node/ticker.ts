@@ -14,14 +14,15 @@ const EARLY_MS = 1;
 
 /**
  * Converts time to ticks. It sleeps until a tick is due that matters, and delivers those before it together: a server at
- * rest hardly wakes. After a stall there is only one tick, and only after the event loop had two turns to read incoming
- * messages. Otherwise a server that was blocked would start an election before reading the heartbeats in its sockets (R22).
+ * rest hardly wakes. A stall counts as one tick, and only after the event loop had two turns to read incoming messages.
+ * Otherwise a server that was blocked would start an election before reading the heartbeats in its sockets (R22).
  */
 export class Ticker {
   private timer: Timer | undefined;
   /** The time of the last tick that was delivered; during a rest, its end. */
   private lastMs = 0;
   private dueMs = 0;
+  private mayRest = false;
 
   constructor(
     private readonly tickMs: number,
@@ -30,6 +31,8 @@ export class Ticker {
     private readonly tick: (stalledMs: number) => void,
     /** Ticks until one matters. */
     private readonly ticksToSpare: () => number = () => 1,
+    /** A leader also gets the ticks that it slept through before a stall: its heartbeat is due with the last of them. */
+    private readonly isLeader: () => boolean = () => false,
   ) {}
 
   start(): void {
@@ -54,7 +57,17 @@ export class Ticker {
 
   /** Leaves out so many ticks from now on (R25). For a tick or an input. */
   rest(ticks: number): void {
-    if (ticks > 0) this.lastMs = this.clock.monotonicMs() + ticks * this.tickMs;
+    if (ticks <= 0) return;
+    this.lastMs = this.clock.monotonicMs() + ticks * this.tickMs;
+    this.mayRest = true;
+  }
+
+  /** Ends a rest early, outside of a tick or an input. It costs nothing while there is none. */
+  endRest(): void {
+    if (!this.mayRest || !this.timer) return;
+    this.mayRest = false;
+    this.resume();
+    this.arm();
   }
 
   /** Ends a rest early. For a tick or an input. */
@@ -92,10 +105,15 @@ export class Ticker {
     for (let i = 0; i < due; i++) this.tick(0);
   }
 
+  /** The time until the timer was due is sleep. Only the time after it is reported, if that alone is a stall. */
   private skip(): void {
     const nowMs = this.clock.monotonicMs();
-    const stalledMs = nowMs - this.lastMs;
+    const lateMs = nowMs - this.dueMs;
+    const ticks = this.isLeader() ? Math.round((this.dueMs - this.lastMs) / this.tickMs) : 1;
     this.lastMs = nowMs;
-    this.nextTurn(() => this.timer && this.tick(stalledMs));
+    this.nextTurn(() => {
+      for (let i = 1; i < ticks && this.timer; i++) this.tick(0);
+      if (this.timer) this.tick(lateMs > STALL_TICKS * this.tickMs ? lateMs : 0);
+    });
   }
 }

@@ -187,16 +187,25 @@ export class GrpcPeerTransport implements PeerTransport {
     for (const event of ['end', 'error', 'cancelled', 'close']) stream.on(event, closed);
   }
 
+  /** What the receiver throws is no fault of the message, and is not caught here. */
   private deliver(from: ServerId, wire: Received<RaftProto['PeerMessage']>, stream: Exchange): void {
-    if (!this.isRunning) return;
+    if (!this.isRunning || stream.writableEnded) return;
+    const message = this.decode(from, wire, stream);
+    if (!message) return;
+    this.peers.get(from)?.outage.heard();
+    this.receiver?.message(message);
+  }
+
+  /** An invalid message ends the call with a status, so that the sender opens a new one. */
+  private decode(from: ServerId, wire: Received<RaftProto['PeerMessage']>, stream: Exchange): Message | undefined {
     try {
       const message = messageFromWire(wire);
       if (message.from !== from) throw invalid('from', `is ${message.from}, but the stream belongs to ${from}`);
-      this.peers.get(from)?.outage.heard();
-      this.receiver?.message(message);
+      return message;
     } catch (error) {
       this.collaborators.logger.warn('closing a connection after an invalid message', { peer: from, error });
-      stream.destroy();
+      stream.emit('error', { code: status.INVALID_ARGUMENT, details: messageOf(error) });
+      return undefined;
     }
   }
 
