@@ -6,6 +6,9 @@ import type { HttpClient } from './http';
 /** The first release has no configuration entries, prepared queries, leases or access control. Its servers stop at such a command. */
 export const isFirstRelease = !existsSync(resolve(PREVIOUS, '../../../config-entry'));
 
+/** The third release has rules for keys. It differs from this build only in that it stores no cluster level. */
+const isThirdRelease = existsSync(resolve(PREVIOUS, '../../../config-entry/src/kinds/key-rules.ts'));
+
 let asked = 0;
 
 /**
@@ -14,6 +17,10 @@ let asked = 0;
  */
 export async function usesNewCommands(http: HttpClient): Promise<boolean> {
   const name = `new${++asked}`;
+  if (isThirdRelease) {
+    const { text } = await http.send('GET', '/metrics');
+    return Number(/^tribune_raft_core_cluster_level (\d+)$/m.exec(text)![1]) > 3;
+  }
   if (isFirstRelease) {
     const query = JSON.stringify({ Name: name, Service: { Service: 'web' } });
     const { status, text } = await http.decided('POST', '/v1/query', query);

@@ -1,16 +1,7 @@
+import { ACL_KINDS } from '@tribune/model';
 import type { Delta } from '@tribune/state-store';
 
-/** Kinds of the entries that hold the objects of access control. Their values are Consul's JSON. */
-export const ACL_KINDS = {
-  /** Named by {@link secretName} of the token's secret. */
-  token: 'acl-token',
-  /** These are named by their lower-case id. */
-  policy: 'acl-policy',
-  role: 'acl-role',
-  bindingRule: 'acl-binding-rule',
-  /** Named by its name. */
-  authMethod: 'acl-auth-method',
-} as const;
+export { ACL_KINDS };
 
 const KINDS: ReadonlySet<string> = new Set(Object.values(ACL_KINDS));
 

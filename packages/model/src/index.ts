@@ -94,7 +94,6 @@ export {
   PEER_MESH,
   PEER_STREAMS,
   PEERING,
-  isPeerInstances,
   peerInstances,
   type PeerGateway,
   type PeerMesh,
@@ -124,10 +123,15 @@ export {
   KEY_PROPOSAL,
   keyChangeIn,
   STAGED_KEY,
+  WITHDRAWN_PROPOSAL,
   type KeyChange,
   type KeyWrite,
 } from './key-change';
-export { ANY_CASE, CONFIG_ENTRY_KINDS, KEY_RULES, KEY_RULES_OBEYED } from './config-entry';
+export { ANY_CASE, KEY_RULES } from './config-entry';
+export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
+export { CONFIG_ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
+export { ENTRIES_LEVEL, LEVEL, LEVEL_SETTING, LEVEL_TAGS } from './cluster-level';
+export { LEVEL_MARKS, RELEASED_LEVEL, type LevelMark } from './released-levels';
 export {
   AUTHORITY_PROVIDERS,
   type AuthorityProvider,
@@ -150,6 +154,7 @@ export {
 } from './identity';
 export {
   FEATURE_GATE_SETTING,
+  FEATURE_GATES_LEVEL,
   FEATURE_GATES,
   gateChoices,
   gateChoicesProblem,
@@ -162,10 +167,6 @@ export { type KvEntry } from './kv';
 export { type Session } from './session';
 export { segmentAddressTag, segmentsOf } from './segment';
 export {
-  ANY_CASE_TAG,
-  KEY_RULES_TAG,
-  FEATURE_GATES_TAG,
-  PEER_STREAMS_TAG,
   READ_REPLICA_TAGS,
   isConsulAgent,
   isOfConsul,

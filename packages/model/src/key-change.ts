@@ -4,6 +4,8 @@
  */
 export const KEY_PROPOSAL = 'key-proposal';
 export const STAGED_KEY = 'staged-key';
+/** An entry of this kind says that a proposal was withdrawn. Its value is the `ModifyIndex` that the key had then. */
+export const WITHDRAWN_PROPOSAL = 'withdrawn-key-proposal';
 
 /** The value of such an entry. */
 export interface KeyChange {

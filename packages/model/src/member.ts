@@ -1,3 +1,5 @@
+import { levelOf } from './cluster-level';
+
 export type MemberStatus = 'none' | 'alive' | 'leaving' | 'left' | 'failed';
 
 /** One agent as gossip sees it. Servers carry `role=consul` in their tags, clients `role=node`. */
@@ -27,23 +29,9 @@ export interface ServerTags {
   readonly bootstrap: boolean;
   /** It gets the log and never votes. */
   readonly isReadReplica: boolean;
-  /** Version of Consul that it implements, as `[major, minor]`. */
-  readonly version: readonly [number, number];
-  /** It knows what the entry `ANY_CASE` means. */
-  readonly knowsAnyCase: boolean;
-  /** It knows the setting with the feature gates, and the members that Consul 2 has added to configuration entries. */
-  readonly knowsFeatureGates: boolean;
-  /** It knows what the entry `PEER_STREAMS` means. */
-  readonly knowsPeerStreams: boolean;
-  /** It obeys `key-rules`. */
-  readonly knowsKeyRules: boolean;
+  /** Which stored features it knows, see `cluster-level.ts`. */
+  readonly level: number;
 }
-
-/** The gossip tags for single features. Consul names its own in this way, too. */
-export const ANY_CASE_TAG = 'ft_case';
-export const FEATURE_GATES_TAG = 'ft_gates';
-export const PEER_STREAMS_TAG = 'ft_peers';
-export const KEY_RULES_TAG = 'ft_rules';
 
 /** Consul's older and newer name. */
 export const READ_REPLICA_TAGS = ['nonvoter', 'read_replica'] as const;
@@ -75,11 +63,7 @@ export function serverOf(member: Member): ServerTags | undefined {
     bootstrapExpect: Number(tags.expect ?? 0),
     bootstrap: tags.bootstrap === '1',
     isReadReplica: READ_REPLICA_TAGS.some((tag) => tags[tag] === '1'),
-    version: versionOf(tags.build ?? ''),
-    knowsAnyCase: tags[ANY_CASE_TAG] === '1',
-    knowsFeatureGates: tags[FEATURE_GATES_TAG] === '1',
-    knowsPeerStreams: tags[PEER_STREAMS_TAG] === '1',
-    knowsKeyRules: tags[KEY_RULES_TAG] === '1',
+    level: levelOf(tags),
   };
 }
 
@@ -93,9 +77,3 @@ export const isOfConsul = ({ tags: { role, build } }: Member): boolean =>
 /** Whether it is a client agent of Consul, which asks the servers here as if they were its own. */
 export const isConsulAgent = ({ tags: { role, build } }: Member): boolean =>
   role === 'node' && build !== undefined && !build.endsWith(':tribune');
-
-/** From a tag like `1.22.7:tribune`. */
-function versionOf(build: string): readonly [number, number] {
-  const [major, minor] = build.split('.').map((part) => Number.parseInt(part, 10) || 0);
-  return [major ?? 0, minor ?? 0];
-}

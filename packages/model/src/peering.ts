@@ -19,13 +19,11 @@ export const PEER_STREAMS = { kind: 'peer-streams', name: 'consul' } as const;
 export const PEER_EXPORTS = 'peer-exports';
 
 /** All kinds of {@link peerInstances} begin with it. */
-const PEER_INSTANCES = 'peer-instances/';
+export const PEER_INSTANCES = 'peer-instances/';
 
 /** The kind of the entries with the instances of a service of a peered cluster; without a service, what those of all begin with. */
 export const peerInstances = (peer: string, service = ''): string =>
   `${PEER_INSTANCES}${peer}/${service.toLowerCase()}`;
-
-export const isPeerInstances = (kind: string): boolean => kind.startsWith(PEER_INSTANCES);
 
 /** The service mesh of a peered cluster. */
 export interface PeerMesh {

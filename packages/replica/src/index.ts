@@ -18,5 +18,5 @@ export { EntryWrites, type EntryWrite } from './state/entry-writes';
 export { LeaderHold } from './state/leader-hold';
 export { LeaderWatch } from './state/leader-watch';
 export { Writes, type Requester, succeeded, type Committed } from './state/writes';
-export { StateError } from './state/state-error';
+export { noLeader, StateError } from './state/state-error';
 export { TokenUseReport } from './state/token-use-report';

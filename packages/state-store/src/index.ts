@@ -5,6 +5,7 @@
 export { StateMachine, type Applied } from './state-machine';
 export { forEarlierServers } from './commands/earlier-servers';
 export { adds } from './commands/growth';
+export { isKnownCommand } from './commands/command-shape';
 export { readProposal, type Proposal } from './commands/proposal';
 export { changesNode } from './commands/register';
 export type {

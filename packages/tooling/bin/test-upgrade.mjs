@@ -8,7 +8,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
 
-const RELEASES = ['486b0c02ea10d188ad0f01a9d767695aad2ebcb8', '23d30dcaad8c25978f1150d947c282f2ed0a678b'];
+const RELEASES = [
+  '486b0c02ea10d188ad0f01a9d767695aad2ebcb8',
+  '23d30dcaad8c25978f1150d947c282f2ed0a678b',
+  'e53981506de9fa5f2975f617f51e76c08789faed',
+];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
 

@@ -1,7 +1,7 @@
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { isFirstRelease, usesNewCommands } from '../../src/previous-release';
+import { usesNewCommands } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** Gossip on the upgraded servers does not know the third one when they start: it must be treated as an earlier version. */
@@ -35,12 +35,11 @@ describe('a power failure after two of three servers were upgraded', () => {
     await previous.process.stop('SIGTERM');
     await previous.run(TRIBUNE).start().ready();
     await eventually('new commands', () => usesNewCommands(a.http));
-    if (isFirstRelease)
-      await eventually('the leader has stored that the upgrade is complete', async () =>
-        cluster.servers.some(({ process }) =>
-          process.output.includes('all servers support the commands of this version'),
-        ),
-      );
+    await eventually('the leader has stored that the upgrade is complete', async () =>
+      cluster.servers.some(({ process }) =>
+        process.output.includes('all servers support the commands of this version'),
+      ),
+    );
     // From now on a missing server does not matter.
     await Promise.all(cluster.servers.map((server) => server.kill()));
     for (const server of [a, b]) server.start();

@@ -1,22 +1,8 @@
-import {
-  CERTIFICATE_ROOT,
-  CHANGE_TIMES,
-  COPIED_KEYS,
-  CHOSEN_ADDRESSES,
-  CONFIG_ENTRY_KINDS,
-  FEDERATION_STATE,
-  KEY_PROPOSAL,
-  KEY_RULES,
-  PEER_MESH,
-  PEERING,
-  PREPARED_QUERY,
-  STAGED_KEY,
-} from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, entryKind, type EntryKind } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
-import { ACL_KINDS } from '../kinds';
 import { enforceEnvoyCode } from './envoy-code';
 import { read, write } from './requirement';
 
@@ -28,97 +14,42 @@ export interface GivenEntry {
   readonly value?: string;
 }
 
-interface EntryRule {
-  /** What writing or deleting an entry needs. */
-  write(entry: GivenEntry): readonly Requirement[];
-  /** The resource that a reader must be allowed to read. */
-  readonly read: 'service' | 'intention' | 'key' | 'mesh' | 'operator' | 'public' | 'nobody';
-}
-
-const ofMesh = (readers: EntryRule['read']): EntryRule => ({ write: () => [write('mesh')], read: readers });
-const managed: EntryRule = {
-  write: () => [write('acl')],
-  // With their secrets they are only for servers.
-  read: 'nobody',
-};
-/** Who may redirect the requests for a service must know the services that get them. */
-const routing: EntryRule = {
-  write: ({ name, value }) => [
-    write('service', name),
-    ...[...servicesIn(parsed(value))].filter((other) => other !== name).map((other) => read('service', other)),
-  ],
-  read: 'service',
-};
-
-/** They are named by their key. */
-const ofKey: EntryRule = { write: ({ name }) => [write('key', name)], read: 'key' };
-const ofOperator: EntryRule = { write: () => [write('operator')], read: 'operator' };
-
-/** Only servers write these. Agents and other datacenters read them, with any token. */
-const ofServers: EntryRule = {
-  write: () => {
-    throw forbidden();
-  },
-  read: 'public',
-};
-
 const JWT_PROVIDER = 'jwt-provider';
-
-/** By kind. Only servers read and write entries of other kinds. */
-const RULES: ReadonlyMap<string, EntryRule> = new Map<string, EntryRule>([
-  ['service-defaults', { write: ({ name }) => [write('service', name)], read: 'service' }],
-  ['service-router', routing],
-  ['service-splitter', routing],
-  ['service-resolver', routing],
-  ['service-intentions', { write: ({ name }) => [write('intention', name)], read: 'intention' }],
-  ['proxy-defaults', ofMesh('public')],
-  ['mesh', ofMesh('public')],
-  [PEERING, { write: () => [write('peering')], read: 'nobody' }],
-  [PEER_MESH, { write: () => [write('peering')], read: 'public' }],
-  [CHOSEN_ADDRESSES, ofMesh('service')],
-  ['sameness-group', ofMesh('public')],
-  ['ingress-gateway', ofMesh('service')],
-  ['terminating-gateway', ofMesh('service')],
-  ['api-gateway', ofMesh('service')],
-  ['exported-services', ofMesh('mesh')],
-  ['http-route', ofMesh('mesh')],
-  ['tcp-route', ofMesh('mesh')],
-  ['file-system-certificate', ofMesh('mesh')],
-  ['inline-certificate', ofMesh('mesh')],
-  [JWT_PROVIDER, ofMesh('mesh')],
-  ['rate-limit', ofOperator],
-  ['control-plane-request-limit', ofOperator],
-  [KEY_PROPOSAL, ofKey],
-  [STAGED_KEY, ofKey],
-  [KEY_RULES, ofOperator],
-  [
-    'bound-api-gateway',
-    {
-      write: () => {
-        throw forbidden('only writeable by controller');
-      },
-      read: 'service',
-    },
-  ],
-  // With the token of the replication.
-  [FEDERATION_STATE, { write: () => [write('acl')], read: 'operator' }],
-  [CERTIFICATE_ROOT, ofServers],
-  [CHANGE_TIMES.kind, ofServers],
-  [COPIED_KEYS.kind, ofServers],
-  ...Object.values(ACL_KINDS).map((kind) => [kind, managed] as const),
-]);
 
 /** Throws an `AccessError` unless the token may write or delete this entry. */
 export function enforceEntry(grant: Grant, entry: GivenEntry, { entries }: ReadTables): void {
-  if (entry.kind === PREPARED_QUERY) return enforceQuery(grant, entry, entries.get(entry.kind, entry.name));
-  const rule = RULES.get(entry.kind);
-  if (!rule) throw forbidden();
-  for (const requirement of rule.write(entry)) enforce(grant, requirement);
+  const writers = entryKind(entry.kind)?.write ?? 'nobody';
+  if (writers === 'query') return enforceQuery(grant, entry, entries.get(entry.kind, entry.name));
+  for (const requirement of writeRequirements(writers, entry)) enforce(grant, requirement);
   if (entry.kind === 'service-defaults') enforceEnvoyCode(grant, parsed(entry.value));
   // It takes the place of those whose names differ only in letter case.
   if (!CONFIG_ENTRY_KINDS.includes(entry.kind)) return;
   for (const { kind, name } of entries.spellings(entry.kind, entry.name))
-    if (name !== entry.name) for (const requirement of rule.write({ kind, name })) enforce(grant, requirement);
+    if (name !== entry.name)
+      for (const requirement of writeRequirements(writers, { kind, name })) enforce(grant, requirement);
+}
+
+function writeRequirements(
+  writers: Exclude<EntryKind['write'], 'query'>,
+  { name, value }: GivenEntry,
+): readonly Requirement[] {
+  switch (writers) {
+    case 'nobody':
+      throw forbidden();
+    case 'controller':
+      throw forbidden('only writeable by controller');
+    case 'routing': {
+      // Who may redirect the requests for a service must know the services that get them.
+      const targets = [...servicesIn(parsed(value))].filter((other) => other !== name);
+      return [write('service', name), ...targets.map((other) => read('service', other))];
+    }
+    case 'service':
+    case 'intention':
+    case 'key':
+      return [write(writers, name)];
+    default:
+      return [write(writers)];
+  }
 }
 
 /** Whether a token may read this entry. Prepared queries have rules of their own, as they may contain a token. */
@@ -138,7 +69,7 @@ export function enforceEntryRead(grant: Grant, entry: Pick<EntryRow, 'kind' | 'n
 }
 
 function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {
-  const readers = RULES.get(kind)?.read ?? 'nobody';
+  const readers = entryKind(kind)?.read ?? 'nobody';
   if (readers === 'public' || readers === 'nobody') return readers;
   return read(readers, readers === 'mesh' || readers === 'operator' ? '' : name);
 }

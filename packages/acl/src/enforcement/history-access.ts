@@ -1,19 +1,16 @@
-import { PEERING, PREPARED_QUERY } from '@tribune/model';
+import { entryKind } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
 import type { Authorizer } from '../authorizer';
-import { ACL_KINDS } from '../kinds';
 import { canReadEntry, queryName } from './entry-access';
 import { canReadRow } from './row-access';
-
-const MANAGED: ReadonlySet<string> = new Set(Object.values(ACL_KINDS));
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
 function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean {
   if (table === 'settings') return authorizer.allows('operator', 'read');
   if (table !== 'entries') return canReadRow(authorizer, table, row as never);
-  if (MANAGED.has(row.kind)) return authorizer.allows('acl', 'read');
-  if (row.kind === PEERING) return authorizer.allows('peering', 'read');
-  return row.kind === PREPARED_QUERY ? canReadQuery(authorizer, row.value) : canReadEntry(authorizer, row);
+  const history = entryKind(row.kind)?.history;
+  if (history === 'acl' || history === 'peering') return authorizer.allows(history, 'read');
+  return history === 'query' ? canReadQuery(authorizer, row.value) : canReadEntry(authorizer, row);
 }
 
 /** Queries without a name are listed only for management tokens. */

@@ -1,13 +1,14 @@
+import { TOKEN_USES } from '@tribune/model';
 import type { EntryRow, EntrySetCommand, ReadTables } from '@tribune/state-store';
 import type { Place } from '../grant';
 import { tokenWithAccessor } from './lookup';
 
+export { TOKEN_USES };
+
 /**
- * Entries that tell when and from where tokens were last used. Each has the tokens whose accessors begin with the digit that is its
+ * Entries tell when and from where tokens were last used. Each has the tokens whose accessors begin with the digit that is its
  * name, so that one small command reports many of them.
  */
-export const TOKEN_USES = 'token-uses';
-
 const DIGITS: readonly string[] = [...'0123456789abcdef'];
 /** A later use is worth a write after this time. */
 const EXACTNESS_MS = 3_600_000;

@@ -22,6 +22,8 @@ export interface ResolverOptions extends AuthorizerOptions {
   readonly isSecondary?: boolean;
   /** Is told of each secret for which there is no token. */
   readonly unknown?: (secret: string) => void;
+  /** Throws while the view may be too old to tell what a token may do. It is called for tokens that are not remembered. */
+  readonly requireCurrent?: () => void;
   /** Tokens that are remembered. @default 16384 */
   readonly tokensMax?: number;
 }
@@ -215,6 +217,7 @@ export class TokenResolver implements AccessControl {
 
   private find(secret: string): TokenGrant {
     this.searches++;
+    this.options.requireCurrent?.();
     if (secret.length > SECRET_LENGTH_MAX) throw unknownToken();
     const { tables } = this.view;
     const name = secretName(secret);

@@ -22,14 +22,18 @@ export class Caller implements Requester {
     return this.access.isEnabled ? scoped(this.scope, target) : target;
   }
 
-  /** Throws an `AccessError` for an unknown token. A promise only on client agents. */
+  /** Throws an `AccessError` for an unknown token. A promise on client agents, and on a server that is catching up. */
   grant(): Grant | Promise<Grant> {
-    return (this.granted ??= this.resolved());
+    const { granted } = this;
+    // The token may have been resolved before a read fence, which has since brought a change of it.
+    return granted && (granted instanceof Promise || granted.isCurrent) ? granted : (this.granted = this.resolved());
   }
 
   private resolved(): Grant | Promise<Grant> {
     const grant = this.access.resolve(this.token);
-    if (!(grant instanceof Promise)) grant.usedFrom?.(this.origin);
+    // Some callers only look whether it is known at once. The others await it, and get its error.
+    if (grant instanceof Promise) grant.catch(() => undefined);
+    else grant.usedFrom?.(this.origin);
     return grant;
   }
 

@@ -1,11 +1,4 @@
-import {
-  ANY_CASE_TAG,
-  FEATURE_GATES_TAG,
-  KEY_RULES_TAG,
-  PEER_STREAMS_TAG,
-  READ_REPLICA_TAGS,
-  segmentAddressTag,
-} from '@tribune/model';
+import { LEVEL_TAGS, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
 import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import type { AgentConfig } from './agent-config';
@@ -34,10 +27,7 @@ export function gossipTags(config: AgentConfig, nodeId: string): Readonly<Record
     port: String(config.serverRpc.port),
     ...(rpcHost !== config.advertiseHost && { rpc_addr: joinHostPort(rpcHost, config.serverRpc.port) }),
     raft_vsn: '3',
-    [ANY_CASE_TAG]: '1',
-    [FEATURE_GATES_TAG]: '1',
-    [PEER_STREAMS_TAG]: '1',
-    [KEY_RULES_TAG]: '1',
+    ...LEVEL_TAGS,
     // For servers of Consul in other datacenters: this one has federation states, and intentions as configuration entries.
     ...{ ft_fs: '1', ft_si: '1' },
     ...grpcPortTags(config),

@@ -29,7 +29,13 @@ describe('certificates for client agents', () => {
   const entries = { ofKind: () => [{ value: JSON.stringify({ certificate: 'root' }) }] };
   const view = { tables: { entries } } as unknown as View;
   const issuer = (access = NO_ACCESS_CONTROL, hcl = 'auto_encrypt { allow_tls = true }') =>
-    new CertificateIssuer(configOf(hcl), { view, access, authority, security: 'plain' });
+    new CertificateIssuer(configOf(hcl), {
+      view,
+      access,
+      authority,
+      security: 'plain',
+      whenCurrent: async () => undefined,
+    });
 
   test('come with the roots', async () => {
     expect(await issuer().sign(request, '')).toMatchObject({ certificate: 'certificate of c1', roots: ['root'] });

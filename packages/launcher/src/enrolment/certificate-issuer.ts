@@ -1,4 +1,4 @@
-import { enforce, write, type LocalAccessControl } from '@tribune/acl';
+import { AccessError, enforce, write, type LocalAccessControl } from '@tribune/acl';
 import { isServerName, type ServerAuthority } from '@tribune/authority';
 import { nameProblem } from '@tribune/gossip';
 import type { Security } from '@tribune/platform';
@@ -10,6 +10,8 @@ import { rootsOf } from './trust-issued';
 export interface IssuerCollaborators {
   readonly view: View;
   readonly access: LocalAccessControl;
+  /** Waits until `access` knows every acknowledged change of a token. */
+  readonly whenCurrent: (token: string) => Promise<void>;
   /** Of the server RPC port. */
   readonly security: Security;
   readonly authority: Pick<ServerAuthority, 'signAgent'>;
@@ -31,12 +33,13 @@ export class CertificateIssuer {
     return this.sign(request, token);
   }
 
-  sign(request: CertificateRequest, token: string): Promise<EnrolmentCertificate> {
-    const { access } = this.collaborators;
+  async sign(request: CertificateRequest, token: string): Promise<EnrolmentCertificate> {
+    const { access, whenCurrent } = this.collaborators;
+    await whenCurrent(token);
     try {
       enforce(access.resolve(token), write('node', request.node));
     } catch (error) {
-      throw permissionDenied((error as Error).message);
+      throw error instanceof AccessError ? permissionDenied(error.message) : error;
     }
     return this.issue(request);
   }

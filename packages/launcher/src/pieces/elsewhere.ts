@@ -24,6 +24,7 @@ import {
 import { messageOf, Metrics } from '@tribune/platform';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import type { CompositionInput } from '../composition/composition';
+import { heldAccess } from '../access/held-access';
 import { InlineComponent, type Component } from '../components/component';
 import type { PieceName } from '../config/schema/pieces';
 import { trustIssued } from '../enrolment/trust-issued';
@@ -64,6 +65,13 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const access = accessControl.isEnabled
     ? new TokenResolver(view, rules, () => ports.clock.wallMs())
     : NO_ACCESS_CONTROL;
+  // The server sends no rows before its own are current.
+  const held = heldAccess(
+    access,
+    () => view.revision > 0 || view.readiness().ready,
+    config.keys.performance.rpc_hold_timeout,
+    ports.clock,
+  );
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
   const xds = xdsElsewhere(input, program?.proxiesAt ?? addresses[0]!);
@@ -90,7 +98,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     clients: {
       ...{ ...data, discovery: xds.relay },
       ...(answering && otherDatacenters(answering, datacenter)),
-      access: access.isEnabled ? withRecoveryToken(access, tokens, config.nodeName) : access,
+      access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
     close() {

@@ -9,6 +9,7 @@ import { consulPredecessor, continuesConsul } from '../host/consul-predecessor';
 import type { GatewayFederationPart } from './gateway-federation';
 import { raftOptionsOf } from '../options/raft-options';
 import { ownRpcAddress } from '../config/own-rpc';
+import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
 import { enrolmentOf, type Enrolment } from '../enrolment/serve-enrolment';
 import { serverCertificate } from '../enrolment/server-certificate';
@@ -35,6 +36,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...{ ...ports, security: security.internalRpc },
     ...{ view: server.view, access: server.access, authority: server.authority },
     ...{ state: server.state, membership },
+    whenCurrent: (token) => server.whenCurrent(token),
   }));
   const { all, program } = config.pieces;
   let consul: ConsulAgents | undefined;
@@ -64,9 +66,10 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
         secret: () => serverSecret(server.view.tables) ?? '',
         data,
       });
+  const held = heldAccess(access, () => server.canCheckTokens, config.keys.performance.rpc_hold_timeout, ports.clock);
   const clients = {
     ...data,
-    access: access.isEnabled ? withRecoveryToken(access, tokens, config.nodeName) : access,
+    access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     discovery: xds.relay,
     gateways: federation?.routes,
   };

@@ -72,6 +72,11 @@ export class Raft {
     return this.state.role;
   }
 
+  /** Whether this server leads and has applied an entry of its own term. */
+  get isEstablished(): boolean {
+    return this.state.leadership?.isEstablished ?? false;
+  }
+
   get term(): Term {
     return this.state.term;
   }

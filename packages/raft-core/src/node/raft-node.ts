@@ -126,7 +126,7 @@ export class RaftNode implements Startable {
       nextTurn,
       (stalledMs) => this.tick(stalledMs),
       () => this.raft?.ticksToSpare ?? 1,
-      () => this.raft?.role === 'leader',
+      () => this.isLeader,
     );
     this.spaceGuard = new SpaceGuard(
       { freeBytesMin },
@@ -224,6 +224,15 @@ export class RaftNode implements Startable {
   /** False before the start and after the stop; then there is no status. */
   get isStarted(): boolean {
     return this.raft !== undefined;
+  }
+
+  get isLeader(): boolean {
+    return this.loop.isRunning && this.loop.core.role === 'leader';
+  }
+
+  /** Whether this server leads and has applied everything that was committed before its term. */
+  get isEstablished(): boolean {
+    return this.loop.isRunning && this.loop.core.isEstablished;
   }
 
   /** Cheaper than {@link status}. */
@@ -365,7 +374,7 @@ export class RaftNode implements Startable {
 
   /** A leader with work notices lost messages at the usual time. A follower must rest for as long as its leader may. */
   private endRest(): void {
-    if (this.raft?.role === 'leader') this.ticker.endRest();
+    if (this.isLeader) this.ticker.endRest();
   }
 
   /** Log and events first, then the requests that depend on them. */

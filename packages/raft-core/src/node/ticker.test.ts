@@ -22,7 +22,10 @@ class HandClock implements Clock {
   }
 }
 
-const setUp = (ticksToSpare?: () => number, isLeader = false): { clock: HandClock; ticks: number[]; ticker: Ticker } => {
+const setUp = (
+  ticksToSpare?: () => number,
+  isLeader = false,
+): { clock: HandClock; ticks: number[]; ticker: Ticker } => {
   const clock = new HandClock();
   const ticks: number[] = [];
   const ticker = new Ticker(

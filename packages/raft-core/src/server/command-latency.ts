@@ -2,7 +2,7 @@ import { ACL_KINDS } from '@tribune/acl';
 import { KIND_NAMES } from '@tribune/config-entry';
 import type { Latencies, Observations } from '@tribune/platform';
 import { PREPARED_QUERY } from '@tribune/model';
-import { commandKind } from '@tribune/state-store';
+import type { Write } from './admission/write';
 
 const OPERATIONS: ReadonlyMap<string, string> = new Map([
   ...['kv', 'txn', 'register', 'deregister', PREPARED_QUERY].map((kind) => [kind, kind] as const),
@@ -18,9 +18,8 @@ export class CommandLatency {
 
   constructor(private readonly latencies: Latencies<'command'>) {}
 
-  observe(command: Uint8Array, seconds: number): void {
-    const { kind, deletes } = commandKind(command);
-    const operation = ACCESS.has(kind) && deletes ? `${kind}-delete` : kind;
+  observe({ kind, deletesEntry }: Write, seconds: number): void {
+    const operation = ACCESS.has(kind) && deletesEntry ? `${kind}-delete` : kind;
     let one = this.known.get(operation);
     if (!one) this.known.set(operation, (one = this.latencies.of({ command: nameOf(operation, kind) })));
     one.observe(seconds);

@@ -1,5 +1,13 @@
 import { sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
-import { isOfConsul, serverOf, servingTags, type Member, type MemberStatus, type ServerTags } from '@tribune/model';
+import {
+  isOfConsul,
+  LEVEL,
+  serverOf,
+  servingTags,
+  type Member,
+  type MemberStatus,
+  type ServerTags,
+} from '@tribune/model';
 import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
 
 /** A server of this datacenter, according to gossip. */
@@ -15,8 +23,6 @@ export interface MemberChange {
 }
 
 const RETRY_MS = 250;
-/** Earlier servers stop at an `entry-set` command and drop some fields of registrations. */
-const COMMANDS_SINCE = [1, 22] as const;
 
 /** The members of the LAN pool by name, and the servers by id. */
 export class LanMembers implements Startable {
@@ -28,7 +34,7 @@ export class LanMembers implements Startable {
   private readonly abort = new AbortController();
   private watching: Promise<void> | undefined;
   private complete = false;
-  private hasEarlier = false;
+  private lowest = LEVEL;
 
   constructor(
     private readonly datacenter: string,
@@ -70,24 +76,9 @@ export class LanMembers implements Startable {
     return [...this.consulByName.values()];
   }
 
-  /** Whether a server is of a version that cannot apply all commands of this one: an upgrade is in progress. */
-  get hasEarlierServers(): boolean {
-    return this.hasEarlier;
-  }
-
-  /** Whether these servers are known to apply all commands of this version. */
-  applyAllCommands(ids: readonly string[]): boolean {
-    const servers = this.servers();
-    return !this.hasEarlier && ids.every((id) => servers.some((server) => server.id === id));
-  }
-
-  /** Whether these servers, and all others that gossip knows, say that they know something. */
-  know(
-    what: 'knowsAnyCase' | 'knowsFeatureGates' | 'knowsPeerStreams' | 'knowsKeyRules',
-    ids: readonly string[],
-  ): boolean {
-    const servers = this.servers().filter(({ status }) => status !== 'left');
-    return servers.every((server) => server[what]) && ids.every((id) => servers.some((server) => server.id === id));
+  /** The lowest level of this server and of those that have not left. */
+  get lowestLevel(): number {
+    return this.lowest;
   }
 
   /** The server of a gossip member, if it belongs to this datacenter. One of Consul must never become a peer. */
@@ -160,24 +151,20 @@ export class LanMembers implements Startable {
     const isConsul = member.status === 'alive' && isOfConsul(member) && member.tags.dc === this.datacenter;
     if (isConsul) this.consulByName.set(member.name, member);
     else this.consulByName.delete(member.name);
-    this.compareVersions();
+    this.compareLevels();
   }
 
   private forget(name: string): void {
     for (const members of [this.byName, this.serversByName, this.consulByName]) members.delete(name);
-    this.compareVersions();
+    this.compareLevels();
   }
 
-  private compareVersions(): void {
-    this.hasEarlier = this.servers().some((server) => server.status !== 'left' && isEarlier(server));
+  private compareLevels(): void {
+    const servers = this.servers().filter(({ status }) => status !== 'left');
+    this.lowest = Math.min(LEVEL, ...servers.map(({ level }) => level));
   }
 
   private notify(change: MemberChange): void {
     for (const listener of this.listeners) listener(change);
   }
-}
-
-function isEarlier({ version: [major, minor] }: GossipServer): boolean {
-  const [sinceMajor, sinceMinor] = COMMANDS_SINCE;
-  return major < sinceMajor || (major === sinceMajor && minor < sinceMinor);
 }

@@ -15,6 +15,7 @@ import type { ServerMetrics } from './metrics';
 import type { Predecessor } from './predecessor';
 import type { ReplicatedState } from './replicated-state';
 import type { RequestAccess } from './request-access';
+import type { ServerLimits } from './server-limits';
 
 /** Options of a server. Validated as a whole by {@link createRaftServer}. */
 export interface RaftServerOptions {
@@ -158,6 +159,7 @@ export interface ServerParts {
   readonly transport: GrpcPeerTransport;
   readonly metrics: ServerMetrics;
   readonly access: RequestAccess;
+  readonly limits: ServerLimits;
   readonly dataDir: string;
   /** The address for other servers. */
   readonly address: string;

@@ -56,8 +56,12 @@ export interface RaftServer extends Startable {
   readonly stateMachine: StateMachine;
   /** What resolves the tokens of requests. */
   readonly access: LocalAccessControl;
+  /** False from a start with data until the server has caught up with a leader. Meanwhile `access` resolves no token. */
+  readonly canCheckTokens: boolean;
   /** The port of server RPC; 0 before `start`. */
   readonly rpcPort: number;
+  /** Waits until `access` knows every acknowledged change of this token. That is for certificates, which outlive it by days. */
+  whenCurrent(token: string): Promise<void>;
   raftStatus(): NodeStatus;
   readiness(): Readiness;
   reload(options: ReloadableOptions): void;
@@ -71,6 +75,7 @@ class ServerNotStartedError extends CodedError<{ code: 'SERVER_NOT_STARTED' }> {
 const MESSAGE_BYTES_MAX = 8 << 20;
 /** At shutdown, clients have this long to receive pending results and to disconnect. */
 const DRAIN_TIMEOUT_MS = 1_000;
+const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
 
 /** A server: consensus, the replicated state, and the services on the server RPC port. */
 export function createRaftServer(options: RaftServerOptions, collaborators: RaftServerCollaborators): RaftServer {
@@ -118,6 +123,7 @@ class Server implements RaftServer {
     this.authority = serverAuthority(options, {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
+      whenCurrent: (token) => this.whenCurrent(token),
     });
     this.changes = this.replicated.journal = serverJournal({
       ...{ options, collaborators, access: this.access, view: this.view },
@@ -150,8 +156,22 @@ class Server implements RaftServer {
     return this.replicated.machine;
   }
 
+  /** A server without a log has no old tables: it may be the first of a new cluster, and must let operators join the others. */
+  get canCheckTokens(): boolean {
+    const { core } = this;
+    return core !== undefined && (core.hasCaughtUp || (core.node.isStarted && core.node.status().lastIndex === 0));
+  }
+
   get rpcPort(): number {
     return this.grpc?.port ?? 0;
+  }
+
+  async whenCurrent(token: string): Promise<void> {
+    if (!this.access.isEnabled) return;
+    const revision = this.core && (await indexOf(this.core.fence.get()));
+    if (revision === undefined) throw unavailable('No cluster leader');
+    await this.view.atLeast(revision);
+    await this.requestAccess.lookUp(token);
   }
 
   raftStatus(): NodeStatus {
@@ -225,6 +245,7 @@ class Server implements RaftServer {
     const address = advertised(options.advertiseAddress, grpc.port);
     const core = new ServerCore({
       ...{ options, collaborators, replicated, members, transport, metrics, access },
+      limits: this.limits,
       seedEntries: () => this.options.seedEntries ?? [],
       ...{ dataDir, address },
     });
@@ -302,6 +323,9 @@ class Server implements RaftServer {
       datacenter,
       isSecondary: primaryDatacenter !== datacenter,
       unknown: (secret: string) => void findToken?.(secret),
+      requireCurrent: (): void => {
+        if (!this.canCheckTokens) throw unavailable(CATCHING_UP);
+      },
     };
     return new TimedResolver(this.collaborators.metrics, this.view, options, () => this.collaborators.clock.wallMs());
   }
@@ -349,6 +373,9 @@ class Server implements RaftServer {
       },
       get router() {
         return core().router;
+      },
+      get gate() {
+        return core().gate;
       },
       get proposer() {
         return core().proposer;

@@ -14,6 +14,8 @@ const NO_LEADER: FenceResult = { kind: 'noLeader' };
 
 /** Linearizable read indexes: immediate on a single server, otherwise one round for all waiting reads. */
 export class ReadFence {
+  /** The revision of the first fence that was confirmed. It includes every write from before the start of this server. */
+  firstRevision = Infinity;
   /** For the time without a leader, and for leaders of earlier versions. */
   private readonly routed = new Coalesced(() => this.route());
   private readonly confirmed: Count;
@@ -31,7 +33,7 @@ export class ReadFence {
   /** Asks the leader when this server is not. */
   get(): FenceResult | Promise<FenceResult> {
     const outcome = this.node.readIndexOfLeader();
-    if (!(outcome instanceof Promise)) return fenceOf(outcome) ?? this.routed.get();
+    if (!(outcome instanceof Promise)) return this.noted(fenceOf(outcome)) ?? this.routed.get();
     if (this.last?.outcome !== outcome) this.last = { outcome, fence: this.fenceAfter(outcome) };
     return this.last.fence;
   }
@@ -57,6 +59,11 @@ export class ReadFence {
     return this.counted(fence ?? NO_LEADER, startedMs);
   }
 
+  private noted<Fence extends FenceResult | undefined>(fence: Fence): Fence {
+    if (fence?.kind === 'confirmed' && fence.revision < this.firstRevision) this.firstRevision = fence.revision;
+    return fence;
+  }
+
   private async here(): Promise<FenceResult | undefined> {
     return fenceOf(await this.node.readIndex());
   }
@@ -65,7 +72,7 @@ export class ReadFence {
     const { fenceSeconds, fences } = this.metrics;
     fenceSeconds.observe((this.clock.monotonicMs() - startedMs) / 1000);
     (fence.kind === 'confirmed' ? this.confirmed : fences.of({ result: fence.kind })).count++;
-    return fence;
+    return this.noted(fence);
   }
 }
 

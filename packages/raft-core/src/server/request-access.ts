@@ -7,8 +7,9 @@ import {
   type LocalAccessControl,
   type Requirement,
 } from '@tribune/acl';
-import { permissionDenied, type ProposeResult } from '@tribune/protocol';
-import { decodeCommand, encodeOutcome, type Command, type Outcome, type View } from '@tribune/state-store';
+import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
+import { encodeOutcome, type Outcome, type View } from '@tribune/state-store';
+import type { Write } from './admission/write';
 import type { TokenSource } from './feed/client-tokens';
 import { FeedVisibility } from './feed/feed-visibility';
 
@@ -38,24 +39,24 @@ export class RequestAccess {
     }
   }
 
-  /** Undefined if the token has just expired. */
+  /** Undefined if the token has just expired, or if this server cannot check tokens yet. */
   grantOf(token: string): Grant | undefined {
     try {
       return this.control.resolve(token);
     } catch (error) {
-      sentenceOf(error);
+      if (!(error instanceof RpcError)) sentenceOf(error);
       return undefined;
     }
   }
 
   /** The result of a command that is not written to the log; undefined if it may be. */
-  refusalOf(token: string, bytes: Uint8Array, command?: Command): ProposeResult | undefined {
+  refusalOf(write: Write): ProposeResult | undefined {
     if (!this.control.isEnabled) return undefined;
     try {
-      const grant = this.control.resolve(token);
+      const grant = this.control.resolve(write.by.token ?? '');
       // Nothing to check, so nothing to decode.
       if (grant.authorizer.isUnlimited) return undefined;
-      const outcome = vetCommand(grant, command ?? decodeCommand(bytes), this.view.tables);
+      const outcome = vetCommand(grant, write.command, this.view.tables);
       return outcome && { kind: 'applied', revision: this.view.revision, outcome: encodeOutcome(outcome) };
     } catch (error) {
       return { kind: 'refused', reason: sentenceOf(error), retryable: false, denied: true };

@@ -11,18 +11,26 @@ export interface ServerAuthorityParts {
   readonly access: RequestAccess;
   /** Where changes of the authority are written. */
   readonly state: () => StateApi;
+  readonly whenCurrent: (token: string) => Promise<void>;
 }
 
 /** The certificate authority of a server. Its changes are commands of the servers. */
 export function serverAuthority(
   { certificateAuthority, datacenter, primaryDatacenter = datacenter, nodeName }: RaftServerOptions,
-  { collaborators, view, access, state }: ServerAuthorityParts,
+  { collaborators, view, access, state, whenCurrent }: ServerAuthorityParts,
 ): CertificateAuthority {
   const configuration = certificateAuthority && initialConfiguration(certificateAuthority);
   return new CertificateAuthority(
     { datacenter, isSecondary: primaryDatacenter !== datacenter, configuration },
     {
-      ...{ ...collaborators, view, access },
+      ...collaborators,
+      view,
+      access: {
+        isEnabled: access.isEnabled,
+        grantOf: (token) => access.grantOf(token),
+        denialOf: (token, requirement) => access.denialOf(token, requirement),
+        lookUp: (token) => whenCurrent(token),
+      },
       logger: collaborators.logger.child('connect'),
       ask: async (command, message) => {
         const by = ownChange(nodeName, message);

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { processMemory, sleep } from '@tribune/platform';
-import { FEATURE_GATE_SETTING } from '@tribune/model';
 import { connectState } from '@tribune/protocol';
-import { adds, encodeCommand, HASH_FORMAT, readProposal, type StateHashes, type View } from '@tribune/state-store';
+import { encodeCommand, HASH_FORMAT, type StateHashes } from '@tribune/state-store';
 import type { MembershipChange } from '../core/membership';
 import type { ExpireLeases } from '../leader-duties/expire-leases';
 import type { ExpireSessions } from '../leader-duties/expire-sessions';
@@ -13,8 +12,9 @@ import { BallastFile } from '../storage/ballast';
 import { FileSnapshotStore } from '../storage/file-snapshot-store';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
-import { hasNewerMembers } from './newer-entries';
-import { isUpgradeConfirmed } from '../leader-duties/confirm-upgrade';
+import { Admission } from './admission/admission';
+import { ClusterLevel } from './cluster-level';
+import { LeaderGate } from './leader-gate';
 import { ExpectBootstrap, type BootstrapState } from './bootstrap';
 import { serverDuties, type ServerDuties } from './server-duties';
 import type { ServerParts, RaftServerCollaborators } from './options';
@@ -36,6 +36,7 @@ const TRANSFER_RETRY_MS = 20;
 export class ServerCore {
   readonly node: RaftNode;
   readonly router: LeaderRouter;
+  readonly gate: LeaderGate;
   readonly proposer: Proposer;
   readonly fence: ReadFence;
   private readonly duties: ServerDuties;
@@ -44,6 +45,7 @@ export class ServerCore {
   /** This server is the leader and the only member. */
   private isAlone = false;
   private isStopping = false;
+  private wasCurrent = false;
 
   constructor(private readonly parts: ServerParts) {
     const { options, collaborators, members, metrics, replicated } = parts;
@@ -55,31 +57,17 @@ export class ServerCore {
       { source: node, addressOf, security: collaborators.security, clock, random, logger: logger.child('forward') },
       options.rpcHoldMs,
     ));
-    this.proposer = new Proposer(node, router, {
-      clock,
-      metrics,
-      access: parts.access,
-      stamps: new Stamps(options.nodeName, {
-        clock,
-        grantOf: (token) => parts.access.grantOf(token),
-        appliedMs: () => replicated.stampedMs,
-      }),
-      isCurrent: () => this.duties.all.isRunning,
-      hasEarlierServers: () => !this.isUpgraded(),
-      isTooNew: (command) =>
-        options.featureGates !== undefined &&
-        !replicated.machine.view.tables.settings.get(FEATURE_GATE_SETTING) &&
-        hasNewerMembers(command),
-      isTooMuch: (command) => processMemory.isFull && addsTo(replicated.machine.view, command),
-      keyRules: this.keyRules,
-    });
+    this.gate = new LeaderGate(node);
+    const peers = (): readonly string[] => (node.isStarted ? node.status().peers.map(({ id }) => id) : []);
+    const level = new ClusterLevel(replicated.machine.view, members, peers);
+    this.proposer = new Proposer(this.admissionAt(level), router, clock, metrics);
     this.fence = new ReadFence(node, router, clock, metrics);
     const control = {
       status: () => node.status(),
       changeMembership: (changes: readonly MembershipChange[]) => node.changeMembership(changes),
       transferLeadership: (to: string) => router.duringTransfer(() => node.transferLeadership(to)),
     };
-    this.duties = serverDuties(parts, control, this.proposer, () => this.isUpgraded());
+    this.duties = serverDuties(parts, control, this.proposer, level, this.keyRules.approvals);
     this.bootstrap = expectBootstrap(parts, node);
     replicated.audit.onHashed = (hashes) => void this.collectHashes(hashes);
   }
@@ -95,6 +83,12 @@ export class ServerCore {
   /** The health of all servers, known to the leader. */
   get health(): ServerHealthRecord {
     return this.duties.health;
+  }
+
+  /** Whether the tables have been current at any time since the start. Until then they are those of an old snapshot. */
+  get hasCaughtUp(): boolean {
+    const { view } = this.parts.replicated.machine;
+    return (this.wasCurrent ||= this.node.isEstablished || view.revision >= this.fence.firstRevision);
   }
 
   /** A snapshot or backup replaced the state. */
@@ -132,7 +126,7 @@ export class ServerCore {
     const { clock } = this.parts.collaborators;
     this.isStopping = true;
     this.bootstrap.stop();
-    this.proposer.close();
+    this.gate.close();
     this.duties.all.end();
     // Avoids an election timeout for the others. If it fails, they hold an election.
     const untilMs = clock.monotonicMs() + TRANSFER_MS;
@@ -150,13 +144,25 @@ export class ServerCore {
     await this.node.stop();
   }
 
-  /** Whether all servers apply the commands of this version. A server that gossip does not know may be of an earlier one. */
-  private isUpgraded(): boolean {
-    const { members, replicated } = this.parts;
-    if (members.hasEarlierServers) return false;
-    // A stopped node accepts no command.
-    if (!this.node.isStarted || isUpgradeConfirmed(replicated.machine.view.tables)) return true;
-    return members.applyAllCommands(this.node.status().peers.map(({ id }) => id));
+  private admissionAt(level: ClusterLevel): Admission {
+    const { options, collaborators, replicated, access, limits } = this.parts;
+    return new Admission({
+      node: this.node,
+      view: replicated.machine.view,
+      limits,
+      access,
+      level,
+      leader: this.gate,
+      keyRules: this.keyRules,
+      stamps: new Stamps(options.nodeName, {
+        clock: collaborators.clock,
+        grantOf: (token) => access.grantOf(token),
+        appliedMs: () => replicated.stampedMs,
+      }),
+      isMemoryFull: () => processMemory.isFull,
+      hasCaughtUp: () => this.hasCaughtUp,
+      isHandingOver: () => this.isStopping || this.router.isTransferring,
+    });
   }
 
   /** All servers hash their tables at the same index; the leader compares the results. */
@@ -179,6 +185,7 @@ export class ServerCore {
     const { role, peers } = this.node.status();
     this.isAlone = role === 'leader' && peers.length === 1;
     logLeadership(event, (id) => this.parts.members.serverById(id)?.name, this.parts.collaborators.logger);
+    if (event.kind === 'leadershipEstablished') this.wasCurrent = true;
     if (event.kind === 'leadershipEstablished') duties.begin();
     if (event.kind === 'leadershipLost' || event.kind === 'failed') duties.end();
     if (event.kind === 'failed') this.parts.collaborators.onFatal?.(event.error);
@@ -247,9 +254,4 @@ async function bootstrapState(
   } finally {
     peer.close();
   }
-}
-
-function addsTo({ tables }: View, bytes: Uint8Array): boolean {
-  const proposal = readProposal(bytes);
-  return 'command' in proposal && adds(tables, proposal.command);
 }

@@ -1,13 +1,12 @@
 import {
-  ANY_CASE,
   AUTHORITY_CONFIGURATION,
   CLUSTER_ID,
   DEFAULT_VIRTUAL_NETWORK,
+  ENTRIES_LEVEL,
   FEATURE_GATE_SETTING,
-  KEY_RULES_OBEYED,
+  FEATURE_GATES_LEVEL,
   LINKED_ADDRESSES,
   PEER_ADDRESSES,
-  PEER_STREAMS,
   VIRTUAL_ADDRESS_POOL,
 } from '@tribune/model';
 import { decodeOutcome, encodeCommand, type Command } from '@tribune/state-store';
@@ -26,7 +25,6 @@ import { MaintainCertificateAuthority } from '../leader-duties/maintain-certific
 import { CreateAccessObjects } from '../leader-duties/create-access-objects';
 import { CleanUpDeadServers } from '../leader-duties/clean-up-dead-servers';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
-import { ConfirmUpgrade } from '../leader-duties/confirm-upgrade';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
 import { EndOverrides } from '../leader-duties/end-overrides';
@@ -36,12 +34,16 @@ import { ExpireLockDelays } from '../leader-duties/expire-lock-delays';
 import { ExpireTokens } from '../leader-duties/expire-tokens';
 import { ExpireSessions } from '../leader-duties/expire-sessions';
 import { MaintainPeers, type VoteControl } from '../leader-duties/maintain-peers';
+import { RaiseLevel } from '../leader-duties/raise-level';
+import { ReleaseRuledLocks } from '../leader-duties/release-ruled-locks';
 import { ReapTombstones } from '../leader-duties/reap-tombstones';
 import { ReconcileMembers } from '../leader-duties/reconcile-members';
 import { SeedEntries } from '../leader-duties/seed-entries';
 import { SeedSetting } from '../leader-duties/seed-setting';
 import { ServerHealthRecord } from '../leader-duties/server-health';
 import { ServerVotes } from '../leader-duties/server-votes';
+import type { ClusterLevel } from './cluster-level';
+import type { Approvals } from './key-rules/approvals';
 import type { ServerParts } from './options';
 import type { Proposer } from './proposer';
 
@@ -59,8 +61,8 @@ export function serverDuties(
   { options, seedEntries, collaborators, replicated, members, access, metrics }: ServerParts,
   node: VoteControl,
   proposer: Proposer,
-  /** Whether all servers apply the commands of this version. */
-  isUpgraded: () => boolean,
+  level: ClusterLevel,
+  approvals: Approvals,
 ): ServerDuties {
   const duty: DutyCollaborators = {
     view: replicated.machine.view,
@@ -76,11 +78,7 @@ export function serverDuties(
   const health = new ServerHealthRecord(duty.clock, settings, (ms) => metrics.lastContactSeconds.observe(ms / 1000));
   const forceLeave = (name: string): Promise<unknown> => collaborators.membership.forceLeave('lan', name, false);
   const { autopilot, featureGates, certificateAuthority, primaryDatacenter = datacenter } = options;
-  const allKnow = (what: Parameters<typeof members.know>[0]): boolean =>
-    members.know(
-      what,
-      node.status().peers.map(({ id }) => id),
-    );
+  const allApplyEntries = (): boolean => level.current >= ENTRIES_LEVEL;
   const isSecondary = primaryDatacenter !== datacenter;
   const configuration = certificateAuthority && initialConfiguration(certificateAuthority);
   const ownEntries = [
@@ -90,41 +88,30 @@ export function serverDuties(
     { ...CLUSTER_ID, value: JSON.stringify(collaborators.random.uuid()) },
     ...(configuration ? [{ ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) }] : []),
   ];
-  const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, isUpgraded);
+  const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, allApplyEntries);
   const duties = [
-    new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty, isUpgraded),
+    new RaiseLevel(level, duty),
+    new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty, allApplyEntries),
     // With the pool, services get virtual addresses: from the moment when every server knows how to assign them.
     seeds,
-    new SeedEntries(
-      () => [{ ...ANY_CASE, value: '{}' }],
-      duty,
-      () => allKnow('knowsAnyCase'),
-    ),
-    new SeedEntries(
-      () => [{ ...PEER_STREAMS, value: '{}' }],
-      duty,
-      () => allKnow('knowsPeerStreams'),
-    ),
-    new SeedEntries(
-      () => [{ ...KEY_RULES_OBEYED, value: '{}' }],
-      duty,
-      () => allKnow('knowsKeyRules'),
-    ),
     ...(access.isEnabled
       ? [
           new CreateAccessObjects(options.accessControl?.initialManagementToken ?? '', {
             ...{ ...duty, isSecondary },
             random: collaborators.random,
-            allApplyEntries: isUpgraded,
+            allApplyEntries,
           }),
           new ExpireTokens(duty, isSecondary),
+          new ReleaseRuledLocks(approvals, duty),
         ]
       : []),
     ...(autopilot ? [new SeedSetting({ name: AUTOPILOT_SETTING, value: autopilotJson(autopilot) }, duty)] : []),
     ...(featureGates
       ? [
-          new SeedSetting({ name: FEATURE_GATE_SETTING, value: JSON.stringify(featureGates) }, duty, () =>
-            allKnow('knowsFeatureGates'),
+          new SeedSetting(
+            { name: FEATURE_GATE_SETTING, value: JSON.stringify(featureGates) },
+            duty,
+            () => level.current >= FEATURE_GATES_LEVEL,
           ),
         ]
       : []),
@@ -133,12 +120,11 @@ export function serverDuties(
       ? [
           new MaintainCertificateAuthority(
             { clusterId: certificateAuthority?.clusterId, configuration },
-            { ...duty, random: collaborators.random, allApplyEntries: isUpgraded },
+            { ...duty, random: collaborators.random, allApplyEntries },
           ),
-          new BindApiGateways(duty, isUpgraded),
+          new BindApiGateways(duty, allApplyEntries),
         ]
       : []),
-    new ConfirmUpgrade({ ...duty, allUpgraded: isUpgraded }),
     new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, members, duty, metrics),
     new MaintainPeers(node, members, duty, health, new ServerVotes(health, settings, duty.view)),
     new AuditState(duty, options.auditMs),

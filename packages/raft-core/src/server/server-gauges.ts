@@ -2,6 +2,7 @@ import type { Metrics } from '@tribune/platform';
 import { protectedServices } from '@tribune/state-store';
 import type { CertificateAuthority } from '@tribune/authority';
 import type { NodeStatus } from '../node/outcomes';
+import { storedLevel } from './cluster-level';
 import type { ReplicatedState } from './replicated-state';
 import type { ServerCore } from './server-core';
 
@@ -23,6 +24,7 @@ export function serverGauges(metrics: Metrics, { replicated, authority, core }: 
   gauge('feed_subscribers', 'Open feed streams', () => replicated.feed.subscriberCount);
   gauge('session_ttls', 'Sessions whose TTL runs on this leader', () => core()?.sessions.active ?? 0);
   gauge('leases', 'Leases of instances whose time runs on this leader', () => core()?.leases.active ?? 0);
+  gauge('cluster_level', 'The level that all servers have reached', () => storedLevel(replicated.machine.view.tables));
   gauge('peers', 'Servers in the Raft configuration of this server', () => status()?.peers.length ?? 0);
   gauge('voters', 'Voters in the Raft configuration of this server', () => voters().length);
   gauge(

@@ -2,6 +2,7 @@ import { Metrics, silentLogger } from '@tribune/platform';
 import { encodeCommand, type Command } from '@tribune/state-store';
 import { DutyWorld } from '../testing/duty-world';
 import { setKey } from '../testing/test-server';
+import { Write } from './admission/write';
 import { ServerLimits } from './server-limits';
 
 test('writes count for the limit of their client, except those that change limits', () => {
@@ -12,7 +13,9 @@ test('writes count for the limit of their client, except those that change limit
     { clock, logger: silentLogger, metrics: new Metrics(), view: machine.view, access },
   );
   const refusal = (command: Command, address = '10.0.0.1'): string | undefined =>
-    limits.refusalOfWrite(encodeCommand(command), '', { node: 'n', address });
+    limits.refusalOfWrite(
+      new Write(encodeCommand(command), { token: '', origin: { node: 'n', address, message: '' } }, 'client'),
+    );
   const key = setKey('a', 'b');
   expect(refusal(key)).toBeUndefined();
   const entry = { Kind: 'control-plane-request-limit', Name: 'c', Mode: 'enforcing', KV: { WriteRate: 0.1 } };

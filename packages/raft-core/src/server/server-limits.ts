@@ -1,25 +1,20 @@
-import { ACL_KINDS } from '@tribune/acl';
 import { ClientLimits } from '@tribune/client-limits';
-import { KIND_NAMES, LIMIT_KINDS, type RequestCategory } from '@tribune/config-entry';
+import type { RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
-import { FEDERATION_STATE, PEERING, PREPARED_QUERY } from '@tribune/model';
-import { RETRY_ELSEWHERE, RETRY_LATER, type Sender } from '@tribune/protocol';
-import { commandKind, type View } from '@tribune/state-store';
+import { entryKind } from '@tribune/model';
+import { RETRY_ELSEWHERE, RETRY_LATER } from '@tribune/protocol';
+import type { View } from '@tribune/state-store';
+import type { Write } from './admission/write';
 import type { RequestAccess } from './request-access';
 import { requestLimitsOf, type RequestLimitOptions, type RequestLimits } from './request-limits';
 
+/** Entries have their category in the table of their kinds. */
 const CATEGORIES: ReadonlyMap<string, RequestCategory> = new Map<string, RequestCategory>([
   ['kv', 'KV'],
   ['txn', 'Txn'],
   ...['register', 'deregister', 'override'].map((kind) => [kind, 'Catalog'] as const),
   ...['session-create', 'session-destroy'].map((kind) => [kind, 'Session'] as const),
   ['coordinate-update', 'Coordinate'],
-  [PREPARED_QUERY, 'PreparedQuery'],
-  [PEERING, 'Peering'],
-  [FEDERATION_STATE, 'FederationState'],
-  ...Object.values(ACL_KINDS).map((kind) => [kind, 'ACL'] as const),
-  ...KIND_NAMES.map((kind) => [kind, 'ConfigEntry'] as const),
-  ['service-intentions', 'Intention'],
 ]);
 
 export interface ServerLimitsCollaborators {
@@ -59,13 +54,12 @@ export class ServerLimits {
   }
 
   /** Undefined: it is accepted. */
-  refusalOfWrite(command: Uint8Array, token: string, { node, address }: Sender): string | undefined {
+  refusalOfWrite({ kind, by: { token = '', origin } }: Write): string | undefined {
     if (this.ofAll?.refuses('write')) return RETRY_LATER;
     if (!this.ofClients.isOn) return undefined;
-    const { kind } = commandKind(command);
-    // A limit that is too low can always be changed.
-    if (LIMIT_KINDS.includes(kind)) return undefined;
-    const request = { op: 'write', category: CATEGORIES.get(kind), token, node, address } as const;
+    const category = CATEGORIES.get(kind) ?? entryKind(kind)?.limitedAs;
+    if (category === 'exempt') return undefined;
+    const request = { op: 'write', category, token, node: origin.node, address: origin.address } as const;
     return this.ofClients.refuses(request) ? RETRY_ELSEWHERE : undefined;
   }
 

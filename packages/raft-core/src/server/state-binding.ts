@@ -14,14 +14,15 @@ import type {
   StateApi,
   TermInfo,
 } from '@tribune/protocol';
-import type { Command, View } from '@tribune/state-store';
+import type { View } from '@tribune/state-store';
 import type { ServerId } from '../core/message';
 import type { MembershipChange } from '../core/membership';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
 import { mergedTerms, type TermRecord } from '../node/term-log';
+import { Write } from './admission/write';
 import type { FeedHub } from './feed/feed-hub';
+import type { LeaderGate } from './leader-gate';
 import type { LeaderRouter } from './leader-router';
-import { checkedProposal } from './proposal-check';
 import type { Proposer } from './proposer';
 import type { ReadFence } from './read-fence';
 import type { RequestAccess } from './request-access';
@@ -43,6 +44,7 @@ export interface StateBindingParts {
   readonly requests: Tally;
   readonly node: OperatorTarget;
   readonly router: LeaderRouter;
+  readonly gate: LeaderGate;
   readonly proposer: Proposer;
   readonly fence: ReadFence;
   readonly feed: FeedHub;
@@ -79,15 +81,8 @@ export class StateBinding implements StateApi {
 
   constructor(protected readonly parts: StateBindingParts) {}
 
-  /** `decoded`: the command, if it is known. */
-  propose(command: Uint8Array, token: string, origin: Origin, decoded?: Command): Promise<ProposeResult> {
-    const reason = this.parts.limits.refusalOfWrite(command, token, origin);
-    if (reason !== undefined) return Promise.resolve({ kind: 'refused', reason, retryable: true });
-    const { access, proposer } = this.parts;
-    const by = { token, origin };
-    const lookup = access.lookUp(token);
-    if (lookup) return lookup.then(() => proposer.propose(command, by, decoded));
-    return proposer.propose(command, by, decoded);
+  propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {
+    return this.parts.proposer.propose(new Write(command, { token, origin }, 'process'));
   }
 
   readFence(): FenceResult | Promise<FenceResult> {
@@ -195,12 +190,13 @@ export class StateBinding implements StateApi {
   }
 
   protected async renewHere(id: string, token: string): Promise<'renewed' | 'unknown' | undefined> {
-    const { router, view, access, renew } = this.parts;
-    if (!router.isLeader) return undefined;
+    const { gate, view, access, renew } = this.parts;
+    if (!(await gate.pass())) return undefined;
     const session = view.tables.sessions.get(id);
     const denial = session && access.denialOf(token, write('session', session.node));
-    if (denial !== undefined) throw permissionDenied(denial);
-    return renew(id);
+    if (denial === undefined) return renew(id);
+    if (await gate.confirm()) throw permissionDenied(denial);
+    return undefined;
   }
 
   async renewLeases(leases: readonly LeaseKey[], token = ''): Promise<readonly LeaseRenewal[] | 'noLeader'> {
@@ -219,8 +215,8 @@ export class StateBinding implements StateApi {
     leases: readonly LeaseKey[],
     token: string,
   ): Promise<readonly LeaseRenewal[] | undefined> {
-    const { router, view, access, renewLeases } = this.parts;
-    if (!router.isLeader) return undefined;
+    const { gate, view, access, renewLeases } = this.parts;
+    if (!(await gate.pass())) return undefined;
     const isDenied = cached((service) => access.denialOf(token, write('service', service)) !== undefined);
     const denied = leases.map(({ instance }) => {
       const row = view.tables.services.get(LEASED_NODE, instance);
@@ -239,10 +235,11 @@ export class StateBinding implements StateApi {
 
   /** Undefined when this server does not lead. */
   protected async removeHere(peer: PeerName, token: string): Promise<OperatorResult | undefined> {
-    const { peers, role } = this.parts.node.status();
-    if (role !== 'leader') return undefined;
+    const { node, gate } = this.parts;
+    if (!(await gate.pass())) return undefined;
     const denial = this.operatorDenial(token);
-    if (denial) return denial;
+    if (denial) return (await gate.confirm()) ? denial : undefined;
+    const { peers } = node.status();
     const found = peers.find(({ id, address }) => (peer.id ? id === peer.id : address === peer.address));
     if (!found) return { ok: false, notFound: true, reason: notFoundReason(peer) };
     const outcome = await this.changeMembership([{ kind: 'remove', id: found.id }]);
@@ -262,10 +259,10 @@ export class StateBinding implements StateApi {
   }
 
   protected async transferHere(id: string | undefined, token: string): Promise<OperatorResult | undefined> {
-    const { node, router } = this.parts;
-    if (node.status().role !== 'leader') return undefined;
+    const { node, router, gate } = this.parts;
+    if (!(await gate.pass())) return undefined;
     const denial = this.operatorDenial(token);
-    if (denial) return denial;
+    if (denial) return (await gate.confirm()) ? denial : undefined;
     const outcome = await router.duringTransfer(() => node.transferLeadership(id));
     if (outcome.kind === 'transferred') return { ok: true };
     if (outcome.kind === 'notLeader') return undefined;
@@ -293,8 +290,7 @@ export class StateBinding implements StateApi {
 export class RemoteStateBinding extends StateBinding {
   override propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {
     this.parts.requests.count++;
-    const proposal = checkedProposal(command, origin, 'client');
-    return 'problem' in proposal ? refused(proposal.problem) : super.propose(command, token, origin, proposal.command);
+    return this.parts.proposer.propose(new Write(command, { token, origin }, 'client'));
   }
 
   override readFence(): FenceResult | Promise<FenceResult> {
@@ -307,9 +303,7 @@ export class RemoteStateBinding extends StateBinding {
 export class LeaderOnlyBinding extends StateBinding {
   override propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {
     this.parts.requests.count++;
-    const proposal = checkedProposal(command, origin, 'server');
-    if ('problem' in proposal) return refused(proposal.problem);
-    return this.parts.proposer.proposeHere(command, { token, origin }, proposal.command);
+    return this.parts.proposer.propose(new Write(command, { token, origin }, 'server'));
   }
 
   override readFence(): FenceResult | Promise<FenceResult> {
@@ -341,8 +335,6 @@ export class LeaderOnlyBinding extends StateBinding {
     return (await this.renewHere(id, token)) ?? 'noLeader';
   }
 }
-
-const refused = async (reason: string): Promise<ProposeResult> => ({ kind: 'refused', reason, retryable: false });
 
 /** Consul's error message. */
 function notFoundReason({ id, address }: PeerName): string {

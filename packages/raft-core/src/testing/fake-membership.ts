@@ -1,4 +1,4 @@
-import { ANY_CASE_TAG, type Member } from '@tribune/model';
+import { LEVEL_TAGS, type Member } from '@tribune/model';
 import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
 
 type Follower = (event: MembershipEvent) => void;
@@ -68,7 +68,7 @@ export interface ServerMemberFields {
 
 /** A member with the tags of a server of `dc1`. */
 export function serverMember({ name, id, rpcPort, expect, build = '1.22.7:tribune' }: ServerMemberFields): Member {
-  const tags = { role: 'consul', dc: 'dc1', id, port: String(rpcPort), raft_vsn: '3', [ANY_CASE_TAG]: '1', build };
+  const tags = { role: 'consul', dc: 'dc1', id, port: String(rpcPort), raft_vsn: '3', ...LEVEL_TAGS, build };
   return member(name, { tags: expect ? { ...tags, expect: String(expect) } : tags });
 }
 

@@ -15,3 +15,5 @@ export { CORE_BUGS, plantBug, type CoreBug } from './planted-bugs';
 export { LevelLogStore } from '../storage/level-log-store';
 export { FileSnapshotStore } from '../storage/file-snapshot-store';
 export { chunksFromWire, partsToWire } from '../transport/snapshot-wire';
+export { ADMISSION_BUGS, plantAdmissionBug, type AdmissionBug } from './admission-bugs';
+export { testAdmission, type Admit } from './test-admission';

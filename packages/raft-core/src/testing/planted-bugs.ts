@@ -66,13 +66,17 @@ export function plantBug(bug: CoreBug): Restore {
   return BUGS[bug]();
 }
 
-function method<T extends object, K extends keyof T>(target: T, name: K, make: (original: T[K]) => T[K]): Restore {
+export function method<T extends object, K extends keyof T>(
+  target: T,
+  name: K,
+  make: (original: T[K]) => T[K],
+): Restore {
   const original = target[name];
   target[name] = make(original);
   return () => void (target[name] = original);
 }
 
-function getter(target: object, name: string, get: (this: never) => unknown): Restore {
+export function getter(target: object, name: string, get: (this: never) => unknown): Restore {
   const original = Object.getOwnPropertyDescriptor(target, name)!;
   Object.defineProperty(target, name, { ...original, get });
   return () => void Object.defineProperty(target, name, original);

@@ -38,8 +38,10 @@ export class EntryWrites {
   ): Promise<void> {
     const topics = related.map((of) => ({ kind: 'entries', of }) as const);
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const grant = await this.access.resolve(by.token);
-      const { value: command } = await this.fence.read(topics, false, (tables) => {
+      const { value: planning } = await this.fence.read(topics, false, async (tables) => {
+        // The token is resolved after the fence, which brings every acknowledged change of it.
+        const resolved = this.access.resolve(by.token);
+        const grant = resolved instanceof Promise ? await resolved : resolved;
         const since = latestEntryIndex(tables, related);
         const planned = plan(tables, grant);
         if (!planned) return undefined;
@@ -49,6 +51,7 @@ export class EntryWrites {
           ? ({ type: 'entry-delete', ...condition } as const)
           : ({ type: 'entry-set', ...condition, value, session } as const);
       });
+      const command = await planning;
       if (!command || (await this.writes.ask(command, by))) return;
     }
     throw new StateError({ code: 'OVERLOADED' }, `too many writes of ${kind} entries at the same time`);

@@ -11,8 +11,7 @@ const ADDED: ReadonlySet<Command['type']> = new Set(['entry-set', 'entry-delete'
  * store the same rows: otherwise a snapshot that it creates differs permanently from the others' state. Undefined for a
  * command that they do not know: they would stop.
  */
-export function forEarlierServers(bytes: Uint8Array): Uint8Array | undefined {
-  const command = decodeCommand(bytes);
+export function forEarlierServers(bytes: Uint8Array, command = decodeCommand(bytes)): Uint8Array | undefined {
   if (ADDED.has(command.type)) return undefined;
   if (command.type === 'deregister') return encodeCommand({ ...command, lasts: undefined });
   if (command.type === 'txn')

@@ -1,19 +1,7 @@
-import {
-  CONFIG_ENTRY_KINDS,
-  isDrain,
-  isMaintenance,
-  PEERING,
-  PREPARED_QUERY,
-  SERF_HEALTH_CHECK_ID,
-  type HealthCheck,
-} from '@tribune/model';
+import { entryKind, isDrain, isMaintenance, SERF_HEALTH_CHECK_ID, type HealthCheck } from '@tribune/model';
 import type { JournalKind } from '@tribune/protocol';
 import { INCIDENT_KINDS } from '../protection/incident';
 import type { Change } from './change';
-
-const INTENTIONS = 'service-intentions';
-/** Common to the kinds of all objects of access control. */
-const ACL_PREFIX = 'acl-';
 
 /** What a change is about. */
 export function kindOf(change: Change): JournalKind {
@@ -45,10 +33,4 @@ function kindOfCheck(check: HealthCheck): JournalKind {
 export const isIncident = ({ kind }: { readonly kind: string }): boolean => kind.startsWith(INCIDENT_KINDS);
 
 /** Undefined for entries that only servers write. They have no history, and some are keys. */
-export function kindOfEntry(kind: string): JournalKind | undefined {
-  if (kind.startsWith(ACL_PREFIX)) return 'acl';
-  if (kind === INTENTIONS) return 'intention';
-  if (kind === PREPARED_QUERY) return 'query';
-  if (kind === PEERING) return 'peering';
-  return CONFIG_ENTRY_KINDS.includes(kind) ? 'config' : undefined;
-}
+export const kindOfEntry = (kind: string): JournalKind | undefined => entryKind(kind)?.history;

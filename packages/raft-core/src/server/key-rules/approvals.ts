@@ -28,7 +28,7 @@ export class Approvals {
   /** Why the token with this accessor may not write a key itself. */
   writeProblem(operation: KvOperation, accessor: string): string | undefined {
     const { key } = operation;
-    if (!this.needApproval(key, operation.verb === 'delete-tree')) return undefined;
+    if (!this.areNeeded(key, operation.verb === 'delete-tree')) return undefined;
     const { tables } = this.view;
     // The end of a session could delete it.
     if (operation.verb === 'lock') return `${quoteGo(key)} cannot be locked: its changes need a second person`;
@@ -49,7 +49,7 @@ export class Approvals {
       const isOwn = change.Author === accessor && change.Person === personOf(this.view.tables, accessor);
       return isOwn && !change.ApprovedBy ? undefined : 'a proposal belongs to the token that makes it';
     }
-    if (!this.needApproval(name)) return undefined;
+    if (!this.areNeeded(name)) return undefined;
     const { tables } = this.view;
     const proposal = proposedIn(tables, KEY_PROPOSAL, name);
     if (!proposal || !isSameChange(proposal, change)) return `nobody has proposed this change of ${quoteGo(name)}`;
@@ -57,8 +57,13 @@ export class Approvals {
   }
 
   /** Without access control nobody can be told apart, and everybody may do everything. */
-  private needApproval(key: string, isPrefix?: boolean): boolean {
+  areNeeded(key: string, isPrefix?: boolean): boolean {
     return this.access.isEnabled && this.rules.needApproval(key, isPrefix);
+  }
+
+  /** Whether any key needs approval. */
+  get areInUse(): boolean {
+    return this.areNeeded('', true);
   }
 
   private isAuthor({ Author, Person }: KeyChange, accessor: string): boolean {

@@ -1,7 +1,8 @@
 import { UNLIMITED_GRANT } from '@tribune/acl';
-import { KEY_PROPOSAL, KEY_RULES, KEY_RULES_OBEYED, STAGED_KEY } from '@tribune/model';
+import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { decodeOutcome, encodeCommand, StateMachine, type Command, type KvOperation } from '@tribune/state-store';
 import { ORIGIN } from '../../testing/test-server';
+import { Write } from '../admission/write';
 import { KeyRulesCheck } from './key-rules';
 
 const machine = new StateMachine();
@@ -18,8 +19,16 @@ const ruleOf = (Name: string, Keys: string, Schema: object): Command => ({
   value: JSON.stringify({ Kind: KEY_RULES, Name, Keys, Schema }),
 });
 const setTo = (key: string, value: string): KvOperation => ({ verb: 'set', key, value: Buffer.from(value), flags: 0n });
-const refusalOf = async (command: Command, token = 'ann') =>
-  rules.refusalOf(encodeCommand(command), { token, origin: { ...ORIGIN, address: '10.0.0.1' } });
+/** As in admission, a write is judged again after each wait. */
+async function refusalOf(command: Command, token = 'ann') {
+  const write = new Write(encodeCommand(command), { token, origin: { ...ORIGIN, address: '10.0.0.1' } }, 'process');
+  for (;;) {
+    const finding = rules.refusalOfRule(write) ?? rules.refusalOf(write);
+    const verdict = await finding;
+    if (typeof verdict === 'object') return verdict;
+    if (!finding) return undefined;
+  }
+}
 const reasonFor = async (key: string, value: string): Promise<string | undefined> => {
   const refusal = await refusalOf({ type: 'kv', operation: setTo(key, value) });
   return refusal?.kind === 'refused' ? refusal.reason : undefined;
@@ -27,9 +36,7 @@ const reasonFor = async (key: string, value: string): Promise<string | undefined
 
 const PORT = { type: 'object', properties: { port: { type: 'integer' } }, additionalProperties: false };
 
-test('before all servers obey rules, there are none', async () => {
-  expect(await refusalOf(ruleOf('shop', 'shop/', PORT))).toMatchObject({ kind: 'refused', retryable: false });
-  apply({ type: 'entry-set', ...KEY_RULES_OBEYED, value: '{}' });
+test('a rule with a schema is accepted', async () => {
   expect(await refusalOf(ruleOf('shop', 'shop/', PORT))).toBeUndefined();
   apply(ruleOf('shop', 'shop/', PORT));
 });

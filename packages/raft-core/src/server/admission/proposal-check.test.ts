@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { encodeCommand, encodeDeltas, stampCommand, type Command } from '@tribune/state-store';
-import { autopilotDefaults, autopilotJson } from '../leader-duties/autopilot-settings';
-import { ORIGIN, setKey } from '../testing/test-server';
+import { autopilotDefaults, autopilotJson } from '../../leader-duties/autopilot-settings';
+import { ORIGIN, setKey } from '../../testing/test-server';
 import { checkedProposal } from './proposal-check';
 
 const problemOfBytes = (bytes: Uint8Array): string | undefined => {

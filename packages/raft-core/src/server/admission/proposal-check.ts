@@ -1,29 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { quoteGo } from '@tribune/http-api';
-import { ACL_KINDS, BOOTSTRAP_SETTING, TOKEN_USES } from '@tribune/acl';
-import {
-  CERTIFICATE_ROOT,
-  CHANGE_TIMES,
-  CHOSEN_ADDRESSES,
-  CONFIG_ENTRY_KINDS,
-  COPIED_KEYS,
-  FEATURE_GATE_SETTING,
-  FEDERATION_STATE,
-  KEY_PROPOSAL,
-  STAGED_KEY,
-  gateChoicesProblem,
-  isPeerInstances,
-  DELETED_PEERING,
-  PEER_EXPORTS,
-  PEER_MESH,
-  PEERING,
-  PREPARED_QUERY,
-  PROXY_REJECTION,
-  REPLICATION_STATUS,
-  SAVED_SNAPSHOT,
-  SIGNING_AUTHORITY,
-  SYNCED_KEYS,
-} from '@tribune/model';
+import { BOOTSTRAP_SETTING } from '@tribune/acl';
+import { entryKind, FEATURE_GATE_SETTING, gateChoicesProblem, SAVED_SNAPSHOT } from '@tribune/model';
 import { originProblem, type Origin } from '@tribune/protocol';
 import {
   readProposal,
@@ -33,7 +11,7 @@ import {
   type RestoreCommand,
   type SettingCommand,
 } from '@tribune/state-store';
-import { AUTOPILOT_SETTING, autopilotProblem } from '../leader-duties/autopilot-settings';
+import { AUTOPILOT_SETTING, autopilotProblem } from '../../leader-duties/autopilot-settings';
 
 /**
  * Commands that clients may send to the server RPC port. All others are proposed by the leader in its own process, so
@@ -61,58 +39,30 @@ const FROM_CLIENTS: Readonly<Record<Command['type'], boolean>> = {
   audit: false,
 };
 
-/** The others belong to the servers, such as the certificate authority's key. */
-const KINDS_FROM_CLIENTS: ReadonlySet<string> = new Set([
-  PREPARED_QUERY,
-  PEERING,
-  DELETED_PEERING,
-  PEER_MESH,
-  PEER_EXPORTS,
-  CHOSEN_ADDRESSES,
-  FEDERATION_STATE,
-  // From the process that configures proxies.
-  PROXY_REJECTION,
-  KEY_PROPOSAL,
-  STAGED_KEY,
-  // From processes that answer clients.
-  TOKEN_USES,
-  ...CONFIG_ENTRY_KINDS,
-  ...Object.values(ACL_KINDS),
-]);
-
-/** Also what a follower copies from other datacenters. */
-const KINDS_FROM_SERVERS: ReadonlySet<string> = new Set([
-  ...KINDS_FROM_CLIENTS,
-  CERTIFICATE_ROOT,
-  SIGNING_AUTHORITY.kind,
-  REPLICATION_STATUS,
-  SYNCED_KEYS,
-  CHANGE_TIMES.kind,
-  COPIED_KEYS.kind,
-]);
+type Sender = 'client' | 'server';
 
 /** The command that another process has sent, or why it is refused. */
-export function checkedProposal(bytes: Uint8Array, origin: Origin, sender: 'client' | 'server'): Proposal {
+export function checkedProposal(bytes: Uint8Array, origin: Origin, sender: Sender): Proposal {
   const wrongOrigin = originProblem(origin);
   if (wrongOrigin !== undefined) return { problem: wrongOrigin };
   const proposal = readProposal(bytes);
   if ('problem' in proposal) return { problem: `invalid command: ${proposal.problem}` };
-  const problem = problemOf(proposal.command, sender === 'server' ? KINDS_FROM_SERVERS : KINDS_FROM_CLIENTS);
+  const problem = problemOf(proposal.command, sender);
   return problem === undefined ? proposal : { problem };
 }
 
-function problemOf(command: Command, kinds: ReadonlySet<string>): string | undefined {
+function problemOf(command: Command, sender: Sender): string | undefined {
   if (!FROM_CLIENTS[command.type]) return `permission denied: only the leader proposes ${command.type} commands`;
   if (command.type === 'setting') return settingProblem(command);
   if (command.type === 'restore-chunk') return checksumProblem(command);
-  if (command.type === 'entry-set' || command.type === 'entry-delete') return kindProblem(command, kinds);
+  if (command.type === 'entry-set' || command.type === 'entry-delete') return kindProblem(command, sender);
   return undefined;
 }
 
-function kindProblem({ kind }: EntryCondition, kinds: ReadonlySet<string>): string | undefined {
-  return kinds.has(kind) || isPeerInstances(kind)
-    ? undefined
-    : `permission denied: only servers write ${quoteGo(kind)} entries`;
+function kindProblem({ kind }: EntryCondition, sender: Sender): string | undefined {
+  const writers = entryKind(kind)?.writtenBy;
+  const isAllowed = writers === 'clients' || (writers === 'servers' && sender === 'server');
+  return isAllowed ? undefined : `permission denied: only servers write ${quoteGo(kind)} entries`;
 }
 
 function settingProblem({ name, value }: SettingCommand): string | undefined {

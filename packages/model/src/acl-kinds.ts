@@ -1,0 +1,14 @@
+/** Kinds of the entries that hold the objects of access control. Their values are Consul's JSON. */
+export const ACL_KINDS = {
+  /** A token is named by the hash of its secret. */
+  token: 'acl-token',
+  /** These are named by their lower-case id. */
+  policy: 'acl-policy',
+  role: 'acl-role',
+  bindingRule: 'acl-binding-rule',
+  /** An auth method is named by its name. */
+  authMethod: 'acl-auth-method',
+} as const;
+
+/** The kind of the entries that say when tokens were last used. */
+export const TOKEN_USES = 'token-uses';

@@ -1,0 +1,30 @@
+/**
+ * The level of a server says which stored features it knows. Servers announce theirs in gossip. The leader stores the lowest one
+ * as the cluster level, which only rises, and admits nothing to the log that needs a higher one.
+ *
+ *   1  nodes, services, checks, keys and sessions
+ *   2  entries, overrides, leases, stamps, and more fields of registrations
+ *   3  case-insensitive names of configuration entries, feature gates, peering streams, rules for keys, rate limits
+ *   4  the level as a number, withdrawn proposals
+ *
+ * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
+ */
+import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
+
+/** The level of this build. */
+export const LEVEL = 4;
+/** Servers below this level stop at an entry or a stamp in the log. */
+export const ENTRIES_LEVEL = 2;
+
+/** The setting that holds the cluster level. */
+export const LEVEL_SETTING = 'cluster-level';
+const LEVEL_TAG = 'level';
+
+/** The gossip tags with which a server announces its level. */
+export const LEVEL_TAGS: Readonly<Record<string, string>> = { [LEVEL_TAG]: String(LEVEL), ...RELEASED_TAGS };
+
+/** The level that a server announces. */
+export function levelOf(tags: Readonly<Record<string, string>>): number {
+  const level = tags[LEVEL_TAG] ?? '';
+  return /^[1-9]\d{0,5}$/.test(level) ? Number(level) : releasedLevelOf(tags);
+}

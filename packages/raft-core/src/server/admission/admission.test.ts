@@ -1,0 +1,206 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { policyEntry, tokenEntry } from '@tribune/acl';
+import { KIND_NAMES } from '@tribune/config-entry';
+import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
+import { decodeCommand, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { SimClock } from '@tribune/testkit';
+import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
+import { nodeCommand } from '../../testing/duty-world';
+import { testAdmission, type TestAdmissionParts } from '../../testing/test-admission';
+import { setKey } from '../../testing/test-server';
+
+const settle = () => new Promise(setImmediate);
+const entry = (kind: string, name: string, value: object): Command => ({
+  type: 'entry-set',
+  kind,
+  name,
+  value: JSON.stringify(value),
+});
+const token = (name: string) =>
+  tokenEntry({
+    AccessorID: name,
+    SecretID: name,
+    Description: '',
+    Local: false,
+    CreateTime: '',
+    Policies: [{ ID: 'p' }],
+  });
+const rule = (more: object) => entry(KEY_RULES, 'r', { Kind: KEY_RULES, Name: 'r', Keys: 'k', ...more });
+
+/** A leader whose log is applied when the test says so. */
+function leader(parts: Partial<TestAdmissionParts> = {}) {
+  const machine = new StateMachine();
+  const log: { bytes: Uint8Array; answer: (outcome: ProposeOutcome, waitedMs: number) => void }[] = [];
+  const listeners: ((event: NodeEvent) => void)[] = [];
+  const comparisons: ((problem?: string) => void)[] = [];
+  const node = {
+    isLeader: true,
+    isEstablished: true,
+    hasQuorum: true,
+    proposeWithCallback: (bytes: Uint8Array, answer: (typeof log)[0]['answer']) => void log.push({ bytes, answer }),
+    readIndex: () => (node.hasQuorum ? ({ kind: 'confirmed', index: 1 } as const) : ({ kind: 'notLeader' } as const)),
+    on: (listener: (event: NodeEvent) => void) => (listeners.push(listener), () => undefined),
+  };
+  const schemas = {
+    problemOf: () => new Promise<string | undefined>((resolve) => comparisons.push(resolve)),
+    stop: async () => undefined,
+  };
+  const apply = (command: Command) => machine.apply(machine.revision + 1, encodeCommand(command));
+  const Rules = 'key_prefix "" { policy = "write" } operator = "write"';
+  apply({ type: 'entry-set', ...policyEntry({ ID: 'p', Name: 'p', Description: '', Rules }) });
+  for (const name of ['ann', 'bob']) apply({ type: 'entry-set', ...token(name) });
+  return {
+    node,
+    log,
+    apply,
+    comparisons,
+    admit: testAdmission({ node, view: machine.view, clock: new SimClock(), schemas, ...parts }),
+    row: () => machine.view.tables.kv.get('k'),
+    revoke: (name: string) => apply({ type: 'entry-delete', kind: token(name).kind, name: token(name).name }),
+    become(role: Partial<typeof node>) {
+      Object.assign(node, role);
+      for (const listener of listeners) listener({ kind: 'leadershipEstablished', term: 2 });
+    },
+    async commit() {
+      for (await settle(); log.length > 0; await settle()) {
+        const { bytes, answer } = log.shift()!;
+        const { outcome } = machine.apply(machine.revision + 1, bytes);
+        answer({ kind: 'applied', index: machine.revision, result: outcome }, 0);
+      }
+    },
+  };
+}
+
+test('admission is the only caller of the log', () => {
+  const sources = join(__dirname, '../..');
+  const callers = (readdirSync(sources, { recursive: true }) as string[])
+    .filter((path) => path.endsWith('.ts') && !/\.test\.ts$|^(core|node|testing)\//.test(path))
+    .flatMap((path) => {
+      const calls = readFileSync(join(sources, path), 'utf8').match(/\.proposeWithCallback\b|node[!?]?\.propose\b/gi);
+      return (calls ?? []).map(() => path);
+    });
+  expect(callers).toEqual(['server/admission/admission.ts']);
+});
+
+describe('a kind of entry', () => {
+  test('of the configuration has a row in the table', () => {
+    expect([...KIND_NAMES].sort()).toEqual([...CONFIG_ENTRY_KINDS].sort());
+  });
+
+  test('without a row is refused, also for the leader', async () => {
+    expect(await leader().admit(entry('new-kind', 'n', {}))).toMatchObject({
+      reason: 'invalid command: unknown kind of entry "new-kind"',
+    });
+  });
+});
+
+describe('a leader that has not applied the earlier terms', () => {
+  test.each(['process', 'client', 'server'] as const)('judges a write from a %s when it has', async (source) => {
+    const { admit, become, revoke, apply, log, commit } = leader();
+    become({ isEstablished: false });
+    const verdicts = Promise.all([admit(setKey('k', '1'), 'ann', source), admit(setKey('k', '2'), 'cem', source)]);
+    await settle();
+    expect(log).toEqual([]);
+    revoke('ann');
+    apply({ type: 'entry-set', ...token('cem') });
+    become({ isEstablished: true });
+    await commit();
+    expect(await verdicts).toMatchObject([{ kind: 'refused', denied: true }, { kind: 'applied' }]);
+  });
+
+  test('passes the write on when it loses its leadership first', async () => {
+    const { admit, become } = leader();
+    become({ isEstablished: false });
+    const verdict = admit(setKey('k', '1'), 'nobody');
+    become({ isLeader: false });
+    expect(await verdict).toBe('forward');
+  });
+});
+
+test('a leader without a quorum denies nothing', async () => {
+  const { admit, node } = leader();
+  node.hasQuorum = false;
+  expect(await admit(setKey('k', '1'), 'created-by-the-next-leader')).toBe('forward');
+});
+
+describe('rules for keys', () => {
+  test('a token that is deleted during the comparison with a schema does not write', async () => {
+    const { admit, apply, revoke, comparisons } = leader();
+    apply(rule({ Schema: {} }));
+    const verdict = admit(setKey('k', '1'), 'ann');
+    revoke('ann');
+    comparisons.shift()!();
+    expect(await verdict).toMatchObject({ kind: 'refused', denied: true });
+  });
+
+  test('a write without approval cannot undo an approved one that is still in the log', async () => {
+    const { admit, apply, row, commit } = leader();
+    apply(setKey('k', 'old'));
+    apply(rule({ NeedsApproval: true }));
+    const Value = Buffer.from('new').toString('base64');
+    apply(entry(KEY_PROPOSAL, 'k', { Value, Flags: '0', Base: row()!.modifyIndex, Author: 'ann', Person: 'ann' }));
+    const verdicts = Promise.all([admit(setKey('k', 'new'), 'bob'), admit(setKey('k', 'old'), 'ann')]);
+    await commit();
+    expect(await verdicts).toMatchObject([{ kind: 'applied' }, { kind: 'refused', invalid: true }]);
+    expect(Buffer.from(row()!.value).toString()).toBe('new');
+  });
+
+  test('a write behind a rule in the log is judged by that rule', async () => {
+    const { admit, commit } = leader();
+    const verdicts = Promise.all([admit(rule({ NeedsApproval: true }), 'ann'), admit(setKey('k', '1'), 'ann')]);
+    await commit();
+    expect(await verdicts).toMatchObject([{ kind: 'applied' }, { kind: 'refused', invalid: true }]);
+  });
+
+  test('writes of other keys do not wait for each other', () => {
+    const { admit, apply, log } = leader();
+    apply(rule({ NeedsApproval: true }));
+    for (const value of ['1', '2']) void admit(setKey('other', value), 'ann');
+    expect(log).toHaveLength(2);
+  });
+});
+
+describe('during an upgrade', () => {
+  const at = (current: number) => leader({ level: { current, isCertain: true } });
+  const NOT_YET = { reason: 'not possible before all servers have been upgraded to this version', retryable: false };
+
+  test.each([
+    [1, false],
+    [2, true],
+  ])('at level %i an entry of the log has a stamp: %s', (level, hasStamp) => {
+    const { admit, log } = at(level);
+    void admit(setKey('k', '1'), 'ann');
+    void admit(setKey('k', '1'));
+    const stamps = log.map(({ bytes }) => new StateMachine().apply(2, bytes).stamp !== undefined);
+    expect(stamps).toEqual([hasStamp, hasStamp]);
+  });
+
+  test('at level 1 a registration loses the fields that the older servers would drop', () => {
+    const { admit, log } = at(1);
+    const plain = nodeCommand('n') as Extract<Command, { type: 'register' }>;
+    void admit({ ...plain, node: { ...plain.node, locality: { region: 'r', zone: 'z' } } });
+    expect(decodeCommand(log[0]!.bytes)).toEqual(plain);
+  });
+
+  test.each([
+    ['service-defaults', {}, 2],
+    ['api-gateway', { Listeners: [{ TLS: {} }] }, 2],
+    ['api-gateway', { Meta: { note: '"Enabled": true' } }, 2],
+    ['api-gateway', { TLS: { Enabled: true } }, 3],
+    ['http-route', { Rules: [{ Services: [{ Limits: {} }] }] }, 3],
+    ['rate-limit', {}, 3],
+    [KEY_RULES, {}, 3],
+    [KEY_PROPOSAL, {}, 3],
+  ])('%s %j needs level %i', async (kind, value, level) => {
+    expect(await at(level - 1).admit(entry(kind, 'n', value))).toMatchObject(NOT_YET);
+    const { admit, log } = at(level);
+    void admit(entry(kind, 'n', value));
+    expect(log).toHaveLength(1);
+  });
+
+  test('a server that has not caught up neither refuses nor shortens a write by its old level', async () => {
+    const { admit } = leader({ level: { current: 1, isCertain: false }, hasCaughtUp: () => false });
+    expect([await admit(entry('mesh', 'mesh', {})), await admit(nodeCommand('n'))]).toEqual(['later', 'later']);
+  });
+});

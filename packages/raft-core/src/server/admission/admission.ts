@@ -1,0 +1,82 @@
+import { ENTRIES_LEVEL } from '@tribune/model';
+import { appliedResult, type Outcome } from '@tribune/state-store';
+import type { ProposeOutcome } from '../../node/outcomes';
+import type { RaftNode } from '../../node/raft-node';
+import type { Stamps } from '../stamps';
+import { CHECKS, type CheckParts } from './checks';
+import type { Finding, Verdict, Write } from './write';
+import { WriteOrder } from './write-order';
+
+export interface AdmissionParts extends Omit<CheckParts, 'order'> {
+  readonly node: Pick<RaftNode, 'proposeWithCallback'>;
+  readonly stamps: Pick<Stamps, 'add'>;
+  /** Whether this server is handing its leadership over. The next leader then accepts what this one refuses. */
+  readonly isHandingOver: () => boolean;
+}
+
+/** It is called once. `waitedMs` is the time that the write spent in the log. A rejected promise stands for a defect. */
+export type Answer = (verdict: Verdict | Promise<never>, waitedMs: number) => void;
+
+/** The only way into the log. */
+export class Admission {
+  private readonly parts: AdmissionParts & CheckParts;
+
+  constructor(parts: AdmissionParts) {
+    this.parts = { ...parts, order: new WriteOrder(parts.keyRules.approvals) };
+  }
+
+  /**
+   * A write enters the log in the same step in which it has passed all checks, so that no table can change in between. It takes a
+   * callback, because a promise in each layer took a fifth of the time of a write.
+   */
+  admit(write: Write, answer: Answer): void {
+    const finding = this.findingOn(write);
+    if (finding instanceof Promise) return void this.admitAfter(finding, write, answer);
+    if (finding !== undefined) return this.end(write, answer, finding, 0);
+    const { node, level, stamps } = this.parts;
+    const entry = level.current < ENTRIES_LEVEL ? write.bytes : stamps.add(write.bytes, write.by);
+    node.proposeWithCallback(entry, (outcome, waitedMs) =>
+      this.end(write, answer, this.verdictOf(outcome, write), waitedMs),
+    );
+  }
+
+  private findingOn(write: Write): Finding {
+    let finding: Finding;
+    try {
+      for (let i = 0; i < CHECKS.length && finding === undefined; i++) finding = CHECKS[i]!(write, this.parts);
+    } catch (error) {
+      finding = Promise.reject(error as Error);
+    }
+    write.isNew = false;
+    return finding;
+  }
+
+  private async admitAfter(waiting: Promise<Verdict | void>, write: Write, answer: Answer): Promise<void> {
+    try {
+      const verdict = await waiting;
+      if (verdict) this.end(write, answer, verdict, 0);
+      else this.admit(write, answer);
+    } catch (error) {
+      this.end(write, answer, Promise.reject(error as Error), 0);
+    }
+  }
+
+  private end(write: Write, answer: Answer, verdict: Verdict | Promise<never>, waitedMs: number): void {
+    this.parts.order.leave(write);
+    answer(verdict, waitedMs);
+  }
+
+  private verdictOf(outcome: ProposeOutcome, { by }: Write): Verdict {
+    const { access, isHandingOver } = this.parts;
+    switch (outcome.kind) {
+      case 'applied':
+        return appliedResult(outcome.index, access.visible(by.token ?? '', outcome.result as Outcome));
+      case 'notLeader':
+        return 'forward';
+      case 'refused':
+        return outcome.retryable && isHandingOver() ? 'forward' : outcome;
+      case 'unknown':
+        return outcome;
+    }
+  }
+}

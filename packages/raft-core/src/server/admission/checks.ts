@@ -1,0 +1,124 @@
+/** The checks that a write passes before it enters the log, in their order. */
+import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL } from '@tribune/model';
+import { quoteGo } from '@tribune/http-api';
+import { adds, forEarlierServers, isKnownCommand, type EntrySetCommand, type View } from '@tribune/state-store';
+import type { ClusterLevel } from '../cluster-level';
+import type { KeyRulesCheck } from '../key-rules/key-rules';
+import type { LeaderGate } from '../leader-gate';
+import type { RequestAccess } from '../request-access';
+import type { ServerLimits } from '../server-limits';
+import { checkedProposal } from './proposal-check';
+import { refused, type Finding, type Write } from './write';
+import type { WriteOrder } from './write-order';
+
+export interface CheckParts {
+  readonly view: View;
+  readonly limits: Pick<ServerLimits, 'refusalOfWrite'>;
+  readonly access: RequestAccess;
+  readonly level: Pick<ClusterLevel, 'current' | 'isCertain'>;
+  readonly leader: LeaderGate;
+  readonly order: WriteOrder;
+  readonly keyRules: KeyRulesCheck;
+  readonly isMemoryFull: () => boolean;
+  /** Whether this server has caught up with a leader since its start. */
+  readonly hasCaughtUp: () => boolean;
+}
+
+type Check = (write: Write, parts: CheckParts) => Finding;
+
+/** Every server that a write passes runs the checks before `leader`. Those after it read tables that only the leader can trust. */
+export const CHECKS: readonly Check[] = [
+  sender,
+  rate,
+  foreignToken,
+  knownKind,
+  memory,
+  level,
+  leader,
+  access,
+  newRule,
+  order,
+  keyRules,
+];
+
+const MEMORY_FULL = refused(
+  'the memory of the server is nearly full: delete something, or give all servers more memory and restart them',
+  true,
+);
+const NOT_YET = refused('not possible before all servers have been upgraded to this version', false);
+
+/** Other processes can send anything, and only some commands are for them. */
+function sender(write: Write): Finding {
+  const { source } = write;
+  if (!write.isNew || source === 'leader' || source === 'process') return undefined;
+  const proposal = checkedProposal(write.bytes, write.by.origin, source);
+  if ('problem' in proposal) return refused(proposal.problem, false);
+  write.command = proposal.command;
+  return undefined;
+}
+
+const entersHere = ({ isNew, source }: Write): boolean => isNew && (source === 'process' || source === 'client');
+
+/** The rate limits count a write at the first server that it reaches. */
+function rate(write: Write, { limits }: CheckParts): Finding {
+  const reason = entersHere(write) ? limits.refusalOfWrite(write) : undefined;
+  return reason === undefined ? undefined : refused(reason, true);
+}
+
+/** A secondary datacenter fetches a global token from the primary one at its first use. */
+function foreignToken(write: Write, parts: CheckParts): Finding {
+  return entersHere(write) ? parts.access.lookUp(write.by.token ?? '') : undefined;
+}
+
+/** Without a row in the table of kinds, nothing would know who may read the entry, or from which level it can be stored. */
+function knownKind(write: Write): Finding {
+  const { kind } = write;
+  if (isKnownCommand(kind) || entryKind(kind) || write.command.type !== 'entry-set') return undefined;
+  return refused(`invalid command: unknown kind of entry ${quoteGo(kind)}`, false);
+}
+
+function memory(write: Write, { view, isMemoryFull }: CheckParts): Finding {
+  return isMemoryFull() && adds(view.tables, write.command) ? MEMORY_FULL : undefined;
+}
+
+/** A follower checks the level, too, because the leader may be the older server. The stored level of old tables is only too low. */
+function level(write: Write, parts: CheckParts): Finding {
+  const { current } = parts.level;
+  if (current >= LEVEL) return undefined;
+  const kind = entryKind(write.kind);
+  const isKnown =
+    !kind || write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value);
+  if (isKnown && current >= ENTRIES_LEVEL) return undefined;
+  if (!parts.level.isCertain && !parts.hasCaughtUp()) return 'later';
+  const bytes = isKnown ? forEarlierServers(write.bytes, write.command) : undefined;
+  if (!bytes) return NOT_YET;
+  write.bytes = bytes;
+  return undefined;
+}
+
+function leader(_write: Write, parts: CheckParts): Finding {
+  return parts.leader.isOpen ? undefined : (parts.leader.opening() ?? 'forward');
+}
+
+function access(write: Write, parts: CheckParts): Finding {
+  return write.source === 'leader' ? undefined : confirmed(parts.access.refusalOf(write), parts);
+}
+
+/** A rule is checked before it takes its place in the order, where it makes other writes wait. */
+function newRule(write: Write, parts: CheckParts): Finding {
+  return parts.keyRules.refusalOfRule(write);
+}
+
+function order(write: Write, parts: CheckParts): Finding {
+  return parts.order.turnOf(write);
+}
+
+function keyRules(write: Write, parts: CheckParts): Finding {
+  return confirmed(parts.keyRules.refusalOf(write), parts);
+}
+
+/** A leader that was replaced without knowing it has old tables. The log stops what it allows; a quorum must confirm what it refuses. */
+function confirmed(finding: Finding, parts: CheckParts): Finding {
+  if (finding === undefined || finding instanceof Promise) return finding;
+  return parts.leader.confirm().then((leads) => (leads ? finding : 'forward'));
+}

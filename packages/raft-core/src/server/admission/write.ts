@@ -1,0 +1,55 @@
+import type { ProposeResult } from '@tribune/protocol';
+import { commandKind, decodeCommand, type Command } from '@tribune/state-store';
+import type { Requester } from '../stamps';
+
+/** Where a write comes from: a duty of this leader, this process, another process, or a server that forwards it to its leader. */
+export type Source = 'leader' | 'process' | 'client' | 'server';
+
+/** A command on its way to the log. It is decoded when a check needs that, and at most once. */
+export class Write {
+  /** False once the write has been counted and its sender checked. Only the later checks run again. */
+  isNew = true;
+  private known: Command | undefined;
+  private head: ReturnType<typeof commandKind> | undefined;
+
+  constructor(
+    /** The encoded command. While servers of level 1 exist, admission removes the fields that they would drop. */
+    public bytes: Uint8Array,
+    readonly by: Requester,
+    readonly source: Source,
+  ) {}
+
+  get command(): Command {
+    return (this.known ??= decodeCommand(this.bytes));
+  }
+
+  /** The kind then comes from the command, too, because another process could make the first bytes say something else. */
+  set command(command: Command) {
+    const deletes = command.type === 'entry-delete';
+    this.known = command;
+    this.head = { kind: deletes || command.type === 'entry-set' ? command.kind : command.type, deletes };
+  }
+
+  /** The type of the command, or the kind of the entry that it writes or deletes. */
+  get kind(): string {
+    return (this.head ??= commandKind(this.bytes)).kind;
+  }
+
+  get deletesEntry(): boolean {
+    return (this.head ??= commandKind(this.bytes)).deletes;
+  }
+}
+
+/**
+ * The result of a write, or why this server gives none. With `forward` it may be sent to the leader. With `later` it must pass
+ * admission here again. It is not in the log in either case.
+ */
+export type Verdict = ProposeResult | 'forward' | 'later';
+
+/**
+ * What a check says. Undefined lets the write pass. A promise makes it wait; if that ends without a verdict, all checks run again,
+ * because the tables may have changed meanwhile.
+ */
+export type Finding = Verdict | Promise<Verdict | void> | undefined;
+
+export const refused = (reason: string, retryable: boolean): ProposeResult => ({ kind: 'refused', reason, retryable });
