@@ -1,3 +1,5 @@
+import { ADMISSION_BUGS } from '@tribune/raft-core/testing';
+import { simulateAdmission } from './admission-faults';
 import { BUGS, bugProfiles } from './faults/planted-bugs';
 import { profileNames } from './faults/profiles';
 import { LINK_FAULT_NAMES } from './faults/links';
@@ -14,6 +16,7 @@ sim --soak 20000 [--first 1]          the same; after an interrupt it prints its
     --bug name                        with a planted bug; searches until it is detected
 sim --links 1000 [--fault name]       a minute per seed with broken links: elections and availability [--servers 5] [--seconds 60]
 sim --bugs                            the first seed that detects each planted bug, for the list in the tests
+sim --admission 200 [--bug name]      deleted tokens and new rules for keys amid crashes and elections
 sim --zones 100                       upgrades with new servers, during each of which a zone is lost
 sim --snapshots 50                    a snapshot transfer with each of five faults at each of its chunks
 `;
@@ -34,6 +37,8 @@ async function main(argv: readonly string[]): Promise<void> {
   if (snapshots !== undefined) return surveyAllSnapshotFaults(first, integer('snapshots', snapshots));
   const zones = option('zones');
   if (zones !== undefined) return loseZones(first, integer('zones', zones));
+  const admission = option('admission');
+  if (admission !== undefined) return searchAdmission(option, first, integer('admission', admission));
   if (argv.includes('--bugs')) return findAllBugs();
   const count = option('seed') === undefined ? (option('soak') ?? option('seeds')) : '1';
   if (count === undefined) return void process.stdout.write(USAGE);
@@ -73,6 +78,19 @@ async function loseZones(first: number, seeds: number): Promise<void> {
     process.exitCode = 1;
   }
   say(JSON.stringify({ seeds, outageMsMax }));
+}
+
+async function searchAdmission(option: Option, first: number, seeds: number): Promise<void> {
+  const bug = oneOf('bug', option('bug'), ADMISSION_BUGS);
+  let bad = 0;
+  for (let seed = first; seed < first + seeds; seed++) {
+    const run = await simulateAdmission(seed, bug);
+    if (run.outcome.kind === 'passed') continue;
+    say(JSON.stringify({ seed, ...run }));
+    bad++;
+  }
+  say(JSON.stringify({ seeds, bad }));
+  process.exitCode = bad === 0 ? 0 : 1;
 }
 
 /** The values for `bugSeeds` in `faults/bugProfiles.ts`. */
