@@ -39,6 +39,17 @@ test('all others keep the value until it is released', async () => {
   expect([await color(), await stateOf()]).toEqual(['green', []]);
 });
 
+test('only the change that was reviewed is released', async () => {
+  const idNow = async () => jsonOf<readonly { ID: string }[]>(await ask('GET /v1/key-changes?prefix=app/'))[0]!.ID;
+  await ask(`PUT /v1/key-change/propose/app/color?${elsewhere}`, 'red');
+  const reviewed = await idNow();
+  await ask('PUT /v1/key-change/withdraw/app/color');
+  await ask(`PUT /v1/key-change/propose/app/color?${elsewhere}`, 'black');
+  expect((await ask(`PUT /v1/key-change/release/app/color?id=${reviewed}`)).status).toBe(409);
+  expect((await ask(`PUT /v1/key-change/release/app/color?id=${await idNow()}`)).status).toBe(200);
+  expect(await color()).toBe('black');
+});
+
 test('a write is for everybody, and ends the value of some', async () => {
   await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red');
   await ask('PUT /v1/kv/app/color', 'white');
@@ -60,4 +71,20 @@ test.each([
   const answer = await ask(line, 'x');
   expect(answer.status).toBe(status);
   expect(textOf(answer)).toEqual(typeof text === 'string' ? text : expect.stringMatching(text));
+});
+
+test('after a withdrawal, a proposal is approved only by its ID', async () => {
+  const value = JSON.stringify({ Kind: 'key-rules', Name: 'shop', Keys: 'shop/', NeedsApproval: true });
+  harness.state.apply({ type: 'entry-set', kind: 'key-rules', name: 'shop', value });
+  const idNow = async () => jsonOf<readonly { ID: string }[]>(await ask('GET /v1/key-changes?prefix=shop/'))[0]!.ID;
+  const approve = async (query = '') => (await ask(`PUT /v1/key-change/approve/shop/pool${query}`)).status;
+  await ask('PUT /v1/key-change/propose/shop/pool', '6');
+  const reviewed = await idNow();
+  await ask('PUT /v1/key-change/withdraw/shop/pool');
+  await ask('PUT /v1/key-change/propose/shop/pool', '60000');
+  expect([await approve(), await approve(`?id=${reviewed}`), await approve(`?id=${await idNow()}`)]).toEqual([
+    409, 409, 200,
+  ]);
+  await ask('PUT /v1/key-change/propose/shop/pool', '7');
+  expect([await approve(), textOf(await ask('GET /v1/kv/shop/pool?raw'))]).toEqual([200, '7']);
 });

@@ -8,6 +8,7 @@ const change = schema.titled(
   'KeyChange',
   schema.object(
     {
+      ID: schema.described('Names this change, for `approve` and `release`', schema.string),
       Key: schema.string,
       State: schema.described(
         '`waiting` for a second person, `staged` for some clients, `ended` if it has gone back, or `outdated` since somebody has written the key',
@@ -79,13 +80,16 @@ export const keyChange = operations({
   'PUT /v1/key-change/approve/{key}': {
     summary: 'Approves the proposed change of a key. Not possible for its author',
     needs: ['key:write'],
-    query: ['dc'],
+    query: [
+      'dc',
+      parameter('id', 'The `ID` of the change that was reviewed. It is required after another proposal was withdrawn'),
+    ],
     answer: state,
   },
   'PUT /v1/key-change/release/{key}': {
     summary: 'Gives a value to everybody that only some clients have',
     needs: ['key:write'],
-    query: ['dc'],
+    query: ['dc', parameter('id', 'The `ID` of the change that was reviewed')],
     answer: state,
   },
   'PUT /v1/key-change/withdraw/{key}': {

@@ -25,6 +25,11 @@ function keyIn(args: readonly string[]): string {
   return key;
 }
 
+const idFlag = {
+  id: text("The ID of the change, as 'kv changes' shows it. The command fails if another change has replaced it."),
+};
+const idOf = ({ id }: { readonly id: string }): { id?: string } => (id === '' ? {} : { id });
+
 /** None of these is in Consul. */
 export const kvPropose = command({
   usage: 'kv propose [options] KEY [DATA]',
@@ -71,16 +76,17 @@ export const kvPropose = command({
 
 export const kvApprove = command({
   usage: 'kv approve [options] KEY',
-  about: `  Approves the proposed change of a key. Its author cannot do that.
+  about: `  Approves the proposed change of a key. Its author cannot do that. With the ID
+  that 'kv changes' shows, only the change that you have reviewed is approved.
 
       $ tribune kv changes -diff shop/db
-      $ tribune kv approve shop/db`,
+      $ tribune kv approve -id=42 shop/db`,
   api: 'server',
-  flags: messageFlag,
-  async run({ args, terminal, client }) {
+  flags: { ...idFlag, ...messageFlag },
+  async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
-    const { State: state } = await client().ask('PUT /v1/key-change/approve/{key}', { key });
+    const { State: state } = await client().ask('PUT /v1/key-change/approve/{key}', { key, ...idOf(flags) });
     terminal.print(STATES[state](key));
     return 0;
   },
@@ -92,11 +98,11 @@ export const kvRelease = command({
 
       $ tribune kv release shop/db`,
   api: 'server',
-  flags: messageFlag,
-  async run({ args, terminal, client }) {
+  flags: { ...idFlag, ...messageFlag },
+  async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
-    const { State: state } = await client().ask('PUT /v1/key-change/release/{key}', { key });
+    const { State: state } = await client().ask('PUT /v1/key-change/release/{key}', { key, ...idOf(flags) });
     terminal.print(STATES[state](key));
     return 0;
   },
@@ -141,15 +147,16 @@ export const kvChanges = command({
   },
 });
 
-const HEAD = ['Key', 'State', 'First', 'Until', 'Author', 'Reason'];
+const HEAD = ['Key', 'State', 'First', 'Until', 'Author', 'Reason', 'ID'];
 
-const rowOf = ({ Key, State, First, Until, Author, AuthorName, Reason, Ended }: Change): string[] => [
+const rowOf = ({ ID, Key, State, First, Until, Author, AuthorName, Reason, Ended }: Change): string[] => [
   Key,
   State,
   First?.join(', ') ?? '-',
   State === 'staged' && Until ? Until : '-',
   AuthorName || Author || '-',
   Ended ?? Reason ?? '',
+  ID ?? '',
 ];
 
 const bytesOf = (value: string | null): Buffer | undefined =>

@@ -30,9 +30,8 @@ export function PendingChanges({ name }: { readonly name: string }) {
 
 function PendingChange({ change, isListed }: { readonly change: Change; readonly isListed: boolean }) {
   const [isOpen, setOpen] = useState(false);
-  const { Key, State, Before, Value } = change;
+  const { Key, State } = change;
   const isOff = missing('key', 'write', Key);
-  const shown = (value: string | null): string => shownAs(bytesOf(value ?? ''), formatOf(Key, bytesOf(value ?? '')));
   return (
     <>
       <div class={styles.bar} role="status">
@@ -60,15 +59,20 @@ function PendingChange({ change, isListed }: { readonly change: Change; readonly
           {State === 'staged' ? STEPS.takeBack.verb : STEPS.withdraw.verb}
         </Button>
       </div>
-      {isOpen && (
-        <Diff
-          label={`What the change of ${Key} does`}
-          before={shown(Before)}
-          after={shown(Value)}
-          language={languageOf(Key, Value ?? Before)}
-        />
-      )}
+      {isOpen && <ChangeDiff change={change} />}
     </>
+  );
+}
+
+function ChangeDiff({ change: { Key, Before, Value } }: { readonly change: Change }) {
+  const shown = (value: string | null): string => shownAs(bytesOf(value ?? ''), formatOf(Key, bytesOf(value ?? '')));
+  return (
+    <Diff
+      label={`What the change of ${Key} does`}
+      before={shown(Before)}
+      after={shown(Value)}
+      language={languageOf(Key, Value ?? Before)}
+    />
   );
 }
 
@@ -131,16 +135,21 @@ const STEPS = {
   withdraw: { title: 'Withdraw the change of', verb: 'Withdraw', text: '', done: 'Withdrawn' },
 } as const;
 
-function askStep({ Key }: Change, name: keyof typeof STEPS): void {
+/** The dialog shows the change that it names in its request, so a change that replaces it meanwhile is not written. */
+function askStep(change: Change, name: keyof typeof STEPS): void {
+  const { Key: key, ID: id } = change;
   const { title, verb, text, done } = STEPS[name];
   const step = name === 'takeBack' ? 'withdraw' : name;
+  const writesValue = step !== 'withdraw';
   ask({
-    title: `${title} ${Key}?`,
+    title: `${title} ${key}?`,
     text,
-    commands: () => [{ name: `kv ${step}`, args: [Key] }],
+    children: writesValue && <ChangeDiff change={change} />,
+    commands: () => [{ name: `kv ${step}`, ...(writesValue && { flags: { id } }), args: [key] }],
     verb,
     async act() {
-      await call(`PUT /v1/key-change/${step}/{key}`, { key: Key });
+      if (writesValue) await call(`PUT /v1/key-change/${step}/{key}`, { key, id });
+      else await call('PUT /v1/key-change/withdraw/{key}', { key });
       return done;
     },
   });

@@ -86,12 +86,12 @@ export class KeyChangesController {
 
   @Serves('PUT /v1/key-change/approve/{key}')
   async approve(call: Call): Promise<Reply> {
-    return json({ State: await this.changes.approve(this.keyOf(call), call.caller) });
+    return json({ State: await this.changes.approve(this.keyOf(call), call.query.get('id'), call.caller) });
   }
 
   @Serves('PUT /v1/key-change/release/{key}')
   async release(call: Call): Promise<Reply> {
-    return json({ State: await this.changes.release(this.keyOf(call), call.caller) });
+    return json({ State: await this.changes.release(this.keyOf(call), call.query.get('id'), call.caller) });
   }
 
   @Serves('PUT /v1/key-change/withdraw/{key}')

@@ -1,15 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { personOf } from '@tribune/acl';
-import { KEY_PROPOSAL, STAGED_KEY, type KeyChange } from '@tribune/model';
+import { KEY_PROPOSAL, STAGED_KEY, WITHDRAWN_PROPOSAL, type KeyChange } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
 import { MESSAGE_BYTES_MAX, type Topic } from '@tribune/protocol';
-import { Fence, Writes } from '@tribune/replica';
+import { Fence, StateError, Writes } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../../http/caller';
 import { CLOCK } from '../../../http/tokens';
-import { CHANGE_KINDS, keyState, type KeyState, type StoredChange } from './key-state';
+import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';
 
 /** What a client proposes. */
 export interface Proposed {
@@ -69,22 +69,28 @@ export class KeyChanges {
     return 'waiting';
   }
 
-  async approve(key: string, caller: Caller): Promise<State> {
+  /** Without an `id`, the approver could mean a proposal that was withdrawn since. Then nothing is approved. */
+  async approve(key: string, id: string, caller: Caller): Promise<State> {
     await caller.require('key', 'write', key);
-    const { proposal } = await this.look(key);
-    const found = current(key, proposal, 'Nothing waits for an approval');
+    const { proposal, withdrawal } = await this.look(key);
+    const found = current(key, id, proposal, 'Nothing waits for an approval');
+    if (id === '' && withdrawal?.value === String(found.change.Base))
+      throw conflict(
+        `An earlier proposal for ${quoteGo(key)} was withdrawn: review the current one and approve it by its ID`,
+      );
     const { accessor: ApprovedBy } = await caller.grant();
     const { change } = found;
     const isFirst = change.First !== undefined;
     if (isFirst) await this.stage(key, { ...change, ApprovedBy }, await this.look(key, change.Service), caller);
     else await this.write(key, change, caller);
     await this.remove(found.row, caller);
+    if (withdrawal) await this.remove(withdrawal, caller);
     return isFirst ? 'staged' : 'done';
   }
 
-  async release(key: string, caller: Caller): Promise<State> {
+  async release(key: string, id: string, caller: Caller): Promise<State> {
     await caller.require('key', 'write', key);
-    const found = current(key, (await this.look(key)).staged, 'No clients have another value');
+    const found = current(key, id, (await this.look(key)).staged, 'No clients have another value');
     if (found.change.Ended !== undefined) throw conflict(`The value has gone back: ${found.change.Ended}`);
     await this.write(key, found.change, caller);
     await this.remove(found.row, caller);
@@ -96,6 +102,7 @@ export class KeyChanges {
     await caller.require('key', 'write', key);
     const { proposal, staged } = await this.look(key);
     const found = [proposal, staged].filter((one) => one !== undefined);
+    if (proposal?.state === 'waiting') await this.noteWithdrawal(key, proposal.change, caller);
     for (const { row } of found) await this.remove(row, caller);
     return found.length > 0;
   }
@@ -103,7 +110,7 @@ export class KeyChanges {
   private async look(key: string, service = ''): Promise<Known> {
     const topics: Topic[] = [
       { kind: 'kvPrefix', prefix: key },
-      ...CHANGE_KINDS.map((of) => ({ kind: 'entries', of }) as const),
+      ...[...CHANGE_KINDS, WITHDRAWN_PROPOSAL].map((of) => ({ kind: 'entries', of }) as const),
       ...(service === '' ? [] : [{ kind: 'service', service } as const]),
     ];
     return (await this.fence.read(topics, false, (tables) => ({ ...keyState(tables, key), tables }))).value;
@@ -135,6 +142,15 @@ export class KeyChanges {
       throw conflict(`Somebody else has proposed a change of ${quoteGo(name)}`);
   }
 
+  /** During an upgrade the servers refuse the note, and the proposal is withdrawn without it. */
+  private async noteWithdrawal(name: string, { Base }: KeyChange, caller: Caller): Promise<void> {
+    try {
+      await this.writes.ask({ type: 'entry-set', kind: WITHDRAWN_PROPOSAL, name, value: String(Base) }, caller);
+    } catch (error) {
+      if (!(error instanceof StateError && error.code === 'REFUSED')) throw error;
+    }
+  }
+
   private async remove({ kind, name, modifyIndex: cas }: EntryRow, caller: Caller): Promise<void> {
     await this.writes.ask({ type: 'entry-delete', kind, name, cas }, caller);
   }
@@ -156,9 +172,13 @@ export class KeyChanges {
 const outdated = (key: string): HttpError =>
   conflict(`${quoteGo(key)} has changed since the change was proposed: propose it again`);
 
-function current(key: string, found: StoredChange | undefined, missing: string): StoredChange {
+function current(key: string, id: string, found: StoredChange | undefined, missing: string): StoredChange {
   if (!found) throw notFound(`${missing}: ${quoteGo(key)}`);
   if (found.state === 'outdated') throw outdated(key);
+  if (id !== '' && id !== idOf(found.row))
+    throw conflict(
+      `The change of ${quoteGo(key)} is no longer the one with the ID ${quoteGo(id)}: review the current one`,
+    );
   return found;
 }
 

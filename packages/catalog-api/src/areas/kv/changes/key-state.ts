@@ -1,7 +1,15 @@
 import { tokenOf, tokenWithAccessor, type Authorizer } from '@tribune/acl';
 import { concernsKey, keyRules, type KeyRules } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import { KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY, type KeyChange, type KvEntry } from '@tribune/model';
+import {
+  KEY_PROPOSAL,
+  KEY_RULES,
+  keyChangeIn,
+  STAGED_KEY,
+  WITHDRAWN_PROPOSAL,
+  type KeyChange,
+  type KvEntry,
+} from '@tribune/model';
 import { formatTime } from '@tribune/http-api';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 
@@ -26,12 +34,17 @@ export function changeIn({ kv }: Pick<ReadTables, 'kv'>, row: EntryRow): StoredC
   return { row, change, state: isOutdated ? 'outdated' : own };
 }
 
+/** Every new proposal or canary value is a new version of its entry, so no two have the same id. */
+export const idOf = ({ modifyIndex }: EntryRow): string => String(modifyIndex);
+
 /** What is known about one key. */
 export interface KeyState {
   readonly entry: KvEntry | undefined;
   readonly needsApproval: boolean;
   readonly proposal: StoredChange | undefined;
   readonly staged: StoredChange | undefined;
+  /** The note that a proposal for this key was withdrawn. */
+  readonly withdrawal: EntryRow | undefined;
 }
 
 export function keyState(tables: ReadTables, key: string): KeyState {
@@ -44,6 +57,7 @@ export function keyState(tables: ReadTables, key: string): KeyState {
     needsApproval: rulesFor(tables, key).some(({ NeedsApproval }) => NeedsApproval),
     proposal: find(KEY_PROPOSAL),
     staged: find(STAGED_KEY),
+    withdrawal: tables.entries.get(WITHDRAWN_PROPOSAL, key),
   };
 }
 
@@ -53,6 +67,7 @@ export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, ch
   const before = tables.kv.get(row.name)?.value;
   const { Value = null, Flags, Author, Reason, AtMs, First = null, Service = '', ApprovedBy = '', UntilMs } = change;
   return {
+    ID: idOf(row),
     Key: row.name,
     State: state,
     Value,
