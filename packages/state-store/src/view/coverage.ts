@@ -1,3 +1,4 @@
+import { encodeDeltas } from '../encoding/delta-codec';
 import type { Tables } from '../tables/tables';
 import type { Delta } from './delta';
 import { rowId } from './row-id';
@@ -44,14 +45,22 @@ export class Coverage {
   }
 
   private hold(held: Set<string>, id: string, delta: Delta, changes: Delta[]): void {
+    const entry = this.covered.get(id);
     if (!held.has(id)) {
       held.add(id);
-      const entry = this.covered.get(id);
       if (entry) entry.holders++;
       else this.covered.set(id, { delta, holders: 1 });
     }
     if (delta.table === 'indexes') this.raise(delta, changes);
-    else store(this.tables, delta, changes);
+    else if (!entry || !this.has(delta)) store(this.tables, delta, changes);
+  }
+
+  /** Each new service topic repeats the row of its node. As a change, it would wake the readers of all services there. */
+  private has({ table, row }: Delta): boolean {
+    const known = this.tables.table(table).find(row);
+    if (!known || modifyIndexOf(known) !== modifyIndexOf(row)) return false;
+    const encoded = (one: object): Uint8Array => encodeDeltas([{ table, op: 'put', row: one } as Delta]);
+    return Buffer.compare(encoded(known), encoded(row)) === 0;
   }
 
   private drop(id: string, changes: Delta[]): void {
@@ -66,6 +75,8 @@ export class Coverage {
       store(this.tables, delta, changes);
   }
 }
+
+const modifyIndexOf = (row: object): unknown => ('modifyIndex' in row ? row.modifyIndex : undefined);
 
 /** Stores a row with the previous one, like the state machine that applied the command. */
 export function store(tables: Tables, delta: Delta, changes: Delta[]): void {

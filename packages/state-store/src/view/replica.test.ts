@@ -192,6 +192,18 @@ describe('readers see', () => {
     expect(wire.replica.revision).toBe(5);
   });
 
+  test('a row that another topic has brought already wakes nobody', () => {
+    const wire = new Wire(new Replica('partial'));
+    wire.apply(set('ab'));
+    wire.subscribe(1, { kind: 'kvPrefix', prefix: 'a' });
+    wire.progress();
+    const wake = jest.fn();
+    wire.replica.view.park(['kv/ab'], wake);
+    wire.subscribe(2, { kind: 'kvPrefix', prefix: 'ab' });
+    wire.progress();
+    expect([wire.replica.isReady(2), wake.mock.calls.length]).toEqual([true, 0]);
+  });
+
   describe('after an interrupted stream', () => {
     const rowOf = (key: string): Uint8Array =>
       encodeDeltas([...topicSnapshot(stateWith(key).view.tables, { kind: 'kvPrefix', prefix: key })]);

@@ -37,6 +37,10 @@ export class Replica {
   private tables = new Tables();
   private readonly coverage: Coverage;
   private readonly subscriptions = new Map<number, Subscription>();
+  /** The subscriptions that have received something since the last progress event. */
+  private readonly received = new Set<Subscription>();
+  /** The visible subscriptions that wait for their rows from a new stream. */
+  private readonly incomplete = new Set<Subscription>();
   /** The server sent a snapshot of a revision below the view's. */
   private goesBack = false;
 
@@ -70,6 +74,8 @@ export class Replica {
   unsubscribe(id: number): void {
     const subscription = this.subscriptions.get(id);
     if (!subscription || !this.subscriptions.delete(id)) return;
+    this.received.delete(subscription);
+    this.incomplete.delete(subscription);
     const changes: Delta[] = [];
     this.coverage.release(subscription.held, changes);
     this.view.advance(this.revision, changes);
@@ -82,9 +88,7 @@ export class Replica {
 
   /** No visible topic waits for its rows from a new stream. */
   get isComplete(): boolean {
-    for (const { isShown, stage } of this.subscriptions.values())
-      if (isShown && (stage === 'waiting' || stage === 'filling')) return false;
-    return true;
+    return this.incomplete.size === 0;
   }
 
   /**
@@ -104,6 +108,7 @@ export class Replica {
     for (const subscription of this.subscriptions.values()) {
       subscription.pending = [];
       if (this.scope === 'partial' || subscription.stage !== 'live') subscription.stage = 'waiting';
+      this.track(subscription);
     }
   }
 
@@ -114,6 +119,14 @@ export class Replica {
     if (event.kind === 'snapshot') this.fill(subscription, event);
     else if (event.kind === 'deltas') this.take(subscription, decodeDeltas(event.rows));
     else if (event.kind === 'resumed' && subscription.isShown) subscription.stage = 'live';
+    this.received.add(subscription);
+    this.track(subscription);
+  }
+
+  private track(subscription: Subscription): void {
+    const { isShown, stage } = subscription;
+    if (isShown && (stage === 'waiting' || stage === 'filling')) this.incomplete.add(subscription);
+    else this.incomplete.delete(subscription);
   }
 
   private fill(subscription: Subscription, event: SnapshotEvent): void {
@@ -140,7 +153,8 @@ export class Replica {
     if (this.scope === 'full') return this.showFull(revision);
     if (!this.isComplete) return;
     const changes: Delta[] = [];
-    for (const subscription of this.subscriptions.values()) this.showPartial(subscription, changes);
+    for (const subscription of this.received) this.showPartial(subscription, changes);
+    this.received.clear();
     this.goesBack = false;
     this.view.advance(revision, changes);
   }
@@ -148,7 +162,6 @@ export class Replica {
   private showPartial(subscription: Subscription, changes: Delta[]): void {
     const { pending } = subscription;
     if (subscription.stage === 'live') {
-      if (pending.length === 0) return;
       this.coverage.apply(subscription.held, pending, changes);
     } else if (subscription.stage === 'filled') {
       const dropped = subscription.held;

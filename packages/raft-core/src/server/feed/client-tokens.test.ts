@@ -63,6 +63,7 @@ async function scene() {
   await view.start();
   await settle();
   return {
+    hub,
     server,
     events,
     view,
@@ -149,6 +150,14 @@ test('after a change of servers only the topics that have changed are sent again
   await put('app/a', 'new');
   expect(permits.map((one) => one!.isCurrent)).toEqual([true, true]);
   expect(Buffer.from(view.tables.kv.get('app/a')!.value).toString()).toBe('new');
+});
+
+test('a change visits only the subscriptions that it concerns', async () => {
+  const { permit, put, hub } = await scene();
+  for (let key = 0; key < 50; key++) await permit(prefix(`app/k${key}/`));
+  const nextChange = jest.spyOn(hub.topics, 'nextChange');
+  await put('app/k7/x');
+  expect(new Set(nextChange.mock.calls.map(([key]) => key))).toEqual(new Set(['kvPrefix/app/k7/']));
 });
 
 test('nothing is resumed in another cluster', async () => {

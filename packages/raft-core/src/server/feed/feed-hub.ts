@@ -160,7 +160,10 @@ export class FeedHub {
     const concerned = new Set(this.topics.subscribersOf(ALL));
     for (const { selected } of batch) {
       for (const key of selected?.keys() ?? []) {
-        for (const subscriber of this.topics.subscribersOf(key)) concerned.add(subscriber);
+        for (const subscriber of this.topics.subscribersOf(key)) {
+          subscriber.expectChange(key);
+          concerned.add(subscriber);
+        }
       }
     }
     for (const subscriber of this.awaiting) {
@@ -169,7 +172,10 @@ export class FeedHub {
       concerned.add(subscriber);
     }
     if (this.restricted.size > 0 && batch.some(({ deltas }) => deltas.some(mayEndSubscriptions)))
-      for (const subscriber of this.restricted) concerned.add(subscriber);
+      for (const subscriber of this.restricted) {
+        subscriber.expectReview();
+        concerned.add(subscriber);
+      }
     return concerned;
   }
 

@@ -4,6 +4,7 @@ import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
+import { Subscriptions, type Subscription } from './subscriptions';
 import { ALL, type TopicRegistry } from './topic-registry';
 
 class FeedError extends CodedError<{ code: 'FEED_ENDED' } | { code: 'FEED_TOO_MANY_REQUESTS' }> {}
@@ -23,20 +24,6 @@ export interface SharedFeed {
   await(subscriber: FeedSubscriber): void;
 }
 
-interface Subscription {
-  readonly id: number;
-  readonly topic: Topic;
-  readonly key: string;
-  /** Everything of the topic up to here has been sent. */
-  position: number;
-  /** A snapshot is due once this server has caught up with the subscriber. */
-  needsSnapshot: boolean;
-  /** The history of the rows that the subscriber has from an earlier stream. */
-  resumes: string | undefined;
-  /** The token of a client for which it is; undefined for the token of the stream. */
-  readonly tokenId: number | undefined;
-}
-
 /**
  * A subscriber can be ahead of this server, which then catches up. If it is still ahead after this many heartbeats, its
  * rows are from a cluster that was replaced, and it gets a snapshot.
@@ -52,13 +39,15 @@ const REQUESTS_MAX = 65_536;
  * next one, so a slow consumer uses no memory; one that falls behind the history gets a snapshot.
  */
 export class FeedSubscriber implements FeedStream {
-  private readonly subscriptions = new Map<number, Subscription>();
+  private readonly subscriptions = new Subscriptions();
   private readonly requests: FeedRequest[] = [];
   private awaited = 0;
   /** No progress events before the first request. */
   private hasRequested = false;
   private progressDue = false;
   private restartDue = false;
+  /** The subscriptions of clients' tokens must be checked again. */
+  private reviewDue = false;
   private heartbeatsAhead = 0;
   private hasSentProgress = false;
   private sentHistory: string | undefined;
@@ -95,14 +84,25 @@ export class FeedSubscriber implements FeedStream {
   /** Sends at least a progress event soon. */
   expectHeartbeat(): void {
     this.progressDue = true;
+    this.expectReview();
     this.heartbeatsAhead = this.isAhead() ? this.heartbeatsAhead + 1 : 0;
     if (this.heartbeatsAhead >= HEARTBEATS_AHEAD_MAX) this.restart();
+  }
+
+  /** The topic with this key has a new change. */
+  expectChange(key: string): void {
+    this.subscriptions.activate(key);
+  }
+
+  /** Something has changed that can withhold topics from the tokens of clients. */
+  expectReview(): void {
+    this.reviewDue = true;
   }
 
   /** The state was replaced: all positions are invalid. */
   restart(): void {
     this.restartDue = true;
-    for (const subscription of this.subscriptions.values()) subscription.resumes = undefined;
+    for (const subscription of this.subscriptions.all()) subscription.resumes = undefined;
   }
 
   hasReachedAwaited(): boolean {
@@ -165,7 +165,7 @@ export class FeedSubscriber implements FeedStream {
       tokenId,
     };
     this.hub.topics.use(topic, this);
-    this.subscriptions.set(id, subscription);
+    this.subscriptions.add(subscription);
     this.progressDue = true;
     if (fromRevision > this.hub.revision) this.await(fromRevision);
     else if (!continues) yield* this.sendSnapshot(subscription);
@@ -178,7 +178,7 @@ export class FeedSubscriber implements FeedStream {
 
   private hasChanges(): boolean {
     if (this.restartDue || (this.progressDue && this.hasRequested)) return true;
-    for (const subscription of this.subscriptions.values()) if (this.isBehind(subscription)) return true;
+    for (const subscription of this.subscriptions.active) if (this.isBehind(subscription)) return true;
     return this.revoked().length > 0;
   }
 
@@ -187,8 +187,10 @@ export class FeedSubscriber implements FeedStream {
     const { tokens } = this;
     if (!tokens) return [];
     const ids = [...tokens.changed()];
-    for (const { id, topic, tokenId } of this.subscriptions.values())
+    if (!this.reviewDue) return ids;
+    for (const { id, topic, tokenId } of this.subscriptions.all())
       if (tokenId !== undefined && tokens.withholds(topic)) ids.push(id);
+    this.reviewDue = ids.length > 0;
     return ids;
   }
 
@@ -214,18 +216,17 @@ export class FeedSubscriber implements FeedStream {
   /** Sends everything up to the current revision in order, then a progress event. */
   private async *catchUp(): AsyncGenerator<FeedEvent> {
     this.progressDue = false;
-    const stale = this.restartDue
-      ? [...this.subscriptions.values()]
-      : [...this.dueSnapshots(), ...this.behindHistory()];
+    const stale = this.restartDue ? this.subscriptions.all() : [...this.dueSnapshots(), ...this.behindHistory()];
     this.restartDue = false;
     for (const subscription of stale) yield* this.sendSnapshot(subscription);
 
     const target = this.hub.revision;
     // The tokens are checked after the target is fixed, so no progress passes a revocation.
     for (const id of this.revoked()) yield this.refuse(id);
-    let behind = [...this.subscriptions.values()].filter(({ needsSnapshot }) => !needsSnapshot);
+    const { active } = this.subscriptions;
+    let behind = [...active].filter(({ needsSnapshot }) => !needsSnapshot);
     while (!this.ended && !this.restartDue) {
-      behind = behind.filter((each) => this.subscriptions.has(each.id) && this.nextRevision(each) <= target);
+      behind = behind.filter((each) => active.has(each) && this.nextRevision(each) <= target);
       if (behind.length === 0) break;
       // The consumer fell behind the history while reading: the next round sends snapshots.
       if (behind.some((each) => this.isBehindHistory(each))) return;
@@ -237,7 +238,10 @@ export class FeedSubscriber implements FeedStream {
     if (this.ended || this.restartDue || this.isAhead()) return;
     // The server has caught up with a subscriber during this round: its snapshot comes before any progress.
     if (this.dueSnapshots().length > 0) return void (this.progressDue = true);
-    for (const each of this.subscriptions.values()) each.position = target;
+    for (const each of active) {
+      each.position = target;
+      if (this.nextRevision(each) === Infinity) active.delete(each);
+    }
     yield this.progress(target);
   }
 
@@ -270,17 +274,17 @@ export class FeedSubscriber implements FeedStream {
 
   /** The subscriber is ahead: a progress event would move it back. */
   private isAhead(): boolean {
-    return [...this.subscriptions.values()].some(({ position }) => position > this.hub.revision);
+    return [...this.subscriptions.active].some(({ position }) => position > this.hub.revision);
   }
 
   private dueSnapshots(): Subscription[] {
-    return [...this.subscriptions.values()].filter(
+    return [...this.subscriptions.active].filter(
       ({ needsSnapshot, position }) => needsSnapshot && position <= this.hub.revision,
     );
   }
 
   private behindHistory(): Subscription[] {
-    return [...this.subscriptions.values()].filter((each) => this.isBehindHistory(each));
+    return [...this.subscriptions.active].filter((each) => this.isBehindHistory(each));
   }
 
   private isBehindHistory(each: Subscription): boolean {
@@ -321,18 +325,15 @@ export class FeedSubscriber implements FeedStream {
   }
 
   private drop(id: number): void {
-    if (this.tokens?.drop(id))
-      for (const each of this.subscriptions.values()) if (each.tokenId === id) this.drop(each.id);
-    const subscription = this.subscriptions.get(id);
-    if (!subscription) return;
-    this.subscriptions.delete(id);
-    this.hub.topics.release(subscription.topic, this);
+    if (this.tokens?.drop(id)) for (const each of this.subscriptions.all()) if (each.tokenId === id) this.drop(each.id);
+    const subscription = this.subscriptions.remove(id);
+    if (subscription) this.hub.topics.release(subscription.topic, this);
   }
 
   private end(how: 'closed' | 'failed'): void {
     if (!this.ended) this.onEnd();
     this.ended ??= how;
-    for (const id of [...this.subscriptions.keys()]) this.drop(id);
+    for (const { id } of this.subscriptions.all()) this.drop(id);
     this.wake();
   }
 }

@@ -76,6 +76,26 @@ describe('the candidate topics of a command', () => {
     expect(new Set(concerned)).toEqual(new Set(TOPICS.map(topicKey).filter((key) => !quiet.includes(key))));
   });
 
+  it('include them for every run of commands, with the tables after the last one', () => {
+    const machine = new StateMachine();
+    const filters = TOPICS.map((topic) => ({ topic, filter: new TopicFilter(topic, machine.view.tables) }));
+    const steps: { deltas: readonly Delta[]; concerned: string[] }[] = [];
+    HISTORY.forEach((command, i) => {
+      const { deltas } = machine.apply(i + 1, encodeCommand(command));
+      const { tables } = machine.view;
+      const concerned = filters.filter(({ filter }) => filter.next(tables, deltas).length > 0);
+      steps.push({ deltas, concerned: concerned.map(({ topic }) => topicKey(topic)) });
+      for (let from = 0; from <= i; from++) {
+        const missed = steps.slice(from);
+        const candidates = candidateTopics(
+          tables,
+          missed.flatMap((step) => step.deltas),
+        );
+        expect([...candidates]).toEqual(expect.arrayContaining(missed.flatMap((step) => step.concerned)));
+      }
+    });
+  });
+
   it('are few', () => {
     const machine = new StateMachine();
     const deltas: readonly Delta[] = machine.apply(
