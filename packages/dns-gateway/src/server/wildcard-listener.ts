@@ -118,6 +118,7 @@ export class WildcardListener implements Startable {
   }
 
   private look(): Promise<void> {
+    this.next?.timer.cancel();
     this.next = undefined;
     this.looking = this.looking
       .then(() => this.follow())
