@@ -634,10 +634,6 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
-    optionalDependencies:
-      koffi:
-        specifier: 3.3.4
-        version: 3.3.4
 
   packages/mesh:
     dependencies:
@@ -723,6 +719,10 @@ importers:
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
+    optionalDependencies:
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
 
   packages/protocol:
     dependencies:

@@ -80,7 +80,10 @@ describe('an agent with several instances of its front ends', () => {
       const before = starts();
       process.kill(instancesOf('catalog-api')[0]!, 'SIGKILL');
       await eventually('the connections of the killed instance end', async () => open.size < CONNECTIONS_MAX);
-      while (await isAdmitted());
+      await eventually('the limit is reached again', async () => {
+        while (open.size < CONNECTIONS_MAX) if (!(await isAdmitted())) return false;
+        return true;
+      });
       await eventually('a new instance', async () => starts() > before);
       for (let count = 0; count < CONNECTIONS_MAX; count++) await isAdmitted();
       expect(open.size).toBeLessThanOrEqual(CONNECTIONS_MAX);

@@ -178,6 +178,18 @@ test('the history tells when a peer was failing', async () => {
   await eventually('the recovery', () => told('failing → active'));
 });
 
+test('a token has the WAN address of a server that has one', async () => {
+  const identity = async () => ({ authorities: [], serverName: '' });
+  const harness = await startHarness({ datacenter: 'dc1', peering: { isEnabled: true, grpcPort: 8503, identity } });
+  const ask = asking(harness);
+  const [Address, port] = jsonOf<string[]>(await ask('GET /v1/status/peers'))[0].split(':');
+  const Service = { Service: 'consul', Port: Number(port) };
+  await ask('PUT /v1/catalog/register', { Node: 'server', Address, TaggedAddresses: { wan: '2001:db8::7' }, Service });
+  const { PeeringToken } = jsonOf<{ PeeringToken: string }>(await ask('POST /v1/peering/token', { PeerName: 'west' }));
+  expect(JSON.parse(Buffer.from(PeeringToken, 'base64').toString()).ServerAddresses).toEqual(['[2001:db8::7]:8503']);
+  await harness.stop();
+});
+
 test('a token has the addresses of the mesh gateways, if peers have to use them', async () => {
   const identity = async () => ({ authorities: [], serverName: 'server.dc1.consul' });
   const harness = await startHarness({ datacenter: 'dc1', peering: { isEnabled: true, grpcPort: 8503, identity } });

@@ -42,7 +42,7 @@ export interface HealthRunnerOptions {
   readonly tokens?: Partial<AgentTokenSecrets>;
   /** On a server: runs its share of the checks of instances without an agent. @default false */
   readonly runsLeasedChecks?: boolean;
-  /** As in DOCKER_HOST. @default unix:///var/run/docker.sock */
+  /** Where the Docker engine listens. @default `DOCKER_HOST`, or else unix:///var/run/docker.sock */
   readonly dockerHost?: string;
 }
 
@@ -94,7 +94,8 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
 
 export function settingsOf(options: HealthRunnerOptions): HealthRunnerSettings {
   const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-  return { ...DEFAULTS, ...given, node: { ...options.node, meta: nodeMetaOf(options.node.meta) } };
+  const dockerHost = process.env.DOCKER_HOST || DEFAULTS.dockerHost;
+  return { ...DEFAULTS, dockerHost, ...given, node: { ...options.node, meta: nodeMetaOf(options.node.meta) } };
 }
 
 /** Like Consul's agents, with the network segment (there is one) and the version. */

@@ -135,7 +135,7 @@ async function bundle(folder) {
     ...AS_FUNCTION,
     entryPoints: command,
     outdir: folder,
-    plugins: [sharedPackages, ownFile, commandFile],
+    plugins: [sharedPackages, ownFile, commandFile, koffi],
   });
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });
@@ -184,7 +184,7 @@ function copyFiles(folder) {
 
 /** koffi is optional. It looks for its binaries, which are packages of their own, in `build`. */
 function copyKoffi(folder) {
-  const link = join(packages, 'launcher/node_modules/koffi');
+  const link = join(packages, 'platform/node_modules/koffi');
   if (!existsSync(link)) return;
   const from = realpathSync(link);
   const target = join(folder, 'native/koffi');

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { startChild, type StartedChild } from '@tribune/platform/child';
 
 export interface ChildOptions {
   /** Whether the words are one script for `$SHELL -c`. */
@@ -17,16 +17,13 @@ export type ChildEnd =
 /** A child process that shares the output streams of this one. */
 export class Child {
   readonly ended: Promise<ChildEnd>;
-  private readonly process: ChildProcess;
+  private readonly process: StartedChild;
 
   constructor(words: readonly string[], { shell, env, input }: ChildOptions) {
-    const [command = '', ...args] = shell ? [env['SHELL'] || '/bin/sh', '-c', words.join(' ')] : words;
-    const stdin = input === undefined ? 'ignore' : input === 'inherit' ? 'inherit' : 'pipe';
-    this.process = spawn(command, args, { env: env as NodeJS.ProcessEnv, stdio: [stdin, 'inherit', 'inherit'] });
-    this.ended = endOf(this.process, command);
-    // A child may close its input without reading it.
-    this.process.stdin?.on('error', () => {});
-    this.process.stdin?.end(input);
+    const argv = shell ? [env['SHELL'] || '/bin/sh', '-c', words.join(' ')] : words;
+    const stdin = input === undefined || input === 'inherit' ? input : { text: input };
+    this.process = startChild(argv, { env, input: stdin, inheritsOutput: true });
+    this.ended = endOf(this.process);
   }
 
   get pid(): number | undefined {
@@ -38,17 +35,12 @@ export class Child {
   }
 }
 
-function endOf(child: ChildProcess, command: string): Promise<ChildEnd> {
-  return new Promise((resolve) => {
-    child.once('error', (error: NodeJS.ErrnoException) =>
-      resolve({ kind: 'notStarted', failure: reason(error, command) }),
-    );
-    child.once('exit', (code, signal) => {
-      if (code === 0) resolve({ kind: 'succeeded' });
-      else if (signal !== null) resolve({ kind: 'failed', failure: `signal: ${SIGNALS[signal] ?? signal}` });
-      else resolve({ kind: 'failed', failure: `exit status ${code}` });
-    });
-  });
+async function endOf(child: StartedChild): Promise<ChildEnd> {
+  const end = await child.ended;
+  if (end.kind === 'notStarted') return end;
+  const { code, signal } = end;
+  if (code === 0) return { kind: 'succeeded' };
+  return { kind: 'failed', failure: signal === null ? `exit status ${code}` : `signal: ${SIGNALS[signal] ?? signal}` };
 }
 
 const SIGNALS: Readonly<Record<string, string>> = {
@@ -57,10 +49,3 @@ const SIGNALS: Readonly<Record<string, string>> = {
   SIGINT: 'interrupt',
   SIGHUP: 'hangup',
 };
-
-function reason(error: NodeJS.ErrnoException, command: string): string {
-  if (error.code !== 'ENOENT') return error.message;
-  return command.includes('/')
-    ? `fork/exec ${command}: no such file or directory`
-    : `exec: ${JSON.stringify(command)}: executable file not found in $PATH`;
-}

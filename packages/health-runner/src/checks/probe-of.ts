@@ -73,9 +73,10 @@ export function probeOf(check: CheckDefinition, limits: ProbeLimits): Probe | un
       const { dockerHost } = limits;
       return dockerProbe({
         container: check.dockerContainerId,
-        args: dockerArgs(check),
+        // As in Consul, `shell` has no effect on `args`.
+        args: check.args,
         dockerHost,
-        timeoutMs,
+        timeoutMs: timeoutMsOf(check.timeoutNs, SCRIPT_TIMEOUT_MS),
         outputBytesMax,
       });
     }
@@ -85,7 +86,3 @@ export function probeOf(check: CheckDefinition, limits: ProbeLimits): Probe | un
       return undefined;
   }
 }
-
-/** `shell` combines the arguments to one command line. */
-const dockerArgs = ({ shell, args }: CheckDefinition): readonly string[] =>
-  shell === '' ? args : [shell, '-c', args.join(' ')];

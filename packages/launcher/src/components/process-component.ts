@@ -57,8 +57,8 @@ export class ProcessComponent implements Component {
       ...(env ? { env: env() } : {}),
     });
     this.child = child;
-    // Nothing is written to the pipe. It closes when the agent ends (`end-with-parent.cjs`).
-    child.stdin!.on('error', () => undefined);
+    // Nothing is written to the pipe. It closes when the agent ends (`end-with-parent.cjs`). It is missing if the start has failed.
+    child.stdin?.on('error', () => undefined);
     let hasStarted = false;
     const exited = new Promise<Error>((resolve) => {
       child.once('error', resolve);

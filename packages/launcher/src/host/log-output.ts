@@ -14,9 +14,10 @@ export const logTo = ({ level, json }: AgentConfig['log'], destination: NodeJS.W
 
 /** Standard output and, if configured, `log_file` and syslog. */
 export function logDestination(log: AgentConfig['log'], stdout: NodeJS.WritableStream): NodeJS.WritableStream {
+  const failed = (message: string) => (error: Error) => logTo(log, stdout).error(message, { reason: error.message });
   const copies: LogCopy[] = [
-    ...(log.file === '' ? [] : [logFile(log)]),
-    ...(log.syslogFacility === undefined ? [] : [new Syslog(log.syslogFacility)]),
+    ...(log.file === '' ? [] : [logFile(log, failed('log_file cannot be written'))]),
+    ...(log.syslogFacility === undefined ? [] : [new Syslog(log.syslogFacility, failed('syslog cannot be written'))]),
   ];
   return copies.length === 0 ? stdout : new Tee(stdout, copies);
 }
@@ -41,5 +42,8 @@ class Tee extends Writable {
 }
 
 /** `log_file`. A full disk must not end the agent: standard output still gets the log. */
-const logFile = (log: AgentConfig['log']): LogCopy =>
-  new RotatingFile({ ...log, path: log.file.endsWith('/') ? join(log.file, 'consul.log') : log.file, mode: 0o640 });
+const logFile = (log: AgentConfig['log'], failed: (error: Error) => void): LogCopy =>
+  new RotatingFile(
+    { ...log, path: log.file.endsWith('/') ? join(log.file, 'consul.log') : log.file, mode: 0o640 },
+    failed,
+  );

@@ -2,17 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RecordingLogger } from '@tribune/testkit';
-import type * as KoffiModule from 'koffi' with { 'resolution-mode': 'import' };
 import { notifySystemd } from './systemd';
-
-const koffi = require('koffi') as typeof KoffiModule;
+import { libc as systemLibc } from '@tribune/platform';
 
 const folder = mkdtempSync(join(tmpdir(), 'systemd-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Listens as systemd does; the function gives the next message, which must have been sent already. */
 function listen(path: string): () => string {
-  const libc = koffi.load(null);
+  const libc = systemLibc();
   const address = Buffer.concat([Buffer.from([1, 0]), Buffer.from(path.replace(/^@/, '\0'))]);
   const socket = libc.func('int socket(int, int, int)')(1, 2, 0);
   expect(libc.func('int bind(int, const void *, uint32_t)')(socket, address, address.length)).toBe(0);

@@ -1,4 +1,5 @@
-import type * as KoffiModule from 'koffi' with { 'resolution-mode': 'import' };
+import { getSystemErrorName } from 'node:util';
+import { libc, type Libc } from '@tribune/platform';
 
 // From sys/socket.h of Linux.
 const AF_UNIX = 1;
@@ -10,21 +11,23 @@ const MSG_DONTWAIT = 0x40;
 export class UnixDatagram {
   private readonly descriptor: number;
   private readonly address: Buffer;
-  private readonly sendto: KoffiModule.KoffiFunc<(...args: any[]) => any>;
-  private readonly libc: ReturnType<typeof KoffiModule.load>;
-  private readonly koffi = require('koffi') as typeof KoffiModule;
+  private readonly libc: Libc;
 
   constructor(private readonly path: string) {
-    this.libc = this.koffi.load(null);
-    this.sendto = this.libc.func('long sendto(int, const void *, size_t, int, const void *, uint32_t)');
+    const loaded = libc();
+    if (!loaded) throw new Error('Unix datagram sockets need Linux and the optional package koffi');
+    this.libc = loaded;
     this.address = socketAddress(path);
-    this.descriptor = this.libc.func('int socket(int, int, int)')(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0) as number;
+    this.descriptor = loaded.func('int socket(int, int, int)')(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
   }
 
+  /** Throws an error with the system's `code`. */
   send(message: Buffer): void {
     const { descriptor, address } = this;
-    const sent = this.sendto(descriptor, message, message.length, MSG_DONTWAIT, address, address.length) as number;
-    if (sent !== message.length) throw new Error(`cannot send to ${this.path} (errno ${this.koffi.errno()})`);
+    const sendto = this.libc.func('long sendto(int, const void *, size_t, int, const void *, uint32_t)');
+    if (sendto(descriptor, message, message.length, MSG_DONTWAIT, address, address.length) === message.length) return;
+    const code = getSystemErrorName(-this.libc.errno());
+    throw Object.assign(new Error(`cannot send to ${this.path}: ${code}`), { code });
   }
 
   close(): void {

@@ -79,7 +79,7 @@ export class PieceProcess implements Component {
         started: () => resolve(undefined),
         failed: (why: string) => void (reason = new Error(withoutName(why, this.piece))),
       } satisfies AgentCalls;
-      const channel = new ProcessChannel<PieceCalls>((message, done) => child.send(message, done), calls);
+      const channel = new ProcessChannel<PieceCalls>((message, done) => child.send?.(message, done), calls);
       child.on('message', (message: object) => void channel.take(message));
       this.channel = channel;
     });
@@ -118,7 +118,7 @@ export class PieceProcess implements Component {
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the pieces in order.
     const child =
       copy.count > 1 ? forkWorker(PROGRAM, [piece], options) : fork(PROGRAM, [piece], { ...options, detached: true });
-    if (log) createInterface(child.stdout!).on('line', (line) => void log.write(`${line}\n`));
+    if (log && child.stdout) createInterface(child.stdout).on('line', (line) => void log.write(`${line}\n`));
     return child;
   }
 }
@@ -137,7 +137,8 @@ interface WorkerOptions {
 function forkWorker(exec: string, args: string[], { env, ...options }: WorkerOptions): ChildProcess {
   const cluster = require('node:cluster') as Cluster;
   cluster.setupPrimary({ ...options, exec, args, silent: false });
-  return cluster.fork(env).process;
+  // The worker repeats the errors of its process, which the caller follows.
+  return cluster.fork(env).on('error', () => undefined).process;
 }
 
 /** Limits of memory, and what helps to read stack traces. */

@@ -1,9 +1,8 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '@tribune/platform';
+import { startChild } from '@tribune/platform/child';
 import { JobOutput } from './job-output';
 
 /** What to run: one of a shell command, a program with arguments, and the text of a script. */
@@ -46,7 +45,7 @@ export interface JobRun {
 }
 
 /**
- * Runs the job and uploads its output as it comes. Resolves with the exit code, -1 after a signal. Rejects when the output
+ * Runs the job and uploads its output as it comes. Resolves with the exit code, -1 after a signal, and 255 if it cannot be started. Rejects when the output
  * cannot be uploaded: the caller is gone. The process then runs on by itself, as with Consul.
  */
 export async function runJob(spec: JobSpec, run: JobRun): Promise<number> {
@@ -62,10 +61,8 @@ export async function runJob(spec: JobSpec, run: JobRun): Promise<number> {
 }
 
 async function runCommand(command: string, { args, heartbeatMs }: JobSpec, run: JobRun): Promise<number> {
-  const [program = '', ...rest] = args.length > 0 ? args : [process.env['SHELL'] || '/bin/sh', '-c', command];
-  const child = spawn(program, rest, { stdio: ['ignore', 'pipe', 'pipe'] });
-  const exit = exitCodeOf(child);
-  const output = new JobOutput([child.stdout, child.stderr], run.clock);
+  const child = startChild(args.length > 0 ? args : [process.env['SHELL'] || '/bin/sh', '-c', command]);
+  const output = new JobOutput([child.output], run.clock);
   try {
     for (let number = 0; ; number++) {
       const chunk = await output.next(heartbeatMs);
@@ -75,15 +72,6 @@ async function runCommand(command: string, { args, heartbeatMs }: JobSpec, run: 
   } finally {
     output.discard();
   }
-  return exit;
-}
-
-/** A program that cannot be started has exit code 255. */
-async function exitCodeOf(child: ChildProcess): Promise<number> {
-  try {
-    const [code] = (await once(child, 'exit')) as [number | null];
-    return code ?? -1;
-  } catch {
-    return 255;
-  }
+  const end = await child.ended;
+  return end.kind === 'notStarted' ? 255 : (end.code ?? -1);
 }

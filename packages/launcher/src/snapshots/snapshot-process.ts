@@ -4,6 +4,7 @@ import {
   joinHostPort,
   makeFolder,
   messageOf,
+  scratchDirectory,
   type Clock,
   type Logger,
   type Readiness,
@@ -50,7 +51,7 @@ export class SnapshotProcess implements Component {
       {
         ...{ name: this.name, main: COMMAND, folder },
         args: () => ['snapshot', 'agent'],
-        env: () => ({ ...process.env, ...environmentOf(config, parts) }),
+        env: () => ({ ...process.env, TMPDIR: scratchDirectory(folder), ...environmentOf(config, parts) }),
       },
       clock,
     );

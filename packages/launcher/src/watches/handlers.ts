@@ -1,42 +1,47 @@
-import { spawn } from 'node:child_process';
+import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
+import { startChild, type ChildEnd } from '@tribune/platform/child';
 import { sendRequest, throughProxy } from '@tribune/platform/http';
 import type { WatchHandler } from '../config/watch-plan';
 
 /** Bytes of a handler's output that are worth a log line. */
 const OUTPUT_MAX = 4096;
+/** After a handler has ended, the wait for output that its background programs keep open. */
+const LAST_OUTPUT_MS = 100;
 
 /** Runs the handler. Resolves with its output, rejects if it fails. */
 export function callHandler(handler: WatchHandler, index: string, body: string, signal: AbortSignal): Promise<string> {
   return handler.kind === 'script' ? runScript(handler, index, body, signal) : post(handler, index, body, signal);
 }
 
-function runScript(
+async function runScript(
   { command, args }: WatchHandler & { kind: 'script' },
   index: string,
   body: string,
   signal: AbortSignal,
 ): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
-      env: { ...process.env, CONSUL_INDEX: index, TRIBUNE_INDEX: index },
-      stdio: ['pipe', 'pipe', 'pipe'],
-      signal,
-    });
-    let output = '';
-    const keep = (chunk: Buffer): void => {
-      if (output.length < OUTPUT_MAX) output += chunk.toString('utf8', 0, OUTPUT_MAX - output.length);
-    };
-    child.stdout.on('data', keep);
-    child.stderr.on('data', keep);
-    child.once('error', reject);
-    child.once('close', (code) =>
-      code === 0 ? resolve(output) : reject(new Error(`exit code ${code}: ${output.trim()}`)),
-    );
-    // A handler may ignore its input.
-    child.stdin.on('error', () => undefined);
-    child.stdin.end(body);
+  signal.throwIfAborted();
+  const env = { ...process.env, CONSUL_INDEX: index, TRIBUNE_INDEX: index };
+  const child = startChild([command, ...args], { env, input: { text: body } });
+  let output = '';
+  // The output is read to its end, so that a background program can go on writing.
+  child.output.on('data', (chunk: Buffer) => {
+    if (output.length < OUTPUT_MAX) output += chunk.toString('utf8', 0, OUTPUT_MAX - output.length);
   });
+  const closed = new Promise((resolve) => child.output.once('close', resolve));
+  const end = await new Promise<ChildEnd>((resolve, reject) => {
+    const abort = (): void => {
+      child.kill('SIGTERM');
+      reject(signal.reason);
+    };
+    signal.addEventListener('abort', abort, { once: true });
+    void child.ended.then(resolve).finally(() => signal.removeEventListener('abort', abort));
+  });
+  // On a busy machine the timer can be due before the last output is read.
+  await Promise.race([closed, delay(LAST_OUTPUT_MS).then(() => nextTurn())]);
+  if (end.kind === 'notStarted') throw new Error(end.failure);
+  if (end.code !== 0) throw new Error(`exit code ${end.code}: ${output.trim()}`);
+  return output;
 }
 
 function post(

@@ -20,8 +20,9 @@ export class RotatingFile {
   private bytes = 0;
   private openedMs = Date.now();
   private lastArchive = 0n;
+  private isFailing = false;
 
-  /** @param onError for a full disk and the like; the process continues */
+  /** @param onError is called once for each outage, such as a full disk. Its lines are lost, and later ones are written. */
   constructor(
     private readonly options: RotatingFileOptions,
     private readonly onError: (error: Error) => void = () => undefined,
@@ -40,13 +41,37 @@ export class RotatingFile {
     const tooLarge = rotateBytes > 0 && this.bytes >= rotateBytes;
     const tooOld = rotateMs > 0 && Date.now() - this.openedMs >= rotateMs;
     if (tooLarge || tooOld) this.rotate();
+    if (this.isFailing || this.stream.destroyed) return this.retry(text);
     this.bytes += Buffer.byteLength(text);
     this.stream.write(text);
   }
 
   /** Resolves when everything is written. */
   close(): Promise<void> {
-    return new Promise((resolve) => this.stream.end(resolve));
+    return new Promise((resolve) => this.stream.end(() => resolve()));
+  }
+
+  /** A stream is dead after its first error, so the file is opened again. */
+  private retry(text: string): void {
+    try {
+      if (this.stream.destroyed) {
+        this.stream = this.open();
+        // The last line may be cut off.
+        if (this.bytes > 0) this.stream.write('\n');
+      }
+      this.bytes += Buffer.byteLength(text);
+      this.stream.write(text, (error) => {
+        if (!error) this.isFailing = false;
+      });
+    } catch (error) {
+      this.failed(error as Error);
+    }
+  }
+
+  private failed(error: Error): void {
+    const isNew = !this.isFailing;
+    this.isFailing = true;
+    if (isNew) this.onError(error);
   }
 
   private open(): WriteStream {
@@ -54,7 +79,7 @@ export class RotatingFile {
     // Opened at once, so that the file exists when it is renamed.
     const fd = openSync(path, 'a', mode);
     const stream = createWriteStream(path, { fd });
-    stream.on('error', (error) => this.onError(error));
+    stream.on('error', (error) => this.failed(error));
     this.bytes = fstatSync(fd).size;
     return stream;
   }
@@ -63,7 +88,8 @@ export class RotatingFile {
     this.openedMs = Date.now();
     try {
       this.archive();
-    } catch {
+    } catch (error) {
+      this.onError(error as Error);
       // The file keeps growing until the next rotation is due.
       this.bytes = 0;
     }

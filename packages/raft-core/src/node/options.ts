@@ -52,7 +52,7 @@ export interface RaftNodeOptions {
    * Applied entries kept in memory for followers. Default 4 MiB: long-lived objects cost the garbage collector time.
    */
   readonly logCacheBytesMax: number;
-  /** Refuse proposals and transfer leadership when the disk has less free space than this (S5). Default 256 MiB. */
+  /** Refuse proposals and transfer leadership when the disk has less free space than this (S5); a small volume needs only a quarter of its size. Default 256 MiB. */
   readonly freeBytesMin: number;
   /** Leaders answer reads for a limited time without asking a quorum (R8). The same on all servers. Default false. */
   readonly readLeases: boolean;

@@ -133,6 +133,7 @@ export class RaftNode implements Startable {
       {
         clock,
         freeBytes: () => logStore.freeBytes(),
+        diskBytes: logStore.diskBytes?.bind(logStore),
         snapshotBytes: () => this.snapshots.bytes,
         ballast: collaborators.ballast ?? noBallast,
         onNearlyFull: (freeBytes) => this.diskNearlyFull(freeBytes),

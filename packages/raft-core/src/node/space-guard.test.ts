@@ -5,7 +5,7 @@ import { SpaceGuard } from './space-guard';
 const MIB = 1024 * 1024;
 
 /** A disk that other programs fill more and more. */
-function world(free: number) {
+function world(free: number, size = 100_000 * MIB) {
   const clock = new SimClock();
   const told: string[] = [];
   const disk = { free };
@@ -28,6 +28,7 @@ function world(free: number) {
       clock,
       ballast,
       freeBytes: async () => disk.free,
+      diskBytes: async () => size,
       snapshotBytes: () => 10 * MIB,
       onNearlyFull: () => told.push('short'),
       onReleased: (freeBytes) => told.push(`released, ${freeBytes / MIB} MiB free`),
@@ -101,6 +102,16 @@ it('looks less often while much is free, and every second again when it is not',
   expect(guard.availableBytes).toBe(100_000 * MIB);
   await seconds(1);
   disk.free = 100 * MIB;
+  await seconds(1);
+  expect(guard.isNearlyFull).toBe(true);
+  await guard.stop();
+});
+
+it('lets a small volume be written to until a quarter of it is left', async () => {
+  const { disk, guard, seconds } = world(240 * MIB, 240 * MIB);
+  await guard.start();
+  expect([guard.isNearlyFull, guard.requiredBytes]).toEqual([false, 60 * MIB]);
+  disk.free = 59 * MIB;
   await seconds(1);
   expect(guard.isNearlyFull).toBe(true);
   await guard.stop();

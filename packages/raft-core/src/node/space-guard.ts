@@ -4,6 +4,8 @@ import type { Ballast } from '../storage/ballast';
 const CHECK_MS = 1000;
 /** With more to spare than a disk can be written with in that time, checks are rarer. */
 const AMPLE = { checkMs: 5_000, spareBytes: 8 * 2 ** 30 };
+/** A small volume keeps this share free, but no less than the log's buffers need. It fills sooner, so it is checked more often. */
+const SMALL = { share: 1 / 4, freeBytesMin: 32 * 2 ** 20, checkMs: 200 };
 /** While space is short, a leader tries to transfer leadership once in this many checks. */
 const TRANSFER_CHECKS = 10;
 /** Successive checks with enough space before the ballast file is written again, also after the start. */
@@ -15,6 +17,7 @@ export interface SpaceGuardOptions {
 
 export interface SpaceGuardCollaborators {
   readonly freeBytes: () => Promise<number>;
+  readonly diskBytes?: () => Promise<number>;
   readonly snapshotBytes: () => number;
   readonly ballast: Ballast;
   readonly clock: Clock;
@@ -32,6 +35,7 @@ export interface SpaceGuardCollaborators {
 export class SpaceGuard {
   private timer: Timer | undefined;
   private free = Infinity;
+  private smallReserve = Infinity;
   private sufficientChecks = 0;
   private lowChecks = 0;
   private filling: Promise<void> | undefined;
@@ -47,7 +51,10 @@ export class SpaceGuard {
 
   /** Before anything is opened: a full disk must not keep a server from starting. */
   async start(): Promise<void> {
-    await this.collaborators.ballast.open();
+    const { ballast, diskBytes } = this.collaborators;
+    await ballast.open();
+    const size = await diskBytes?.().catch(() => undefined);
+    if (size) this.smallReserve = Math.max(SMALL.freeBytesMin, Math.floor(size * SMALL.share));
     await this.check();
     this.arm();
   }
@@ -64,13 +71,15 @@ export class SpaceGuard {
   }
 
   get requiredBytes(): number {
-    return Math.max(this.options.freeBytesMin, 3 * this.collaborators.snapshotBytes());
+    return Math.max(Math.min(this.options.freeBytesMin, this.smallReserve), 3 * this.collaborators.snapshotBytes());
   }
 
   private arm(): void {
     const { clock, ballast } = this.collaborators;
     const isAmple = this.free > this.requiredBytes + AMPLE.spareBytes && ballast.heldBytes >= ballast.bytes;
-    this.timer = clock.setTimer(untilBeat(clock, isAmple ? AMPLE.checkMs : CHECK_MS), () => {
+    const isSmall = this.smallReserve < this.options.freeBytesMin && !this.isNearlyFull;
+    const checkMs = isSmall ? SMALL.checkMs : CHECK_MS;
+    this.timer = clock.setTimer(untilBeat(clock, isAmple ? AMPLE.checkMs : checkMs), () => {
       void this.check().then(() => this.timer && this.arm());
     });
   }

@@ -115,11 +115,20 @@ export class LevelLogStore implements LogStore {
   }
 
   async freeBytes(): Promise<number> {
+    const { bavail, bsize } = await this.disk();
+    return bavail * bsize;
+  }
+
+  async diskBytes(): Promise<number> {
+    const { blocks, bsize } = await this.disk();
+    return blocks * bsize;
+  }
+
+  private disk(): Promise<StatsFs> {
     const { directory } = this.options;
     // The folder is missing only at the first start.
     const created = async (): Promise<StatsFs> => mkdir(directory, { recursive: true }).then(() => statfs(directory));
-    const { bavail, bsize } = await statfs(directory).catch(created);
-    return bavail * bsize;
+    return statfs(directory).catch(created);
   }
 
   async close(): Promise<void> {

@@ -56,5 +56,7 @@ export interface LogStore {
   compact(index: LogIndex): Promise<void>;
   /** Free disk space in bytes (S5). */
   freeBytes(): Promise<number>;
+  /** The size of the disk in bytes. A store without a disk has none. */
+  diskBytes?(): Promise<number>;
   close(): Promise<void>;
 }

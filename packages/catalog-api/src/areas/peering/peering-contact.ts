@@ -3,11 +3,11 @@ import { mesh } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
-import { joinHostPort } from '@tribune/platform';
+import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { Fence } from '@tribune/replica';
-import type { ReadTables } from '@tribune/state-store';
+import { serviceHealth, type ReadTables } from '@tribune/state-store';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, STATE } from '../../http/tokens';
 
@@ -31,7 +31,8 @@ export class PeeringContact {
       );
     if (gateways && own.serverName !== '') return { addresses: gateways, ...own };
     const { peers } = await this.state.status();
-    const addresses = peers.map((peer) => `${peer.slice(0, peer.lastIndexOf(':'))}:${grpcPort}`);
+    const { value: wan } = await this.fence.read([{ kind: 'catalog' }], false, wanAddressesIn);
+    const addresses = peers.map((peer) => joinHostPort(wan.get(peer) ?? splitHostPort(peer)!.host, grpcPort));
     return { addresses: addresses.sort(), ...own };
   }
 
@@ -44,6 +45,15 @@ export class PeeringContact {
     return value;
   }
 }
+
+/** The `advertise_addr_wan` of each server, by its Raft address. Other clusters may be unable to reach the latter. */
+const wanAddressesIn = (tables: ReadTables): ReadonlyMap<string, string> =>
+  new Map(
+    serviceHealth(tables, 'consul').value.map(({ node, service }) => [
+      joinHostPort(node.address, service.port),
+      node.taggedAddresses?.['wan'] || node.address,
+    ]),
+  );
 
 /** Whether the servers of peered clusters reach each other through mesh gateways. */
 const usesGateways = (tables: ReadTables): boolean =>

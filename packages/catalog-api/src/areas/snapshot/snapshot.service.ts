@@ -18,10 +18,11 @@ import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { decodeDeltas, EncodingError, type View } from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
-import { CLOCK, LOGGER, STATE, VIEW } from '../../http/tokens';
+import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
 import { Spool } from './spool';
 import { readState } from './state-snapshot';
+import type { CatalogApiOptions } from '../../http/options';
 
 /** A snapshot ready to be sent. */
 export interface SavedState {
@@ -48,6 +49,7 @@ export class SnapshotService {
     private readonly fence: Fence,
     private readonly writes: Writes,
     @Inject(CLOCK) private readonly clock: Clock,
+    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(LOGGER) logger: Logger,
   ) {
     this.logger = logger.child('snapshot');
@@ -58,7 +60,7 @@ export class SnapshotService {
     const { state, view, fence, clock } = this;
     const feed = { feed: (until: AbortSignal) => state.feed(until, token) };
     if (!isStale) await fence.pass();
-    const spool = await Spool.create();
+    const spool = await Spool.create(this.options.dataDir);
     try {
       let index = 0;
       const chunks = async function* (): AsyncGenerator<Uint8Array> {
@@ -105,7 +107,7 @@ export class SnapshotService {
     this.restoring = true;
     let spool: Spool | undefined;
     try {
-      spool = await Spool.create();
+      spool = await Spool.create(this.options.dataDir);
       await receive(upload, spool);
       const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, isPartial) : ownRows(spool);
       const meta = await validate(readRows);

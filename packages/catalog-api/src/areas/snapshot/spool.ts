@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { open, unlink, type FileHandle } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { scratchDirectory } from '@tribune/platform';
 
 /** Bytes per read. */
 const READ_BYTES = 64 * 1024;
@@ -16,8 +16,8 @@ export class Spool {
 
   private constructor(private readonly file: FileHandle) {}
 
-  static async create(): Promise<Spool> {
-    const path = join(tmpdir(), `tribune-${randomUUID()}`);
+  static async create(dataDir: string | undefined): Promise<Spool> {
+    const path = join(scratchDirectory(dataDir), `tribune-${randomUUID()}`);
     const file = await open(path, 'wx+', 0o600);
     await unlink(path);
     return new Spool(file);

@@ -4,18 +4,22 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Observation } from '../../core/check-state';
+import { settingsOf } from '../../options';
+import { probeOf } from '../probe-of';
 import { dockerProbe } from './docker-probe';
 
 let folder: string;
 let engine: Server;
 let calls: string[];
 let exitCode: number;
+let stdout: string;
 
 /** The three calls of the Docker Engine API that a check needs. */
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'docker-'));
   calls = [];
   exitCode = 0;
+  stdout = 'out\n';
   engine = createServer((request, response) => {
     let body = '';
     request.on('data', (chunk) => (body += chunk));
@@ -23,7 +27,7 @@ beforeEach(async () => {
       calls.push(`${request.method} ${request.url} ${body}`.trim());
       if (request.url === '/containers/gone/exec') response.writeHead(404).end('{"message":"No such container: gone"}');
       else if (request.url === '/containers/web/exec') response.writeHead(201).end('{"Id":"e1"}');
-      else if (request.url === '/exec/e1/start') response.end(Buffer.concat([frame(1, 'out\n'), frame(2, 'err\n')]));
+      else if (request.url === '/exec/e1/start') response.end(Buffer.concat([frame(1, stdout), frame(2, 'err\n')]));
       else response.end(JSON.stringify({ ExitCode: exitCode }));
     });
   }).listen(join(folder, 'engine.sock'));
@@ -72,4 +76,27 @@ test('a missing container is critical', async () => {
 
 test('an unreachable engine is critical', async () => {
   expect((await run('web', 'unix:///no/such/socket')).status).toBe('critical');
+});
+
+test('the end of a long output is kept', async () => {
+  stdout = `${'x'.repeat(300_000)}the reason\n`;
+  expect((await run('web')).output).toMatch(/^Captured 4096 of 300015 bytes\n\.\.\.\nx+the reason\nerr\n$/);
+});
+
+test('the engine at DOCKER_HOST gets the arguments word for word, also with a shell', async () => {
+  const before = process.env;
+  process.env = { ...before, DOCKER_HOST: `unix://${join(folder, 'engine.sock')}` };
+  const { dockerHost } = settingsOf({ node: { meta: {} } });
+  process.env = before;
+  expect(dockerHost).toContain(folder);
+  const none = { http: '', tcp: '', udp: '', grpc: '', h2ping: '', osService: '' };
+  const check = { ...none, dockerContainerId: 'web', shell: '/bin/sh', args: ['sh', '-c', 'exit 2'] };
+  await probeOf(check, { dockerHost, outputBytesMax: 4096 }).run(new AbortController().signal);
+  expect(calls[0]).toContain('"Cmd":["sh","-c","exit 2"]');
+});
+
+test('a DOCKER_HOST of another kind is named', async () => {
+  expect((await run('web', 'npipe:////./pipe/engine')).output).toContain(
+    'DOCKER_HOST: expected unix:///path or tcp://',
+  );
 });

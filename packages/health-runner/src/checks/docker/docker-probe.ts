@@ -1,5 +1,6 @@
-import { messageOf, withTimeLimit } from '@tribune/platform';
-import { sendRequest } from '@tribune/platform/http';
+import type { IncomingMessage } from 'node:http';
+import { messageOf, readLimited, withTimeLimit } from '@tribune/platform';
+import { sendRequest, type Asked } from '@tribune/platform/http';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
 import { critical, passing, warning, type Probe } from '../probe';
@@ -22,22 +23,26 @@ export function dockerProbe(options: DockerProbeOptions): Probe {
   return {
     async run(signal) {
       const limit = withTimeLimit(signal, options.timeoutMs);
-      const engine = (method: string, path: string, body: unknown): Promise<Answer> =>
-        callEngine(options.dockerHost, { method, path, body, signal: limit, outputBytesMax });
+      const engine = (method: string, path: string, body?: unknown): Promise<IncomingMessage> =>
+        callEngine(options.dockerHost, { method, path, body, signal: limit });
+      let step = 'create';
       try {
         const path = `/containers/${encodeURIComponent(container)}/exec`;
-        const created = await engine('POST', path, { AttachStdout: true, AttachStderr: true, Cmd: args });
-        if (created.status !== 201) return critical(`create exec failed for container ${container}: ${created.text}`);
-        const { Id: id } = JSON.parse(created.text) as { Id: string };
-        const started = await engine('POST', `/exec/${id}/start`, { Detach: false, Tty: false });
-        if (started.status !== 200) return critical(`start exec failed for container ${container}: ${started.text}`);
-        const inspected = await engine('GET', `/exec/${id}/json`, undefined);
-        return observationOf(
-          (JSON.parse(inspected.text) as { ExitCode: number }).ExitCode,
-          removeFrames(started.bytes, outputBytesMax),
+        const created = await textOf(
+          await engine('POST', path, { AttachStdout: true, AttachStderr: true, Cmd: args }),
+          201,
         );
+        const { Id: id } = JSON.parse(created) as { Id: string };
+        step = 'start';
+        const started = await engine('POST', `/exec/${id}/start`, { Detach: false, Tty: false });
+        if (started.statusCode !== 200) await textOf(started, 200);
+        const output = await outputOf(started, outputBytesMax);
+        step = 'inspect';
+        const inspected = await textOf(await engine('GET', `/exec/${id}/json`), 200);
+        return observationOf((JSON.parse(inspected) as { ExitCode: number }).ExitCode, output);
       } catch (thrown) {
-        return critical(`create exec failed for container ${container}: ${messageOf(thrown)}`);
+        const reason = limit.aborted ? 'context deadline exceeded' : messageOf(thrown);
+        return critical(`${step} exec failed for container ${container}: ${reason}`);
       }
     },
   };
@@ -48,56 +53,54 @@ function observationOf(code: number, output: string): Observation {
   return code === 1 ? warning(output) : critical(output);
 }
 
-interface Answer {
-  readonly status: number;
-  readonly text: string;
-  readonly bytes: Buffer;
-}
-
 interface EngineCall {
   readonly method: string;
   readonly path: string;
   readonly body: unknown;
   readonly signal: AbortSignal;
-  readonly outputBytesMax: number;
 }
 
-function callEngine(dockerHost: string, call: EngineCall): Promise<Answer> {
-  const body = call.body === undefined ? '' : JSON.stringify(call.body);
-  const where = dockerHost.startsWith('unix://')
-    ? { socketPath: dockerHost.slice('unix://'.length) }
-    : { host: new URL(dockerHost).hostname, port: new URL(dockerHost).port };
+function callEngine(dockerHost: string, { method, path, body, signal }: EngineCall): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const headers = { 'content-type': 'application/json' };
-    const sent = sendRequest(
-      { ...where, method: call.method, path: call.path, headers, agent: false, signal: call.signal },
-      body,
-      (response) => {
-        const chunks: Buffer[] = [];
-        let length = 0;
-        response.on('data', (chunk: Buffer) => {
-          length += chunk.length;
-          // The engine's own answers are small; the output of a command is truncated.
-          if (length <= 4 * call.outputBytesMax) chunks.push(chunk);
-        });
-        response.on('error', reject);
-        response.on('end', () => {
-          const bytes = Buffer.concat(chunks);
-          resolve({ status: response.statusCode!, text: bytes.toString(), bytes });
-        });
-      },
-    );
-    sent.on('error', reject);
+    const asked = { ...placeOf(dockerHost, path), method, headers, agent: false, signal };
+    sendRequest(asked, body === undefined ? '' : JSON.stringify(body), resolve).on('error', reject);
   });
 }
 
-/** Without a terminal the output is in frames: stream (1 byte), three zeros, length (4 bytes, big endian), data. */
-function removeFrames(bytes: Buffer, bytesMax: number): string {
+function placeOf(dockerHost: string, path: string): Asked {
+  if (dockerHost.startsWith('unix://')) return { socketPath: dockerHost.slice('unix://'.length), path };
+  if (!/^(tcp|http):\/\//.test(dockerHost) || !URL.canParse(dockerHost))
+    throw new Error(`DOCKER_HOST: expected unix:///path or tcp://host:port, got ${JSON.stringify(dockerHost)}`);
+  const { hostname, port, pathname } = new URL(dockerHost);
+  return { host: hostname.replace(/^\[|\]$/g, ''), port, path: pathname.replace(/\/$/, '') + path };
+}
+
+/** The engine's own answers are short. */
+const ANSWER_BYTES_MAX = 1 << 20;
+
+/** Throws the text if the status is another one. */
+async function textOf(response: IncomingMessage, status: number): Promise<string> {
+  const text = (await readLimited(response, ANSWER_BYTES_MAX)).toString();
+  if (response.statusCode !== status) throw new Error(text);
+  return text;
+}
+
+const HEADER_BYTES = 8;
+
+/** Returns the end of the output. It comes in frames: stream (1 byte), three zeros, length (4 bytes, big endian), data. */
+async function outputOf(response: AsyncIterable<Buffer>, bytesMax: number): Promise<string> {
   const tail = new TailBuffer(bytesMax);
-  for (let at = 0; at + 8 <= bytes.length;) {
-    const end = at + 8 + bytes.readUInt32BE(at + 4);
-    tail.write(bytes.subarray(at + 8, Math.min(end, bytes.length)));
-    at = end;
+  let unread: Buffer = Buffer.alloc(0);
+  let dataLeft = 0;
+  for await (const chunk of response) {
+    unread = Buffer.concat([unread, chunk]);
+    while (unread.length >= (dataLeft > 0 ? 1 : HEADER_BYTES)) {
+      const part = unread.subarray(0, dataLeft || HEADER_BYTES);
+      if (dataLeft > 0) tail.write(part);
+      dataLeft = dataLeft > 0 ? dataLeft - part.length : part.readUInt32BE(4);
+      unread = unread.subarray(part.length);
+    }
   }
   return tail.toString();
 }

@@ -1,5 +1,5 @@
-import { spawn, type ChildProcess } from 'node:child_process';
 import { formatGoDuration } from '@tribune/http-api';
+import { startChild } from '@tribune/platform/child';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
 import { critical, passing, warning, type Probe } from '../probe';
@@ -13,37 +13,34 @@ export interface ScriptProbeOptions {
 
 /** Consul's default timeout for scripts. */
 export const SCRIPT_TIMEOUT_MS = 30_000;
+const LAST_OUTPUT_MS = 1_000;
 
 /** Exit code 0 is passing, 1 warning, everything else critical. After the timeout the whole process group is killed. */
 export function scriptProbe({ args, timeoutMs, outputBytesMax }: ScriptProbeOptions): Probe {
   return {
-    run: (signal) =>
-      new Promise((resolve) => {
-        const output = new TailBuffer(outputBytesMax);
-        const [program, ...rest] = args;
-        // `detached` makes the child the leader of a new process group, so that its children can be killed too.
-        const child = spawn(program!, rest, { detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
-        let timedOut = false;
-        const limit = setTimeout(() => {
-          timedOut = true;
-          killGroup(child);
-        }, timeoutMs);
-        const abandon = (): void => killGroup(child);
-        signal.addEventListener('abort', abandon, { once: true });
-        const settle = (observation: Observation): void => {
-          clearTimeout(limit);
-          signal.removeEventListener('abort', abandon);
-          resolve(observation);
-        };
-        child.stdout!.on('data', (chunk: Buffer) => output.write(chunk));
-        child.stderr!.on('data', (chunk: Buffer) => output.write(chunk));
-        child.once('error', (failure: NodeJS.ErrnoException) => settle(critical(startFailureText(program!, failure))));
-        // `close`, not `exit`: a run ends when its pipes are closed, so that two runs never overlap.
-        child.once('close', (code) =>
-          settle(timedOut ? timeoutOf(timeoutMs, output) : observationOf(code, output.toString())),
-        );
-        if (signal.aborted) abandon();
-      }),
+    async run(signal) {
+      const output = new TailBuffer(outputBytesMax);
+      const child = startChild(args, { hasGroup: true });
+      let timedOut = false;
+      const abandon = (): void => {
+        child.kill('SIGKILL');
+        // A program that has left the group must not hold the check for ever.
+        void child.ended.then(() => setTimeout(() => child.output.destroy(), LAST_OUTPUT_MS).unref());
+      };
+      const limit = setTimeout(() => {
+        timedOut = true;
+        abandon();
+      }, timeoutMs);
+      signal.addEventListener('abort', abandon, { once: true });
+      if (signal.aborted) abandon();
+      child.output.on('data', (chunk: Buffer) => output.write(chunk));
+      // A run ends when its output is closed, so that two runs never overlap.
+      const [end] = await Promise.all([child.ended, new Promise((closed) => child.output.once('close', closed))]);
+      clearTimeout(limit);
+      signal.removeEventListener('abort', abandon);
+      if (end.kind === 'notStarted') return critical(end.failure);
+      return timedOut ? timeoutOf(timeoutMs, output) : observationOf(end.code, output.toString());
+    },
   };
 }
 
@@ -55,22 +52,4 @@ function observationOf(code: number | null, output: string): Observation {
 function timeoutOf(timeoutMs: number, output: TailBuffer): Observation {
   const text = `Timed out (${formatGoDuration(timeoutMs * 1e6)}) running check`;
   return critical(output.isEmpty ? text : `${text}\n\n${output}`);
-}
-
-function killGroup(child: ChildProcess): void {
-  if (child.pid === undefined) return;
-  try {
-    process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // It has already ended.
-  }
-}
-
-function startFailureText(program: string, { code, message }: NodeJS.ErrnoException): string {
-  if (code === 'ENOENT') {
-    return program.includes('/')
-      ? `fork/exec ${program}: no such file or directory`
-      : `exec: ${JSON.stringify(program)}: executable file not found in $PATH`;
-  }
-  return code === 'EACCES' ? `fork/exec ${program}: permission denied` : message;
 }
