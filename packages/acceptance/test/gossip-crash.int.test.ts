@@ -11,7 +11,7 @@ const FIRST_MEDIAN_MS = IS_LONG_RUN ? 4_000 : Infinity;
  * Upper bound of the protocol: one round of probes of eight members, one full probe, and the longest suspicion without
  * confirmation.
  */
-const ALL_MS = (IS_LONG_RUN ? 1 : 5) * (8 * 500 + 8 * 500 + 24_000);
+const ALL_MS = (IS_LONG_RUN ? 1 : 5) * (8 * 1_000 + 8 * 1_000 + 24_000);
 const STATUS_FAILED = 4;
 
 /** A row of `/v1/coordinate/nodes`; all in seconds. */

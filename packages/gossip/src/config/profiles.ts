@@ -24,6 +24,7 @@ export const lanDefaults: Profile = {
   suspicionMaxTimeoutMult: 6,
   awarenessMax: 8,
   buddySystem: true,
+  refusedSuspicionShare: 0.4,
   isolationMembersMin: 4,
   extendStalledProbes: true,
   gossipIntervalMs: 200,
@@ -39,13 +40,14 @@ export const lanDefaults: Profile = {
 
 /**
  * A LAN of up to some hundred members that detects crashes in half the time: twice as many probes with the same longest
- * suspicion. It has as few false positives as `lan` (docs/failure-detection.md) and twice as many packets when idle.
+ * suspicion. It has twice as many packets when idle, and marks a member as failed that has paused for three seconds.
  */
 export const briskDefaults: Profile = {
   ...lanDefaults,
   probeIntervalMs: 500,
   probeTimeoutMs: 250,
   suspicionMaxTimeoutMult: 12,
+  refusedSuspicionShare: 0.8,
 };
 
 /** Between datacenters: slower, with fewer false positives. */
@@ -54,6 +56,7 @@ const wanDefaults: Profile = {
   probeIntervalMs: 5000,
   probeTimeoutMs: 3000,
   suspicionMult: 6,
+  refusedSuspicionShare: 0,
   gossipIntervalMs: 500,
   gossipNodes: 4,
   gossipToTheDeadMs: 60_000,

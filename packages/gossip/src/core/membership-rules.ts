@@ -77,6 +77,16 @@ export class MembershipRules {
     this.accept(alive, nowMs);
   }
 
+  /** The host of a suspect has refused a connection. */
+  refused(node: string, incarnation: number): void {
+    const share = this.context.config.refusedSuspicionShare;
+    const suspicion = this.suspicions.get(node);
+    // A later incarnation belongs to a process that has started since.
+    if (!suspicion || share === 0 || this.context.table.get(node)?.incarnation !== incarnation) return;
+    suspicion.shorten(share);
+    this.scheduleExpiry(node, suspicion);
+  }
+
   suspect(suspect: Suspect, nowMs: number): void {
     const { table, config, outbox } = this.context;
     const known = table.get(suspect.node);

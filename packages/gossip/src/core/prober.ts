@@ -213,6 +213,7 @@ export class Prober {
     // Nothing was received from any member: that says nothing about the target.
     if (!connectivity.isSilentSince(probe.sentAtMs, nowMs, this.rules.longestSuspicionMs())) {
       this.rules.suspect({ kind: 'suspect', node, incarnation, from: config.name }, nowMs);
+      if (probe.stream === 'refused') this.rules.refused(node, incarnation);
     }
     this.finishProbe(delta, nowMs);
   }

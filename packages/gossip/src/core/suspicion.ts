@@ -39,6 +39,7 @@ export function suspicionTimeoutMs(terms: SuspicionLimits, confirmations: number
 export class Suspicion {
   private readonly reporters = new Set<string>();
   private agreed = 0;
+  private limitMs = Infinity;
 
   /** The member that suspected first does not count as a confirmation. */
   constructor(
@@ -58,7 +59,12 @@ export class Suspicion {
   }
 
   get deadlineMs(): number {
-    return this.start.atMs + suspicionTimeoutMs(this.terms, this.agreed);
+    return this.start.atMs + Math.min(suspicionTimeoutMs(this.terms, this.agreed), this.limitMs);
+  }
+
+  /** This member knows that the process has ended, so the suspicion lasts only a share of the least time. */
+  shorten(share: number): void {
+    this.limitMs = Math.floor(share * this.terms.leastMs);
   }
 
   /** When the member fails, given the total ms of isolation so far; never later than the longest time. */

@@ -29,6 +29,11 @@ export interface SwimConfig {
   /** Inform a suspect about the suspicion in the ping itself (Lifeguard's buddy system). */
   readonly buddySystem: boolean;
   /**
+   * A member whose host has refused the TCP ping is suspected for only this share of the least suspicion, without waiting for
+   * confirmations: its process has ended. 0 switches it off.
+   */
+  readonly refusedSuspicionShare: number;
+  /**
    * With at least so many others believed alive, a member that receives nothing for two probe intervals treats itself as
    * isolated: its suspicion timers stop, at most for the longest suspicion. 0 switches it off.
    */

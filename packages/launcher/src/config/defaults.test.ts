@@ -124,8 +124,6 @@ const DIFFERENT = [
   'http_config.write_timeout',
   'http_config.idle_timeout',
   'limits.http_max_request_body_size',
-  'gossip_lan.probe_interval',
-  'gossip_lan.probe_timeout',
   'performance.raft_multiplier',
 ];
 /** They depend on other keys. */

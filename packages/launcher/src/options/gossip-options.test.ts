@@ -15,13 +15,13 @@ function lan(hcl: string) {
   return { profile, knobs: { ...PROFILES[profile], ...overrides } };
 }
 
-test('the LAN pool has the profile `brisk` by default', () => {
-  expect(lan('')).toEqual({ profile: 'brisk', knobs: PROFILES.brisk });
+test('the LAN pool has Consul’s profile by default', () => {
+  expect(lan('')).toEqual({ profile: 'lan', knobs: PROFILES.lan });
 });
 
-test('with Consul’s probe settings it has Consul’s profile', () => {
-  const given = 'gossip_lan { probe_interval = "1s" probe_timeout = "500ms" }';
-  expect(lan(given)).toEqual({ profile: 'lan', knobs: PROFILES.lan });
+test('with twice as many probes it has the profile `brisk`', () => {
+  const given = 'gossip_lan { probe_interval = "500ms" probe_timeout = "250ms" }';
+  expect(lan(given)).toEqual({ profile: 'brisk', knobs: PROFILES.brisk });
 });
 
 test('with other probe settings the rest is Consul’s profile', () => {
@@ -36,7 +36,7 @@ test.each([
   ['retransmit_mult = 5', { retransmitMult: 5 }],
   ['probe_timeout = "300ms"', { probeTimeoutMs: 300 }],
 ])('a single setting changes nothing else: %s', (knob, expected) => {
-  expect(lan(`gossip_lan { ${knob} }`).knobs).toEqual({ ...PROFILES.brisk, ...expected });
+  expect(lan(`gossip_lan { ${knob} }`).knobs).toEqual({ ...PROFILES.lan, ...expected });
 });
 
 test('the tags of a server contain its gRPC ports', () => {

@@ -61,6 +61,21 @@ describe('a pool in virtual time', () => {
     expect(dead).toEqual([]);
   });
 
+  it('marks no member as failed that pauses for four seconds', () => {
+    const dead: string[] = [];
+    for (let seed = 1; seed <= 30; seed++) {
+      const pool = new SimPool({ seed });
+      pool.observe = ({ fact }) => fact.kind === 'departed' && dead.push(fact.member.name);
+      pool.addConverged(3 + (seed % 6));
+      pool.run(5_000 + 137 * seed);
+      pool.pause('n1');
+      pool.run(4_000);
+      pool.release('n1');
+      pool.run(10_000);
+    }
+    expect(dead).toEqual([]);
+  });
+
   it('detects a crash among 64 members as fast as memberlist', () => {
     const runs = [1, 2, 3, 4, 5].map((seed) => runDetection(64, {}, seed, 'kill'));
     expect(runs.reduce((sum, { first }) => sum + first, 0) / runs.length).toBeLessThanOrEqual(9_000);
@@ -70,7 +85,7 @@ describe('a pool in virtual time', () => {
   // memberlist 0.2.2 at the same α: 8.6 to 8.8 s.
   it('detects the end of a process faster than memberlist if its machine still runs', () => {
     const runs = [1, 2, 3, 4, 5].map((seed) => runDetection(64, {}, seed, 'crash'));
-    expect(runs.reduce((sum, { first }) => sum + first, 0) / runs.length).toBeLessThan(8_600);
+    expect(runs.reduce((sum, { first }) => sum + first, 0) / runs.length).toBeLessThan(4_500);
   });
 
   it('detects a crash among 8 members within 6 s on all, mostly within 4 s, with the profile brisk', () => {

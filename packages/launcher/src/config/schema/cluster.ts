@@ -68,6 +68,11 @@ export const clusterFields = {
     retention: duration('168h', '1m'),
     max_size: size('1GiB', '16MiB'),
     max_versions: int(50, { min: 1, max: 1_000_000 }),
+    exclude_prefixes: texts({}, (prefix) =>
+      /^$|^\/|\*$/.test(prefix)
+        ? 'must be the beginning of keys, such as "vault/", without a leading slash or a wildcard'
+        : undefined,
+    ),
   }),
 
   encrypt: secret({ flag: 'encrypt', help: 'Provides the gossip encryption key.' }, gossipKey),
@@ -78,8 +83,7 @@ export const clusterFields = {
     help: 'Disables the backing up of the keyring to a file.',
   }),
   disable_coordinates: ignored(bool(false), 'network coordinates cannot be switched off'),
-  // The profile `brisk`: crashes are noticed in half of Consul's time, with no more false verdicts (packages/gossip/docs/failure-detection.md).
-  gossip_lan: gossip({ nodes: 3, interval: '200ms', probeInterval: '500ms', probeTimeout: '250ms', suspicionMult: 4 }),
+  gossip_lan: gossip({ nodes: 3, interval: '200ms', probeInterval: '1s', probeTimeout: '500ms', suspicionMult: 4 }),
   gossip_wan: gossip({ nodes: 3, interval: '500ms', probeInterval: '5s', probeTimeout: '3s', suspicionMult: 6 }),
 
   raft_protocol: ignored(
