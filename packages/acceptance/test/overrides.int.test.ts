@@ -99,8 +99,12 @@ describe('a server decides about the services of a client agent', () => {
     await healthy('file', ['file']);
     await sync();
     await healthy('web', []);
+    // An orchestrator registers what the agent does not list.
+    const listed = async () => Object.keys(await client.http.json<object>('/v1/agent/services'));
+    expect((await listed()).filter((id) => id.startsWith('web'))).toEqual([]);
     for (const one of WEB) await client.http.put('/v1/agent/service/register', one);
     await healthy('web', ['web-1', 'web-2']);
+    await eventually('the agent lists them again', async () => (await listed()).includes('web-2'));
   });
 
   it('removes the node of a running agent until that starts again', async () => {

@@ -31,7 +31,7 @@ export class AgentServicesController {
   @Serves('GET /v1/agent/services')
   async list(call: Call): Promise<Reply> {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(instanceRecord));
-    const { rows, headers } = await visible(call.caller, await this.services.all(), ({ service }) => [
+    const { rows, headers } = await visible(call.caller, await this.services.listed(), ({ service }) => [
       'service',
       service.service,
     ]);

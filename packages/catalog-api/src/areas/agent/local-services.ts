@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { proxyDefaults, serviceDefaults } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { AgentApi, LocalService } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
+import { overrideOf, type View } from '@tribune/state-store';
 import { withProxySettings } from '../config-entry/central-config';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS, VIEW } from '../../http/tokens';
@@ -27,6 +27,17 @@ export class LocalServices {
       const entries = new StoredEntries(this.view.tables);
       return services.map((one) => ({ ...one, service: withProxySettings(one.service, entries) }));
     });
+  }
+
+  /**
+   * The services without those that were removed at a server. An orchestrator such as Nomad registers only what is missing in this
+   * list, and its registration ends the removal.
+   */
+  async listed(): Promise<readonly LocalService[]> {
+    const services = await this.all();
+    const isRemoved = (id: string): boolean =>
+      overrideOf(this.view.tables, this.options.nodeName, id)?.removed === true;
+    return isRemoved('') ? [] : services.filter(({ service }) => !isRemoved(service.id));
   }
 
   /** Keeps the entries current while `read` runs. Without a connection to a server it gets those that are here. */
