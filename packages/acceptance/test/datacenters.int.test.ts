@@ -82,6 +82,14 @@ describe('several datacenters with TLS', () => {
     });
   });
 
+  it('a gossip key reaches the other datacenters, and the answer names one that it has not reached', async () => {
+    const Key = 'HS5lJ+XuTlYKWaeGYyG+/A==';
+    const { status, text } = await servers.get('e')!.http.send('POST', '/v1/operator/keyring', JSON.stringify({ Key }));
+    expect([status, text]).toEqual([500, expect.stringMatching(/^1 error occurred:\n\t\* dc3 \(LAN\) error: /)]);
+    const pools = await servers.get('c')!.http.json<{ Keys: object }[]>('/v1/operator/keyring?local-only=true');
+    expect(pools).toMatchObject([{ Datacenter: 'dc2', Keys: { [Key]: 1 } }]);
+  });
+
   it('a server with the certificate of another datacenter gets no requests, and is logged', async () => {
     expect(await ask('a', '/v1/kv/color?dc=dc3')).toMatchObject({
       status: 500,

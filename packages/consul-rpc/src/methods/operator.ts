@@ -42,7 +42,7 @@ const serverState = (server: { readonly Status: string }): object => ({
 const KEY_OPERATIONS: Readonly<Record<string, Question['method']>> = {
   list: 'GET',
   install: 'POST',
-  'use-primary': 'PUT',
+  use: 'PUT',
   remove: 'DELETE',
 };
 
@@ -97,9 +97,9 @@ const servers: Methods = {
   'Internal.KeyringOperation': read(
     keyringRequest,
     keyringResponses,
-    ({ Operation, Key, RelayFactor, LocalOnly }) => ({
+    ({ Operation, Key, RelayFactor, LocalOnly, Forwarded }) => ({
       ...{ method: KEY_OPERATIONS[Operation], path: ['operator', 'keyring'] },
-      query: { 'relay-factor': RelayFactor, 'local-only': LocalOnly && 'true' },
+      query: { 'relay-factor': RelayFactor, 'local-only': LocalOnly && 'true', forwarded: Forwarded },
       body: Operation === 'list' ? undefined : { Key },
     }),
     (answers) => ({ Responses: answers }),

@@ -41,6 +41,7 @@ import {
 } from '../structures/queries';
 import type { Meta } from '../structures/read-options';
 import type { Asked, Read } from './answer';
+import { keyringCall } from './keyring';
 
 type Json = Readonly<Record<string, unknown>>;
 type Content = string | Buffer | undefined;
@@ -192,6 +193,10 @@ type Inner = 'POST /v1/internal/query' | 'GET /v1/internal/instances/{kind}';
 
 /** What can be asked of a datacenter of Consul. */
 export const reads: Readonly<Partial<Record<OperationName | Inner, Read>>> = {
+  'GET /v1/operator/keyring': keyringCall('list'),
+  'POST /v1/operator/keyring': keyringCall('install'),
+  'PUT /v1/operator/keyring': keyringCall('use'),
+  'DELETE /v1/operator/keyring': keyringCall('remove'),
   'GET /v1/health/service/{service}': health({}),
   'GET /v1/health/connect/{service}': health({ Connect: true }),
   'GET /v1/health/ingress/{service}': health({ Ingress: true }),

@@ -1,5 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
+import { RemoteWrites, type RemoteCatalogs } from '@tribune/federation';
 import { keyringRequest, parseGoBool } from '@tribune/http-api';
+import { messageOf } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { KeyringResponse, MembershipApi } from '@tribune/protocol';
@@ -8,27 +10,34 @@ import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { MEMBERSHIP, OPTIONS } from '../../http/tokens';
+import { MEMBERSHIP, OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
 
 type Change = 'install' | 'use' | 'remove';
 
-/** The gossip keys of every pool that this agent is in. */
+type KeyringRow = Record<string, unknown>;
+
+/** What the pools of one datacenter have answered. */
+interface Pools {
+  readonly rows: readonly KeyringRow[];
+  readonly problems: readonly string[];
+}
+
+/** The gossip keys of the WAN pool and of the LAN pools of all datacenters. */
 @Controller()
 export class KeyringController {
   constructor(
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    @Inject(REMOTE_CATALOGS) private readonly datacenters: Pick<RemoteCatalogs, 'names'>,
+    private readonly remote: RemoteWrites,
   ) {}
 
   @Serves('GET /v1/operator/keyring')
-  async list({ query, caller }: Call): Promise<Reply> {
-    const relayFactor = relayFactorOf(query);
-    const isLocalOnly = localOnlyOf(query) ?? false;
-    await caller.require('keyring', 'read');
-    const all = await this.run('list', '', relayFactor);
-    const responses = isLocalOnly ? all.filter(({ pool }) => pool === 'lan') : all;
-    this.throwFailures(responses);
-    return json(responses.map((response) => keyringRowJson(response, this.options.datacenter)));
+  async list(call: Call): Promise<Reply> {
+    const relayFactor = relayFactorOf(call.query);
+    const isLocalOnly = localOnlyOf(call.query) ?? false;
+    await call.caller.require('keyring', 'read');
+    return json(await this.everywhere(call, Buffer.alloc(0), await this.run('list', '', relayFactor), isLocalOnly));
   }
 
   @Serves('POST /v1/operator/keyring')
@@ -54,7 +63,7 @@ export class KeyringController {
       throw badRequest('Invalid use of local-only: local-only can only be set for list requests');
     }
     await call.caller.require('keyring', 'write');
-    this.throwFailures(await this.run(operation, Key, relayFactor));
+    await this.everywhere(call, body, await this.run(operation, Key, relayFactor), false);
     return empty(200);
   }
 
@@ -65,11 +74,40 @@ export class KeyringController {
     return wanFirst(await this.membership.keyring(operation, key, relayFactor));
   }
 
-  private throwFailures(responses: readonly KeyringResponse[]): void {
-    const problems = keyringProblems(responses, this.options.datacenter);
-    if (problems.length === 0) return;
+  /** Adds the LAN pools of the other datacenters to the responses of this one. Throws if any pool has failed. */
+  private async everywhere(
+    call: Call,
+    body: Buffer,
+    responses: readonly KeyringResponse[],
+    isLocalOnly: boolean,
+  ): Promise<readonly KeyringRow[]> {
+    const { datacenter } = this.options;
+    const staysHere = isLocalOnly || call.query.has('forwarded');
+    const own = staysHere ? responses.filter(({ pool }) => pool === 'lan') : responses;
+    const hasWan = own.some(({ pool }) => pool === 'wan');
+    const others = hasWan ? (await this.datacenters.names()).filter((name) => name !== datacenter) : [];
+    const all: readonly Pools[] = [
+      { rows: own.map((response) => keyringRowJson(response, datacenter)), problems: keyringProblems(own, datacenter) },
+      ...(await Promise.all(others.map((other) => this.poolsOf(other, call, body)))),
+    ];
+    const problems = all.flatMap((pools) => pools.problems);
+    if (problems.length === 0) return all.flatMap(({ rows }) => rows);
     const errors = problems.length === 1 ? '1 error' : `${problems.length} errors`;
     throw serverError(`${errors} occurred:\n${problems.map((problem) => `\t* ${problem}\n`).join('')}\n`);
+  }
+
+  /** Servers of earlier versions also answer for the WAN pool, which has been asked here. */
+  private async poolsOf(datacenter: string, call: Call, body: Buffer): Promise<Pools> {
+    const url = `/v1/operator/keyring?forwarded&relay-factor=${relayFactorOf(call.query)}`;
+    try {
+      const answer = await this.remote.pass(call, datacenter, body, url);
+      const text = answer.body.bytes.toString();
+      if (answer.status !== 200) throw new Error(text.trim());
+      const rows = call.method === 'GET' ? (JSON.parse(text) as readonly KeyringRow[]) : [];
+      return { rows: rows.filter(({ WAN }) => !WAN), problems: [] };
+    } catch (error) {
+      return { rows: [], problems: [`${datacenter} (LAN) error: ${messageOf(error)}`] };
+    }
   }
 }
 
@@ -102,7 +140,7 @@ function localOnlyOf(query: Query): boolean | undefined {
 }
 
 /** `Messages` is present only if a member returned one. */
-function keyringRowJson(response: KeyringResponse, datacenter: string): Record<string, unknown> {
+function keyringRowJson(response: KeyringResponse, datacenter: string): KeyringRow {
   const { pool, segment = '', messages, keys, primaryKeys, numNodes } = response;
   return {
     WAN: pool === 'wan',
