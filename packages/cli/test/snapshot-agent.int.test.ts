@@ -83,7 +83,7 @@ test('a check of the service tells when a snapshot is missing, and that of a sec
   expect(second.terminal.stdout).not.toContain('Obtained');
   for (const one of [terminal, second.terminal]) one.pressCtrlC();
   expect(await Promise.all([ended, second.ended])).toEqual([0, 0]);
-  expect(await checks()).toEqual([]);
+  await until([]);
 });
 
 test('wrong settings are refused by name', async () => {

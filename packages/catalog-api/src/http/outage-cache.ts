@@ -2,7 +2,7 @@ import type { KeptAnswer, OutageCopy } from '@tribune/federation';
 import type { Clock } from '@tribune/platform';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { cacheSeconds } from './answers/read-options';
+import { cacheSeconds } from './cache-control';
 import type { Call } from './call';
 import { chain } from './chain';
 import { acceptsGzip } from './gzip';

@@ -80,7 +80,7 @@ export const bugProfiles: Record<Bug, Profile> = {
   ignoresLeases: { ...withLeases, drift: 0, reset: 0.05, partition: 0.02 },
   appendsWithoutComparing: { ...fiveServers, isolateLeader: 0.4 },
   readsWithoutQuorum: { ...partitioned, servers: 5, clients: 12 },
-  leaseWithoutMargin: { ...withLeases, pause: 0.2, pauseMsMax: 220 },
+  leaseWithoutMargin: { ...withLeases, drift: 0.25 },
   skipsLockDelay: { ...noFaults, seconds: 10, ttlMs: 1000, lockDelayMs: 500 },
   ignoresRenewal: { ...noFaults, seconds: 10, ttlMs: 1000, lockDelayMs: 500 },
   leaseSurvivesTransfer: { ...withLeases, transfer: 0.1 },
@@ -107,6 +107,6 @@ export const bugSeeds: Record<Bug, number> = {
   ignoresLeases: 5,
   appendsWithoutComparing: 9,
   readsWithoutQuorum: 7,
-  leaseWithoutMargin: 3876,
+  leaseWithoutMargin: 100,
   leaseSurvivesTransfer: 2,
 };

@@ -80,12 +80,6 @@ function indexOf(text: string): number {
 
 const CACHE_SECONDS = /^(?:max-age|stale-if-error)=(.*)$/i;
 
-/** The value of a directive of `Cache-Control`; undefined if it is absent or no number. */
-export function cacheSeconds(call: Call, name: 'max-age' | 'stale-if-error'): number | undefined {
-  const seconds = new RegExp(`(?:^|,)\\s*${name}=\\+?(\\d+)`, 'i').exec(call.header('cache-control') ?? '')?.[1];
-  return seconds === undefined ? undefined : Number(seconds);
-}
-
 /** Consul checks this header on all routes, also without a cache. */
 function checkCacheControl(call: Call): void {
   const header = call.header('cache-control');
