@@ -8,6 +8,7 @@ import { MemoryDatabase } from './database/memory-database';
 import { Journal } from './journal';
 import { journalDefaults, type JournalOptions } from './options';
 import type { OtherServer } from './recording/gap-filler';
+import type { Purge } from './retention/purges';
 
 const MINUTE_MS = 60_000;
 
@@ -21,8 +22,10 @@ class World {
   /** Where this journal gets what it has missed. */
   others: readonly OtherServer[] = [];
 
+  purges: readonly Purge[] = [];
+
   constructor(
-    private readonly options: Partial<JournalOptions>,
+    public options: Partial<JournalOptions>,
     private readonly access: LocalAccessControl,
   ) {}
 
@@ -42,6 +45,7 @@ class World {
         logger: silentLogger,
         metrics: new Metrics(),
         others: () => this.others,
+        purges: () => this.purges,
       },
     );
     await this.journal.start();
@@ -327,4 +331,40 @@ test('a journal that is switched off says so', async () => {
   const world = await World.start({ isEnabled: false });
   world.set('k', 'v');
   await expect(world.read()).rejects.toThrow('switched off');
+});
+
+describe('keys without a history', () => {
+  const isOnDisk = async ({ database }: World, text: string): Promise<boolean> => {
+    for await (const step of database.scan({ from: Buffer.alloc(0), to: Buffer.of(0xff) }, 100))
+      if (step.some(([, value]) => value.includes(text))) return true;
+    return false;
+  };
+
+  test('an excluded prefix is not recorded, and what was recorded before is erased', async () => {
+    const world = await World.start();
+    world.set('vault/a', 'old secret');
+    await world.journal.stop();
+    world.options = { excludedPrefixes: ['vault/'] };
+    await world.open();
+    world.set('vaulted', 'kept');
+    const last = world.set('vault/a', 'new secret');
+    expect(await world.values()).toEqual(['vaulted=kept']);
+    expect((await world.read({ subject: { of: 'key', name: 'vault/a' } })).completeAfter).toBe(last);
+    await world.clock.elapse(MINUTE_MS);
+    expect([await isOnDisk(world, 'secret'), await isOnDisk(world, 'kept')]).toEqual([false, true]);
+  });
+
+  test('a purge hides earlier changes at once, erases them soon, and keeps later ones', async () => {
+    const world = await World.start();
+    world.set('db/password', 'leaked');
+    world.set('other', 'kept');
+    const throughRevision = world.set('db/password', 'changed');
+    world.purges = [{ prefix: 'db/', throughRevision }];
+    world.set('db/user', 'later');
+    expect(await world.values()).toEqual(['db/user=later', 'other=kept']);
+    expect((await world.read({ subject: { of: 'keyPrefix', name: 'db/' } })).completeAfter).toBe(throughRevision);
+    expect((await world.read()).completeAfter).toBe(0);
+    await world.clock.elapse(MINUTE_MS);
+    expect([await isOnDisk(world, 'leaked'), await isOnDisk(world, 'later')]).toEqual([false, true]);
+  });
 });

@@ -7,6 +7,7 @@ import { assertJournalOptions, type JournalOptions } from './options';
 import type { AppliedChanges } from './recording/change-queue';
 import { GapFiller, type OtherServer } from './recording/gap-filler';
 import { Recorder } from './recording/recorder';
+import { Purger, type Purge } from './retention/purges';
 import { Retention } from './retention/retention';
 import { VersionLimit } from './retention/versions';
 import { Reader } from './search/reader';
@@ -19,6 +20,8 @@ export interface JournalCollaborators {
   readonly others?: () => readonly OtherServer[];
   /** With which the others are asked. */
   readonly serverToken?: () => string;
+  /** What operators have purged. @default nothing */
+  readonly purges?: () => readonly Purge[];
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -118,11 +121,15 @@ export class Journal implements JournalApi, Startable {
     const versions = new VersionLimit(store, this.options.versionsMax);
     const isCounted = (revision: number): boolean => versions.isCounted(revision);
     const count = versions.count.bind(versions);
+    const { excludedPrefixes = [] } = this.options;
+    const isExcluded = (key: string): boolean => excludedPrefixes.some((prefix) => key.startsWith(prefix));
+    const exclusions = excludedPrefixes.map((prefix) => ({ prefix, throughRevision: Infinity }));
+    const purges = (): readonly Purge[] => [...exclusions, ...(this.collaborators.purges?.() ?? [])];
     return {
       store,
-      recorder: new Recorder(store, { clock, logger, metrics, isCounted, count }),
-      reader: new Reader(store, clock),
-      retention: new Retention(store, this.options, { clock, logger, metrics }),
+      recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
+      reader: new Reader(store, clock, purges),
+      retention: new Retention(store, new Purger(store, purges, logger), this.options, { clock, logger, metrics }),
       filler: new GapFiller(store, { clock, logger, others, token }),
     };
   }

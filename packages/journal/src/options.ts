@@ -8,6 +8,8 @@ export interface JournalOptions {
   readonly bytesMax: number;
   /** Of each key and entry, the newest changes that are kept. */
   readonly versionsMax: number;
+  /** Keys that begin with one of these have no history. @default none */
+  readonly excludedPrefixes?: readonly string[];
 }
 
 export const journalDefaults: JournalOptions = {

@@ -5,7 +5,7 @@
  *   1  nodes, services, checks, keys and sessions
  *   2  entries, overrides, leases, stamps, and more fields of registrations
  *   3  case-insensitive names of configuration entries, feature gates, peering streams, rules for keys, rate limits
- *   4  the level as a number, withdrawn proposals
+ *   4  the level as a number, withdrawn proposals, purges of the history
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */

@@ -5,6 +5,7 @@ import { CERTIFICATE_ROOT, SIGNING_AUTHORITY } from './certificate-authority';
 import { CLUSTER_ID } from './cluster-id';
 import { ANY_CASE, KEY_RULES } from './config-entry';
 import { FEDERATION_STATE } from './federation-state';
+import { HISTORY_PURGE } from './history-purge';
 import { KEY_PROPOSAL, STAGED_KEY, WITHDRAWN_PROPOSAL } from './key-change';
 import { OVERRIDE_KINDS } from './override';
 import { DELETED_PEERING, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH, PEER_STREAMS, PEERING } from './peering';
@@ -95,6 +96,7 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', since: 3 }),
   [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', since: 3 }),
   [WITHDRAWN_PROPOSAL]: internal('clients', { write: 'key', read: 'key', since: 4 }),
+  [HISTORY_PURGE]: internal('clients', { write: 'operator', read: 'operator', history: 'operator', since: 4 }),
   [PREPARED_QUERY]: internal('clients', { write: 'query', history: 'query', limitedAs: 'PreparedQuery' }),
   [OVERRIDE_KINDS]: internal('leader'),
   'protection/': internal('leader'),

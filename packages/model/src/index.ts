@@ -128,6 +128,7 @@ export {
   type KeyWrite,
 } from './key-change';
 export { ANY_CASE, KEY_RULES } from './config-entry';
+export { HISTORY_PURGE } from './history-purge';
 export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
 export { CONFIG_ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
 export { ENTRIES_LEVEL, LEVEL, LEVEL_SETTING, LEVEL_TAGS } from './cluster-level';

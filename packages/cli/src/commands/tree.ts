@@ -87,6 +87,7 @@ const kv: Group = {
       'Ends a change that does not hold for everybody yet',
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvWithdraw,
     ),
+    purge: leaf('Erases the history of keys', () => (require('./kv/purge') as typeof import('./kv/purge')).kvPurge),
     watchers: leaf(
       'Lists the clients that wait for changes of a key',
       () => (require('./kv/watchers') as typeof import('./kv/watchers')).kvWatchers,

@@ -16,6 +16,7 @@ test('offers the subcommands of a group, or those that begin with the last word'
     'history',
     'import',
     'propose',
+    'purge',
     'put',
     'release',
     'replicate',

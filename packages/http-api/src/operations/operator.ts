@@ -211,13 +211,14 @@ const autopilot = operations(COMMON, {
 });
 
 const RELAYS = parameter('relay-factor', 'How many members also relay each response', integer);
-const KEY = { query: [RELAYS], body: json(keyringRequest.schema()) };
+const FORWARDED = parameter('forwarded', 'A server of another datacenter asks, for the LAN pool only', flag);
+const KEY = { query: [RELAYS, FORWARDED], body: json(keyringRequest.schema()) };
 
 const keyring = operations(KEYRING, {
   'GET /v1/operator/keyring': {
-    summary: 'The gossip keys of each pool',
+    summary: 'The gossip keys of each pool of every datacenter',
     needs: ['keyring:read'],
-    query: [RELAYS, parameter('local-only', 'The LAN pool only', boolean)],
+    query: [RELAYS, FORWARDED, parameter('local-only', 'The LAN pool only', boolean)],
     answer: json(
       list(
         object(
@@ -309,6 +310,12 @@ const others = operations(COMMON, {
         ),
       ),
     ),
+  },
+  'DELETE /v1/operator/history/{prefix}': {
+    summary: 'Erases the history of the keys that begin with a prefix, on every server',
+    needs: ['operator:write'],
+    query: ['dc'],
+    answer: json(boolean),
   },
   'GET /v1/operator/limits': {
     answeredBy: 'servers',

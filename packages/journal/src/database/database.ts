@@ -33,6 +33,8 @@ export interface Database {
   freeBytes(): Promise<number>;
   /** Roughly the bytes of a range on disk. What was written just now may be missing. */
   sizeOf(range: Range): Promise<number>;
+  /** Rewrites the files of a range, so that what was removed from it is no longer in them. */
+  compact(range: Range): Promise<void>;
   close(): Promise<void>;
 }
 

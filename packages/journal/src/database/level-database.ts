@@ -3,7 +3,10 @@ import { Level } from 'level';
 import type { Batch, Database, KeyValue, Range } from './database';
 
 /** `level` under Node has more methods than its types, which also cover browsers. */
-type NodeLevel = Level<Buffer, Buffer> & { approximateSize(start: Buffer, end: Buffer): Promise<number> };
+type NodeLevel = Level<Buffer, Buffer> & {
+  approximateSize(start: Buffer, end: Buffer): Promise<number>;
+  compactRange(start: Buffer, end: Buffer): Promise<void>;
+};
 type Chained = ReturnType<Level<Buffer, Buffer>['batch']>;
 
 /** A step of a scan ends above this size. */
@@ -60,6 +63,10 @@ export class LevelDatabase implements Database {
 
   sizeOf({ from, to }: Range): Promise<number> {
     return this.level.approximateSize(from, to);
+  }
+
+  compact({ from, to }: Range): Promise<void> {
+    return this.level.compactRange(from, to);
   }
 
   close(): Promise<void> {

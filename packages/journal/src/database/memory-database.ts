@@ -66,6 +66,8 @@ export class MemoryDatabase implements Database {
     return this.within(range).reduce((sum, name) => sum + name.length + this.values.get(name)!.length, 0);
   }
 
+  async compact(): Promise<void> {}
+
   async close(): Promise<void> {}
 
   private set(name: string, value: Buffer | undefined): Undo {

@@ -15,6 +15,8 @@ export interface RecorderCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: JournalMetrics;
+  /** Whether a key has no history. */
+  readonly isExcluded: (key: string) => boolean;
   /** Whether the versions of what a command has changed are counted afterwards. */
   readonly isCounted: (revision: number) => boolean;
   readonly count: (newest: ReadonlyMap<Entity, Place>) => Promise<void>;
@@ -220,7 +222,7 @@ export class Recorder {
       const delta = deltas.next();
       if (delta.done) return true;
       const change = recordedChange(delta.value);
-      if (!change) continue;
+      if (!change || (change.table === 'kv' && collaborators.isExcluded(change.row.key))) continue;
       const place = { revision, position: open.position++ };
       const entity = writer.add(batch, place, origin, change);
       const hasVersions = change.op === 'put' && change.before && (change.table === 'kv' || change.table === 'entries');

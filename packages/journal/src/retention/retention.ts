@@ -4,6 +4,7 @@ import { blocksIn } from '../format/keys';
 import { EVERYTHING, startOf } from '../format/place';
 import type { JournalMetrics } from '../metrics';
 import type { JournalOptions } from '../options';
+import type { Purger } from './purges';
 import { BLOCKS, firstBlocks, type Store } from '../store/store';
 
 const INTERVAL_MS = 15_000;
@@ -18,6 +19,7 @@ export class Retention {
 
   constructor(
     private readonly store: Store,
+    private readonly purger: Purger,
     private readonly options: Pick<JournalOptions, 'retentionMs' | 'bytesMax'>,
     private readonly ports: { readonly clock: Clock; readonly logger: Logger; readonly metrics: JournalMetrics },
   ) {}
@@ -38,6 +40,7 @@ export class Retention {
 
   /** Removes all that is due. */
   async apply(): Promise<void> {
+    await this.purger.apply();
     // The Raft log needs the disk more than the history does.
     const bytesMax = Math.min(this.options.bytesMax, (await this.store.database.freeBytes()) / FREE_PER_BYTE);
     while (!this.isStopped && (await this.removeOldest(bytesMax)));

@@ -78,12 +78,7 @@ export class VersionLimit {
     const range = recordsOf(entity, { from: this.startOf(entity), to: end });
     for await (const step of this.store.database.scan(range, STEP)) {
       const records = step.filter(([key]) => isIn(key, range));
-      await this.store.write((batch, { bytes }) => {
-        for (const [key] of records) batch.remove(key);
-        if (!entity.startsWith('k')) for (const record of records) batch.remove(keyByKind(record));
-        const freed = records.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
-        return { bytes: Math.max(0, bytes - freed) };
-      });
+      await this.store.removeRecords(records, entity.startsWith('k') ? [] : records.map(keyByKind));
     }
     if (this.starts.size >= STARTS_MAX) this.starts.clear();
     this.starts.set(entity, end);

@@ -9,6 +9,7 @@ import { blocksIn, changesOfKind, changesOfService, entityNamed } from '../forma
 import { EVERYTHING, startOf, type Place } from '../format/place';
 import { readRecord } from '../format/record';
 import { readStamp } from '../format/stamp';
+import { purgedThrough, type Purge } from '../retention/purges';
 import { completeAfter } from '../store/state';
 import type { Store } from '../store/store';
 import { cursorAt, directionOf, greatest, least } from './query';
@@ -27,29 +28,39 @@ export class Reader {
   constructor(
     private readonly store: Store,
     private readonly clock: Clock,
+    private readonly purges: () => readonly Purge[],
   ) {}
 
   async read(query: JournalQuery, authorizer: Authorizer, signal?: AbortSignal): Promise<JournalPage> {
     const direction = await this.withinTimes(query, directionOf(query));
     const deadlineMs = this.clock.monotonicMs() + SEARCH_MS;
     const accepts = filterOf(query);
+    const purges = this.purges();
     const entries: JournalEntry[] = [];
+    const page = (next?: Place): Promise<JournalPage> => this.page(entries, this.beginningOf(query, purges), next);
     let bytes = 0;
     for await (const { found, through } of await this.steps(query, direction)) {
       signal?.throwIfAborted();
       for (const each of found) {
-        const entry = entryOf(each, authorizer);
+        const entry = isPurged(each, purges) ? undefined : entryOf(each, authorizer);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
-        if (entries.push(entry) === query.limit || bytes >= PAGE_BYTES) return this.page(entries, each.place);
+        if (entries.push(entry) === query.limit || bytes >= PAGE_BYTES) return page(each.place);
       }
-      if (this.clock.monotonicMs() > deadlineMs) return this.page(entries, through);
+      if (this.clock.monotonicMs() > deadlineMs) return page(through);
     }
-    return this.page(entries);
+    return page();
   }
 
-  private async page(entries: readonly JournalEntry[], next?: Place): Promise<JournalPage> {
-    const revision = completeAfter(this.store.state);
+  /** The revision after which no change of the subject is missing. */
+  private beginningOf({ subject, throughRevision }: JournalQuery, purges: readonly Purge[]): number {
+    const { state } = this.store;
+    const isOfKeys = subject?.of === 'key' || subject?.of === 'keyPrefix';
+    const purged = isOfKeys ? purgedThrough(purges, subject.name) : 0;
+    return Math.max(completeAfter(state), purged === Infinity ? (throughRevision ?? state.through) : purged);
+  }
+
+  private async page(entries: readonly JournalEntry[], revision: number, next?: Place): Promise<JournalPage> {
     const completeAfterMs = revision === 0 ? 0 : await this.timeAfter(revision);
     return { entries, ...(next && { next: cursorAt(next) }), completeAfter: revision, completeAfterMs };
   }
@@ -90,6 +101,9 @@ export class Reader {
     return changesListed(database, direction, { line: wanted, author: isAuthor(author) });
   }
 }
+
+const isPurged = ({ entity, place }: Found, purges: readonly Purge[]): boolean =>
+  purges.length > 0 && entity.startsWith('k') && place.revision <= purgedThrough(purges, entity.slice(1));
 
 const isAuthor = (wanted = ''): ((text: string) => boolean) => {
   const part = wanted.toLowerCase();

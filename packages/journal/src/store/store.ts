@@ -81,6 +81,15 @@ export class Store {
     });
   }
 
+  /** Removes records, and the other keys that lead to them. The blocks that list them stay. */
+  removeRecords(records: readonly KeyValue[], otherKeys: readonly Buffer[] = []): Promise<void> {
+    return this.write((batch, { bytes }) => {
+      for (const key of [...records.map(([own]) => own), ...otherKeys]) batch.remove(key);
+      const freed = records.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
+      return { bytes: Math.max(0, bytes - freed) };
+    });
+  }
+
   async close(): Promise<void> {
     await this.writing;
     await this.database.close();

@@ -548,6 +548,7 @@ test('the journal has safe defaults, and sizes with a unit', () => {
     retentionMs: 7 * 86_400_000,
     bytesMax: 1024 ** 3,
     versionsMax: 50,
+    excludedPrefixes: [],
   });
   const given = 'journal { enabled = false, retention = "24h", max_size = "512MiB", max_versions = 5 }';
   expect(loadHcl(given).journal).toEqual({
@@ -555,6 +556,7 @@ test('the journal has safe defaults, and sizes with a unit', () => {
     retentionMs: 86_400_000,
     bytesMax: 512 * 1024 ** 2,
     versionsMax: 5,
+    excludedPrefixes: [],
   });
 });
 
@@ -562,6 +564,7 @@ test.each([
   ['retention = "soon"', 'journal.retention: expected a duration such as "10s" or "1m30s", got "soon"'],
   ['max_size = "1 gigabyte"', 'journal.max_size: expected a size such as "512MiB", got "1 gigabyte"'],
   ['max_size = 5', 'journal.max_size: must be at least 16MiB, got 5'],
+  ['exclude_prefixes = ["/vault/"]', 'journal.exclude_prefixes: must be the beginning of keys'],
   ['max_versions = 0', 'journal.max_versions: must be at least 1, got 0'],
 ])('journal { %s } is refused by name', (given, problem) => {
   expect(problemsOfHcl(`journal { ${given} }`)).toEqual([expect.stringContaining(problem)]);

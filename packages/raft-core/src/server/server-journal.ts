@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { serverSecret, type LocalAccessControl } from '@tribune/acl';
 import { Journal, journalDefaults, LevelDatabase, type OtherServer } from '@tribune/journal';
+import { HISTORY_PURGE } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
 import { connectJournal, connectState, unavailable } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
@@ -27,6 +28,8 @@ export function serverJournal({ options, collaborators, access, view, dataDir, o
     ...{ clock, metrics, access, logger: logger.child('journal') },
     open: (isDamaged) => LevelDatabase.open(join(dataDir(), 'journal'), isDamaged),
     others: () => others().map((address) => otherServer(address, collaborators)),
+    purges: () =>
+      view.tables.entries.ofKind(HISTORY_PURGE).map((row) => ({ prefix: row.name, throughRevision: row.modifyIndex })),
     serverToken: () => serverSecret(view.tables) ?? '',
   });
 }

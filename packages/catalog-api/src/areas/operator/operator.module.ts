@@ -2,6 +2,7 @@ import type { ModuleMetadata } from '@nestjs/common';
 import { FeatureGates } from './feature-gates';
 import { FeaturesController } from './features.controller';
 import { GossipLogController } from './gossip-log.controller';
+import { HistoryPurgeController } from './history-purge.controller';
 import { KeyringController } from './keyring.controller';
 import { LimitsController } from './limits.controller';
 import { OperatorController } from './operator.controller';
@@ -17,6 +18,7 @@ export const operatorArea: ModuleMetadata = {
     FeaturesController,
     KeyringController,
     GossipLogController,
+    HistoryPurgeController,
     LimitsController,
     RpcMethodsController,
     SegmentController,

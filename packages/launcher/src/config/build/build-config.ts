@@ -246,6 +246,7 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
       retentionMs: given.journal.retention,
       bytesMax: given.journal.max_size,
       versionsMax: given.journal.max_versions,
+      excludedPrefixes: given.journal.exclude_prefixes,
     },
     autopilot: {
       cleanupDeadServers: given.autopilot.cleanup_dead_servers,
