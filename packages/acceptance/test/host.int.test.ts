@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { copyFileSync, readFileSync } from 'node:fs';
-import { createSecureServer } from 'node:http2';
+import { connect as connectHttp2, createSecureServer } from 'node:http2';
 import { connect } from 'node:tls';
 import { TestAuthority } from '@tribune/platform/testing';
 import { eventually, freePort } from '@tribune/testkit';
@@ -55,6 +55,18 @@ describe('an agent on a host with a certificate authority of its company', () =>
     } finally {
       service.close();
     }
+  });
+
+  it('serves HTTP/2 on its HTTPS port: more blocking queries than it allows connections', async () => {
+    const session = connectHttp2(`https://127.0.0.1:${https}`, { rejectUnauthorized: false });
+    const ask = async (path) => JSON.parse((await session.request({ ':path': path }).toArray()).join(''));
+    await agent.http.send('PUT', '/v1/kv/color', 'red');
+    const [{ ModifyIndex }] = await ask('/v1/kv/color');
+    const waiting = Array.from({ length: 240 }, () => ask(`/v1/kv/color?index=${ModifyIndex}`));
+    await ask('/v1/status/leader');
+    await agent.http.send('PUT', '/v1/kv/color', 'blue');
+    expect(new Set((await Promise.all(waiting)).map(([{ Value }]) => atob(Value)))).toEqual(new Set(['blue']));
+    session.close();
   });
 
   it('serves a certificate that is renewed in place, with auto_reload_config', async () => {

@@ -37,8 +37,30 @@ test.each<[string, string]>([
   ['{{ GetAllInterfaces | include "rfc" "1" | attr "name" }}', 'unsupported RFC "1"'],
   ['{{ GetAllInterfaces | sort "nope" | attr "name" }}', 'unknown sort type "nope"'],
   ['{{ GetAllInterfaces | math "address" "5" | attr "name" }}', 'expected a number with a sign, got "5"'],
-  ['{{ range GetAllInterfaces }}x{{ end }}', '"range" is not supported in address templates'],
+  ['{{ define "x" }}x{{ end }}', '"define" is not supported in address templates'],
+  ['{{ range GetAllInterfaces }}x', '{{range}} has no {{end}}'],
+  ['x{{ end }}', 'unexpected {{end}} in template'],
+  ['{{ with GetPrivateIP }}{{ $a := . }}{{ end }}{{ $a }}', 'undefined variable "$a"'],
+  ['{{ range . }}{{ .MTU }}{{ end }}', 'the field .MTU is not supported'],
+  ['{{ printf "%x" 1 }}', 'printf %x is not supported'],
+  [`${'{{ range $ }}'.repeat(7)}${'{{ end }}'.repeat(7)}`, 'more than 100000 rounds'],
 ])('%s is an error', (template, message) => expect(() => expand(template)).toThrow(message));
+
+const ETH0 = 'GetAllInterfaces | include "name" "eth0"';
+const NONE = 'GetAllInterfaces | include "name" "none"';
+
+test.each([
+  [`{{ or (${NONE}) (${ETH0}) | attr "address" }}`, '10.1.2.3'],
+  [`{{ or (GetInterfaceIP "eth0") (index (${NONE}) 0) }}`, '10.1.2.3'],
+  [`{{ with ${NONE} }}{{ attr "address" . }}{{ else }}127.0.0.1{{ end }}`, '127.0.0.1'],
+  [`{{ with $x := ${ETH0} }}{{ attr "address" . }}/{{ len $x }}{{ end }}`, '10.1.2.3/2'],
+  [`{{ range $one := ${ETH0} }}{{ attr "address" $one }} {{ end }}`, '10.1.2.3 10.9.0.7 '],
+  [`{{ range $i, $one := ${ETH0} -}} {{ if gt $i 0 }},{{ end }}{{ .Name }} {{- end }}`, 'eth0,eth0'],
+  [`{{ $n := len (${NONE}) }}{{ if eq $n 1 2 }}a{{ else if not $n }}b{{ else }}c{{ end }}`, 'b'],
+  [`{{ $a := "" }}{{ range ${ETH0} }}{{ $a = attr "address" . }}{{ end }}{{ $a }}`, '10.9.0.7'],
+  [`{{ ${ETH0} | attr "address" | printf "%s:8301" }}`, '10.1.2.3:8301'],
+  [`{{ print (index (${ETH0}) 1 | attr "address") ":" 1 2 }}`, '10.9.0.7:1 2'],
+])('%s is %j', (template, answer) => expect(expand(template)).toBe(answer));
 
 test('no default route', () => {
   const isolated = rows.map((row) => ({ ...row, hasDefaultRoute: false }));

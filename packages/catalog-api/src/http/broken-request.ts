@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { Duplex } from 'node:stream';
+import type { Duplex } from 'node:stream';
+import { answeringTo, escapedTarget } from './inner-connection';
 
 /** Error of Node's parser. */
 export interface ParserError extends Error {
@@ -41,9 +42,10 @@ export function revived(error: ParserError, socket: Socket): Duplex | undefined 
   const line = /^([A-Z]+) (\S*[\x80-\xff]\S*) (HTTP\/1\.[01])\r\n/.exec(head);
   if (!line || !isWhole(head)) return undefined;
   const [whole, method, target, version] = line as unknown as [string, string, string, string];
-  const escaped = target.replace(/[\x80-\xff]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
   const rest = head.slice(whole.length).replace(/^connection:[^\r]*\r\n/im, '');
-  return exchangeOver(socket, Buffer.from(`${method} ${escaped} ${version}\r\nConnection: close\r\n${rest}`, 'latin1'));
+  const inner = answeringTo(socket);
+  inner.push(`${method} ${escapedTarget(target)} ${version}\r\nConnection: close\r\n${rest}`, 'latin1');
+  return inner;
 }
 
 function isWhole(request: string): boolean {
@@ -53,20 +55,4 @@ function isWhole(request: string): boolean {
   if (/^transfer-encoding:/im.test(head)) return false;
   const announced = Number(/^content-length:\s*(\d+)/im.exec(head)?.[1] ?? 0);
   return request.length - end - 4 === announced;
-}
-
-/** Reads as `request`, writes to the client. */
-function exchangeOver(socket: Socket, request: Buffer): Duplex {
-  const duplex = new Duplex({
-    read: () => undefined,
-    write: (chunk: Buffer, _encoding, done) => void socket.write(chunk, () => done()),
-    final: (done) => void socket.end(() => done()),
-    destroy: (_error, done) => {
-      socket.destroySoon();
-      done(null);
-    },
-  });
-  socket.once('close', () => duplex.destroy());
-  duplex.push(request);
-  return duplex;
 }

@@ -47,3 +47,8 @@ export class HttpResponse<Request extends IncomingMessage = IncomingMessage> ext
     });
   }
 }
+
+/** A response whose end is that of its connection. HTTP/2 has frames in the place of chunks. */
+export class UnchunkedResponse<Request extends IncomingMessage = IncomingMessage> extends HttpResponse<Request> {
+  override useChunkedEncodingByDefault = false;
+}

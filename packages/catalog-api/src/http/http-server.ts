@@ -3,12 +3,17 @@ import { createServer, type IncomingMessage, type Server, type ServerOptions } f
 import { createServer as createSecureServer } from 'node:https';
 import { Server as NetServer, type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Logger, Security, Startable } from '@tribune/platform';
+import type { TLSSocket } from 'node:tls';
+import { takesReservedDescriptor, type Logger, type Security, type Startable } from '@tribune/platform';
 import type { HttpAddress, HttpLimits } from './options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';
-import { HttpResponse } from './http-response';
+import { HttpResponse, UnchunkedResponse } from './http-response';
+import { withCarriageReturns } from './bare-line-feeds';
+import { closeAtOnce, closeWhenAnswered } from './half-close';
+import type * as Http2Module from './http2-sessions';
+import { InnerConnection } from './inner-connection';
 
 /**
  * Idle connections are not closed, as in Consul: a client may reuse one after minutes. Clients that have disappeared are detected
@@ -27,6 +32,7 @@ const HEADER_BYTES_MAX = 131_072;
  */
 const SHUTDOWN_MS = 1_000;
 const IDLE_SHUTDOWN_MS = 100;
+const SHORTAGE_LOG_MS = 60_000;
 
 /** Where to listen, and how the connections are protected. */
 export interface HttpListener {
@@ -43,6 +49,10 @@ export class HttpServer implements Startable {
   private isStopping = false;
   /** For connections that come in another way than through a listener. */
   private adopting: Server | undefined;
+  private http2: Http2Module.Http2Sessions | undefined;
+  /** These sockets have an {@link InnerConnection}, which has time limits of its own. */
+  private readonly takenOver = new WeakSet<Duplex>();
+  private shortageToldMs = -Infinity;
   private whenEmpty = (): void => undefined;
 
   constructor(
@@ -66,7 +76,7 @@ export class HttpServer implements Startable {
   private portWhere(accepts: (security: Security) => boolean): number {
     for (const [index, server] of this.servers.entries()) {
       const address = server.address() as AddressInfo | string | null;
-      const isWanted = accepts(this.listeners[index]!.security);
+      const isWanted = accepts(this.listeners[index]?.security ?? 'plain');
       if (isWanted && address !== null && typeof address === 'object') return address.port;
     }
     return 0;
@@ -89,13 +99,37 @@ export class HttpServer implements Startable {
   /** Serves a connection that has come in another way. It counts for nobody's limit. False: the server is stopping. */
   adopt(connection: Duplex): boolean {
     if (this.isStopping) return false;
-    if (!this.adopting) {
-      this.adopting = this.create('plain', (socket) => this.track(socket));
-      this.servers.push(this.adopting);
-      // From this event on, Node keeps a list of the connections, which its time limits and the end of the server need.
-      this.adopting.emit('listening');
-    }
+    this.adopting ??= this.unbound((socket) => this.track(socket, closeAtOnce));
     return this.adopting.emit('connection', connection);
+  }
+
+  /** Returns a server that does not listen: connections are handed to it. */
+  private unbound(admit: (socket: Socket) => void, isChunked = true): Server {
+    const server = this.create('plain', admit, isChunked);
+    this.servers.push(server);
+    // From this event on, Node keeps a list of the connections, which its time limits and the end of the server need.
+    server.emit('listening');
+    return server;
+  }
+
+  private serveHttp2(socket: Socket): void {
+    if (this.isStopping) return void socket.destroy();
+    if (!this.http2) {
+      const { Http2Sessions } = require('./http2-sessions') as typeof Http2Module;
+      const streams = this.unbound(() => undefined, false);
+      this.http2 = new Http2Sessions({
+        headerBytesMax: this.headerBytesMax,
+        idleMs: this.limits.idleMs ?? NO_IDLE_LIMIT,
+        cap: this.cap,
+        serve: (connection) => streams.emit('connection', connection),
+      });
+    }
+    this.track(socket, closeAtOnce);
+    if (this.cap.admit(socket, true)) this.http2.accept(socket);
+  }
+
+  private get headerBytesMax(): number {
+    return this.limits.headerBytesMax ?? HEADER_BYTES_MAX;
   }
 
   /**
@@ -105,7 +139,8 @@ export class HttpServer implements Startable {
   async stop(unpark: () => void = () => undefined): Promise<void> {
     const { servers } = this;
     this.servers = [];
-    this.adopting = undefined;
+    this.http2?.close();
+    this.adopting = this.http2 = undefined;
     this.isStopping = true;
     // Not http.Server's own method: it would close connections with a request that has not been read yet.
     const closed = Promise.all([
@@ -138,7 +173,7 @@ export class HttpServer implements Startable {
     });
   }
 
-  private create(security: Security, admit: (socket: Socket) => void): Server {
+  private create(security: Security, admit: (socket: Socket) => void, isChunked = true): Server {
     // The event of a connection on which requests can be read.
     const connected = security === 'plain' ? 'connection' : 'secureConnection';
     const { headersMs = HEADERS_MS, requestMs = REQUEST_MS } = this.limits;
@@ -150,8 +185,8 @@ export class HttpServer implements Startable {
       keepAliveTimeout: this.limits.idleMs ?? NO_IDLE_LIMIT,
       keepAlive: true,
       keepAliveInitialDelay: PROBE_MS,
-      maxHeaderSize: this.limits.headerBytesMax ?? HEADER_BYTES_MAX,
-      ServerResponse: this.responseClass(),
+      maxHeaderSize: this.headerBytesMax,
+      ServerResponse: isChunked ? this.responseClass() : UnchunkedResponse,
     });
     server.timeout = 0;
     server.on(connected, admit);
@@ -159,16 +194,28 @@ export class HttpServer implements Startable {
     server.on('checkContinue', (request, response) => this.dispatcher.dispatch(request, response));
     server.on('dropRequest', (_request, socket) => socket.destroy());
     server.on('clientError', (error: ParserError, socket) => {
-      if (isOpenedInAdvance(error, socket as Socket)) return;
-      const again = revived(error, socket as Socket);
+      if (isOpenedInAdvance(error, socket as Socket) || this.takenOver.has(socket)) return;
+      const again = socket instanceof InnerConnection ? undefined : this.mended(error, socket as Socket);
       if (again) server.emit(connected, again);
       else this.refuseBroken(error, socket as Socket);
     });
     return server;
   }
 
+  /** Returns a connection for a request that Go accepts and Node's parser does not. */
+  private mended(error: ParserError, socket: Socket): Duplex | undefined {
+    if (!socket.writable) return undefined;
+    const again = revived(error, socket) ?? withCarriageReturns(error, socket, this.headerBytesMax);
+    if (again) this.takenOver.add(socket);
+    return again;
+  }
+
   private async listen({ address, security, isShared }: HttpListener): Promise<Server> {
     const server = this.create(security, (socket) => this.admit(socket));
+    // Node then leaves it to `closeWhenAnswered` what happens after a client's FIN.
+    Object.assign(server, { httpAllowHalfOpen: true });
+    if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
+    server.on('connection', (socket) => this.keepReserve(socket));
     if ('path' in address && !isShared) await unlink(address.path).catch(() => undefined);
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
@@ -191,13 +238,24 @@ export class HttpServer implements Startable {
   }
 
   private admit(socket: Socket): void {
-    this.track(socket);
+    socket.allowHalfOpen = true;
+    if (socket instanceof InnerConnection) return void socket.prependListener('end', () => closeWhenAnswered(socket));
+    this.track(socket, closeWhenAnswered);
     this.cap.admit(socket);
   }
 
-  private track(socket: Socket): void {
+  /** A server whose storage cannot open a file has to stop, so clients do not get the last descriptors. */
+  private keepReserve(socket: Socket): void {
+    if (!takesReservedDescriptor(socket)) return;
+    socket.destroy();
+    if (performance.now() - this.shortageToldMs < SHORTAGE_LOG_MS) return;
+    this.shortageToldMs = performance.now();
+    this.logger.error('refusing HTTP connections: too many open files; raise the limit (LimitNOFILE, ulimit -n)');
+  }
+
+  private track(socket: Socket, ended: (socket: Socket) => void): void {
     this.sockets.add(socket);
-    socket.prependListener('end', () => closeAtOnce(socket));
+    socket.prependListener('end', () => ended(socket));
     socket.once('close', () => {
       this.sockets.delete(socket);
       if (this.sockets.size === 0) this.whenEmpty();
@@ -219,21 +277,22 @@ export class HttpServer implements Startable {
 /** With TLS, changed certificates are used for new connections. */
 function newServer(security: Security, options: ServerOptions): Server {
   if (security === 'plain') return createServer(options);
-  const server = createSecureServer({ ...options, ...security.serverOptions() });
+  const server = createSecureServer({ ...options, ...security.serverOptions(), ALPNProtocols: ['h2', 'http/1.1'] });
   const unfollow = security.follow(() => server.setSecureContext(security.contextOptions()));
   server.once('close', unfollow);
   server.on('tlsClientError', (_error, socket) => socket.destroy());
   return server as unknown as Server;
 }
 
+/** Connections whose clients have chosen HTTP/2 go to `serve`, and no longer to the server's own listeners. */
+function divertHttp2(server: Server, serve: (socket: Socket) => void): void {
+  const listeners = server.listeners('secureConnection');
+  server.removeAllListeners('secureConnection').on('secureConnection', (socket: TLSSocket) => {
+    if (socket.alpnProtocol === 'h2') serve(socket);
+    else for (const listener of listeners) listener.call(server, socket);
+  });
+}
+
 /** For Node, the time for the first request begins with the connection. Pools and load balancers keep some for later. */
 const isOpenedInAdvance = ({ code }: ParserError, { bytesRead }: Socket): boolean =>
   code === 'ERR_HTTP_REQUEST_TIMEOUT' && bytesRead === 0;
-
-/**
- * Closes a connection at once when the client has sent its FIN. A FIN of the server first would cost a system call and an
- * iteration of the event loop for each connection, also when thousands are closed together.
- */
-function closeAtOnce(socket: Socket): void {
-  if (socket.writableLength === 0) socket.destroy();
-}

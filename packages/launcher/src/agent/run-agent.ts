@@ -6,10 +6,8 @@ import {
   messageOf,
   Metrics,
   splitHostPort,
-  systemAuthorityWarnings,
   systemClock,
   systemRandom,
-  v8Tuning,
   type LogSource,
   type Startable,
 } from '@tribune/platform';
@@ -24,6 +22,7 @@ import { composeAgent } from './compose-agent';
 import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
+import { hostWarnings } from '../host/host-warnings';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
 import { notifySystemd } from '../host/systemd';
@@ -114,8 +113,7 @@ class Run {
     };
     if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
-    for (const warning of [...config.warnings, ...systemAuthorityWarnings()]) logger.warn(warning);
-    if (v8Tuning.warning) logger.warn(v8Tuning.warning);
+    for (const warning of [...config.warnings, ...hostWarnings()]) logger.warn(warning);
     const agent = new Agent(
       config,
       identity,

@@ -1,8 +1,9 @@
-import { createLogger, readOptions, runService, useHostResolver, v8Tuning, type LogLevel } from '@tribune/platform';
+import { createLogger, readOptions, runService, useHostResolver, type LogLevel } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
 import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program } from './program';
 import { ProgramRun } from './program-run';
+import { hostWarnings } from '../host/host-warnings';
 
 const PROGRAMS: Readonly<Record<PieceName, () => unknown>> = {
   gossip: () => require('./gossip'),
@@ -24,7 +25,7 @@ export function runProgram(name: PieceName): void {
     const flags = readOptions(program.specs);
     const format = flags['log-json'] === 'true' ? 'json' : 'text';
     const logger = createLogger({ level: flags['log-level'] as LogLevel, format });
-    if (v8Tuning.warning) logger.warn(v8Tuning.warning);
+    for (const warning of hostWarnings()) logger.warn(warning);
     const translation = await program.translate(flags, logger);
     const config = configOf(name, flags, translation);
     const run = new ProgramRun(config, translation.admin, logger);

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import { startChild, type ChildEnd } from '@tribune/platform/child';
-import { sendRequest, throughProxy } from '@tribune/platform/http';
+import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform/http';
 import type { WatchHandler } from '../config/watch-plan';
 
 /** Bytes of a handler's output that are worth a log line. */
@@ -61,12 +61,13 @@ function post(
   });
   return new Promise((resolve, reject) => {
     const request = sendRequest(asked, body, (response) => {
-      response.resume();
+      response.on('error', reject).resume();
       response.once('end', () =>
         response.statusCode! < 300 ? resolve('') : reject(new Error(`status ${response.statusCode}`)),
       );
     });
+    acceptSloppyAnswer(request);
     request.once('timeout', () => request.destroy(new Error(`no answer within ${handler.timeoutMs} ms`)));
-    request.once('error', reject);
+    request.on('error', reject);
   });
 }

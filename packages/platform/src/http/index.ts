@@ -6,4 +6,5 @@ export { cutOffWhenStalled, endBody, STALLED_READER_MS, UnsentBodies } from './u
 export { percentDecode, Query } from './query';
 export { redirectOf, REQUESTS_MAX } from './redirect';
 export { sendRequest, type Asked, type RequestBody } from './send-request';
+export { acceptSloppyAnswer } from './sloppy-answers';
 export { expectedServer } from '../tls/server-name';

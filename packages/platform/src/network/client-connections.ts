@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 
 /** The connections that other processes of the same agent have. */
 export interface OtherConnections {
@@ -18,7 +19,7 @@ export class ClientConnections {
   ) {}
 
   /** Whether the client may have one more; if so, the connection counts until it is closed. */
-  admit(socket: Socket): boolean {
+  admit(socket: Duplex & Pick<Socket, 'remoteAddress'>): boolean {
     const address = socket.remoteAddress;
     const perClientMax = this.perClientMax();
     if (perClientMax <= 0 || address === undefined) return true;

@@ -1,7 +1,15 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
 import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit } from '@tribune/platform';
-import { expectedServer, proxyOf, redirectOf, REQUESTS_MAX, sendRequest, throughProxy } from '@tribune/platform/http';
+import {
+  acceptSloppyAnswer,
+  expectedServer,
+  proxyOf,
+  redirectOf,
+  REQUESTS_MAX,
+  sendRequest,
+  throughProxy,
+} from '@tribune/platform/http';
 import type { Observation } from '../../core/check-state';
 import { cutHead } from '../../core/output';
 import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
@@ -94,7 +102,7 @@ function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): Promise
     };
     const settings = { method, headers: header, agent: false, signal, maxHeaderSize: 64 << 10 } as const;
     const asked = throughProxy({ ...urlToHttpOptions(url), ...tls, ...settings });
-    sendRequest(asked, body, resolve).on('error', reject);
+    acceptSloppyAnswer(sendRequest(asked, body, resolve)).on('error', reject);
   });
 }
 

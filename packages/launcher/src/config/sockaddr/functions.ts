@@ -5,7 +5,8 @@ import { math } from './math';
 import { sort } from './sort';
 
 type Rows = readonly InterfaceAddress[];
-export type Value = string | number | Rows;
+/** One interface, as `range` gives it, is a list of one. */
+export type Value = string | number | boolean | Rows;
 
 type Parameter = 'text' | 'integer' | 'interfaces';
 interface TemplateFunction {
@@ -61,8 +62,14 @@ export function callFunction(name: string, given: readonly Value[], machine: () 
   return call(machine, ...given);
 }
 
-const typeOf = (value: Value): Parameter =>
-  typeof value === 'string' ? 'text' : typeof value === 'number' ? 'integer' : 'interfaces';
+const typeOf = (value: Value): Parameter | 'boolean' =>
+  typeof value === 'object'
+    ? 'interfaces'
+    : typeof value === 'string'
+      ? 'text'
+      : typeof value === 'number'
+        ? 'integer'
+        : 'boolean';
 
 /** What other machines can reach, beginning with the interface of the default route. */
 const reachable = (rows: Rows): Rows =>

@@ -1,113 +1,104 @@
-import { callFunction, type Value } from './functions';
-import type { InterfaceAddress } from './interfaces';
+import { isTrue, printed } from './builtins';
+import type { Value } from './functions';
+import { parsePipeline, STRING, type Scope } from './pipeline';
 
-type Rows = readonly InterfaceAddress[];
-type Token = { readonly kind: 'name' | 'text' | 'integer' | 'mark'; readonly text: string };
-
-const STRING = String.raw`"(?:[^"\\]|\\.)*"|` + '`[^`]*`';
 /** An action in braces. Strings in it may hold braces; dashes trim the white space around it. */
 const ACTION = new RegExp(`\\{\\{(?:-\\s)?((?:${STRING}|(?!\\}\\}).)*?)(?:\\s-)?\\}\\}`, 'gs');
 const TRIMMED = new RegExp(`\\s*(\\{\\{-\\s)|(\\s-\\}\\})\\s*`, 'g');
-const TOKEN = new RegExp(String.raw`\s*(?:(${STRING})|([+-]?\d+\b)|([A-Za-z_]\w*)|([.|()]))\s*`, 'y');
-const CONTROL = ['if', 'else', 'end', 'range', 'with', 'define', 'block', 'template', 'break', 'continue'];
+const KEYWORD = /^(if|with|range|else|end|define|block|template|break|continue)\b(.*)$/s;
+const ASSIGNMENT = /^\s*(\$\w+)(?:\s*,\s*(\$\w+))?\s*(:?=)(.*)$/s;
+/** Nested ranges multiply their rounds. */
+const ROUNDS_MAX = 100_000;
+
+type Part = (scope: Scope) => string;
 
 /**
  * Expands go-sockaddr templates such as `{{ GetPrivateIP }}` or
- * `{{ GetAllInterfaces | include "network" "10.0.0.0/8" | attr "address" }}`: pipelines of Go's text/template with
- * go-sockaddr's functions. Control structures and variables are errors. `machine` gives all addresses of this machine.
+ * `{{ GetAllInterfaces | include "network" "10.0.0.0/8" | attr "address" }}`: Go's text/template with go-sockaddr's
+ * functions. `machine` gives all addresses of this machine.
  */
-export function expandTemplate(text: string, machine: () => Rows): string {
-  const trimmed = text.replace(TRIMMED, '$1$2');
-  const expanded = trimmed.replace(ACTION, (_, action: string) => {
-    if (/^\/\*.*\*\/$/s.test(action.trim())) return '';
-    const value = new Pipeline(tokensOf(action.trim()), machine).evaluate();
-    if (typeof value === 'object') throw new Error(`the result is a list of interfaces; end with | attr "address"`);
-    return String(value);
-  });
-  if (trimmed.replace(ACTION, '').includes('{{')) throw new Error('template is not closed');
-  return expanded;
+export function expandTemplate(text: string, machine: Scope['machine']): string {
+  const template = new Parser(text.replace(TRIMMED, '$1$2').split(ACTION)).whole();
+  return template({ machine, dot: machine, variables: new Map([['$', { value: machine }]]) });
 }
 
-function tokensOf(action: string): readonly Token[] {
-  const tokens: Token[] = [];
-  TOKEN.lastIndex = 0;
-  for (let at = 0; at < action.length; at = TOKEN.lastIndex) {
-    const match = TOKEN.exec(action);
-    if (!match) throw new Error(`unexpected ${JSON.stringify(action.slice(at))} in template`);
-    const [, string, integer, name, mark] = match;
-    if (string !== undefined) tokens.push({ kind: 'text', text: unquoted(string) });
-    else if (integer !== undefined) tokens.push({ kind: 'integer', text: integer });
-    else if (name !== undefined) tokens.push({ kind: 'name', text: name });
-    else tokens.push({ kind: 'mark', text: mark! });
-  }
-  return tokens;
-}
-
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
-const unquoted = (string: string): string =>
-  string.startsWith('`')
-    ? string.slice(1, -1)
-    : string.slice(1, -1).replace(/\\(.)/gs, (_, code: string) => ESCAPES[code] ?? code);
-
-/** Evaluates while it reads: each command gets the result of the one before as its last argument. */
-class Pipeline {
+class Parser {
   private at = 0;
+  private rounds = 0;
 
-  constructor(
-    private readonly tokens: readonly Token[],
-    private readonly machine: () => Rows,
-  ) {}
+  /** @param pieces text and actions alternate, beginning with text */
+  constructor(private readonly pieces: readonly string[]) {}
 
-  evaluate(): Value {
-    const value = this.pipeline();
-    if (this.token) throw new Error(`unexpected ${JSON.stringify(this.token.text)} in template`);
-    return value;
+  whole(): Part {
+    const { body, endedBy } = this.block();
+    if (endedBy) throw new Error(`unexpected {{${endedBy.keyword}}} in template`);
+    return body;
   }
 
-  private get token(): Token | undefined {
-    return this.tokens[this.at];
-  }
-
-  private isAtEndOfCommand(): boolean {
-    return !this.token || (this.token.kind === 'mark' && '|)'.includes(this.token.text));
-  }
-
-  private takes(mark: string): boolean {
-    if (this.token?.kind !== 'mark' || this.token.text !== mark) return false;
-    this.at += 1;
-    return true;
-  }
-
-  private pipeline(): Value {
-    let value = this.command([]);
-    while (this.takes('|')) value = this.command([value]);
-    return value;
-  }
-
-  private command(piped: readonly Value[]): Value {
-    if (this.token?.kind !== 'name') {
-      if (piped.length > 0) throw new Error('a function must follow "|" in a template');
-      return this.operand();
+  /** Reads up to `else`, `end` or the end of the template. */
+  private block(): { readonly body: Part; readonly endedBy?: { readonly keyword: string; readonly rest: string } } {
+    const parts: Part[] = [];
+    const body: Part = (scope) => parts.map((part) => part(scope)).join('');
+    for (;;) {
+      const [text = '', action] = [this.pieces[this.at++], this.pieces[this.at++]?.trim()];
+      if (text.includes('{{')) throw new Error('template is not closed');
+      parts.push(() => text);
+      if (action === undefined) return { body };
+      const [, keyword, rest = ''] = KEYWORD.exec(action) ?? [];
+      if (keyword === 'else' || keyword === 'end') return { body, endedBy: { keyword, rest: rest.trim() } };
+      if (keyword) parts.push(this.control(keyword, rest));
+      else if (!/^\/\*.*\*\/$/s.test(action)) parts.push(plainAction(action));
     }
-    const name = this.token.text;
-    if (CONTROL.includes(name)) throw new Error(`"${name}" is not supported in address templates`);
-    this.at += 1;
-    const given: Value[] = [];
-    while (!this.isAtEndOfCommand()) given.push(this.operand());
-    return callFunction(name, [...given, ...piped], this.machine);
   }
 
-  private operand(): Value {
-    if (this.takes('.')) return this.machine();
-    if (this.takes('(')) {
-      const value = this.pipeline();
-      if (!this.takes(')')) throw new Error('unclosed "(" in template');
-      return value;
-    }
-    const { token } = this;
-    if (!token || token.kind === 'mark') throw new Error('missing value in template');
-    this.at += 1;
-    if (token.kind === 'name') return callFunction(token.text, [], this.machine);
-    return token.kind === 'integer' ? Number(token.text) : token.text;
+  private control(keyword: string, head: string): Part {
+    if (!['if', 'with', 'range'].includes(keyword))
+      throw new Error(`"${keyword}" is not supported in address templates`);
+    const [, first, second, , pipelineText = head] = ASSIGNMENT.exec(head) ?? [];
+    const pipeline = parsePipeline(pipelineText);
+    const { body, endedBy } = this.block();
+    if (!endedBy) throw new Error(`{{${keyword}}} has no {{end}}`);
+    const otherwise = endedBy.keyword === 'end' ? () => '' : this.otherwise(keyword, endedBy.rest);
+    return (scope) => {
+      const value = pipeline(scope);
+      if (!isTrue(value)) return otherwise(within(scope, scope.dot, [first, value]));
+      if (keyword !== 'range') return body(within(scope, keyword === 'if' ? scope.dot : () => value, [first, value]));
+      if (typeof value !== 'object') throw new Error('range needs a list of interfaces');
+      if ((this.rounds += value.length) > ROUNDS_MAX) throw new Error(`a template has more than ${ROUNDS_MAX} rounds`);
+      return value
+        .map((row, at) => body(within(scope, () => [row], [second && first, at], [second ?? first, [row]])))
+        .join('');
+    };
   }
+
+  /** `else if` and `else with` share their `end` with what they follow. */
+  private otherwise(keyword: string, afterElse: string): Part {
+    const [, chained, head = ''] = KEYWORD.exec(afterElse) ?? [];
+    if (chained) return this.control(chained, head);
+    const { body, endedBy } = this.block();
+    if (afterElse !== '' || endedBy?.keyword !== 'end') throw new Error(`{{${keyword}}} has no {{end}}`);
+    return body;
+  }
+}
+
+/** Prints its value, unless it is assigned to a variable. */
+function plainAction(action: string): Part {
+  const [, name, , sign, pipelineText = action] = ASSIGNMENT.exec(action) ?? [];
+  const pipeline = parsePipeline(pipelineText);
+  return (scope) => {
+    const value = pipeline(scope);
+    if (name === undefined) return printed(value);
+    const variable = scope.variables.get(name);
+    if (sign === ':=') scope.variables.set(name, { value: () => value });
+    else if (variable) variable.value = () => value;
+    else throw new Error(`undefined variable ${JSON.stringify(name)}`);
+    return '';
+  };
+}
+
+/** The scope of a block: what it declares ends with it. */
+function within(outer: Scope, dot: Scope['dot'], ...declared: (readonly [string | undefined, Value])[]): Scope {
+  const variables = new Map(outer.variables);
+  for (const [name, value] of declared) if (name) variables.set(name, { value: () => value });
+  return { machine: outer.machine, dot, variables };
 }
