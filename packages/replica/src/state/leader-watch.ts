@@ -4,7 +4,8 @@ import type { View } from '@tribune/state-store';
 import type { Fence } from './fence';
 import { noLeader, type StateError } from './state-error';
 
-const CHECK_MS = 1_000;
+/** Each check wakes an idle agent. */
+const CHECK_MS = 2_000;
 /** A server that has not heard from its leader for this long is suspect. */
 const SILENT_MS = 2_000;
 /** The pause after a fence that succeeded. Older servers never confirm a view, so their clients ask at this interval. */
