@@ -1,5 +1,8 @@
-import type { CatalogApi } from '@tribune/protocol';
+import type { CatalogApi, WatchOptions } from '@tribune/protocol';
 import { dnsTokenOf, type AgentTokenStore } from '../composition/agent-token-store';
+
+/** DNS goes on answering without a leader. */
+const stale = <T extends WatchOptions>(options: T): T => ({ ...options, isStale: true });
 
 /** The catalog for DNS queries, which have no tokens of their own: with `acl.tokens.dns`, else with the default token. */
 export function catalogForDns(
@@ -21,9 +24,9 @@ export function catalogForDns(
   // The gateway continues a watch that ends, and gets what the new token may read.
   const either = (signal: AbortSignal): AbortSignal => AbortSignal.any([signal, changed.signal]);
   const watches: Pick<CatalogApi, 'watch' | 'watchServices' | 'watchNodes'> = {
-    watch: (service, options, signal) => catalog.watch(service, options, either(signal)),
-    watchServices: (options, signal) => catalog.watchServices(options, either(signal)),
-    watchNodes: (options, signal) => catalog.watchNodes(options, either(signal)),
+    watch: (service, options, signal) => catalog.watch(service, stale(options), either(signal)),
+    watchServices: (options, signal) => catalog.watchServices(stale(options), either(signal)),
+    watchNodes: (options, signal) => catalog.watchNodes(stale(options), either(signal)),
   };
   return Object.assign(Object.create(catalog) as CatalogApi, watches);
 }

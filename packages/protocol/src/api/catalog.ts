@@ -128,6 +128,8 @@ export interface WatchOptions {
    * with a snapshot. Absent: resume by revision only.
    */
   readonly history?: string;
+  /** The watch stays open when its agent loses the leader. This option is not sent to other processes. @default false */
+  readonly isStale?: boolean;
 }
 
 /** Which instances a watch gives. @default those of the service */

@@ -57,16 +57,22 @@ describe('the public API over a partial view', () => {
     await journal.stop();
   });
 
-  test('a watch fails when no leader can be reached, and gives the known state again', async () => {
-    const open = () => api.catalogFor(ANYBODY).watchServices({}, aborter.signal)[Symbol.asyncIterator]();
+  test('a watch fails when no leader can be reached, unless it is stale, and gives the known state again', async () => {
+    const open = (isStale = false) =>
+      api.catalogFor(ANYBODY).watchServices({ isStale }, aborter.signal)[Symbol.asyncIterator]();
     const watch = open();
     const first = watch.next();
+    const stale = open(true);
+    void stale.next();
+    const ended = jest.fn();
+    void stale.next().then(ended, ended);
     await clock.elapse(100);
     expect((await first).value).toMatchObject({ kind: 'snapshot' });
     state.setLeading(false);
     const failed = expect(watch.next()).rejects.toMatchObject({ code: 'UNAVAILABLE' });
-    for (let step = 0; step < 100; step++) await clock.elapse(100);
+    for (let step = 0; step < 120; step++) await clock.elapse(100);
     await failed;
+    expect(ended).not.toHaveBeenCalled();
     expect((await open().next()).value).toMatchObject({ kind: 'snapshot' });
   });
 

@@ -181,10 +181,12 @@ export class PublicState {
     const changed = new AbortController();
     const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);
     let failure: StateError | undefined;
-    const unwatch = leader.add((error) => {
-      failure = error;
-      changed.abort();
-    });
+    const unwatch = options.isStale
+      ? undefined
+      : leader.add((error) => {
+          failure = error;
+          changed.abort();
+        });
     const either = AbortSignal.any([signal, changed.signal]);
     try {
       const { authorizer } = grant;
@@ -204,7 +206,7 @@ export class PublicState {
         release();
       }
     } finally {
-      unwatch();
+      unwatch?.();
       forget();
       leave();
     }

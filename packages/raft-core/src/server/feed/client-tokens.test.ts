@@ -19,7 +19,8 @@ async function scene() {
   const machine = new StateMachine();
   const hub = new FeedHub(feedSourceOf(machine), clock);
   const rules = { defaultPolicy: 'deny', enableKeyListPolicy: false, datacenter: 'dc1' } as const;
-  const access = new RequestAccess(new TokenResolver(machine.view, rules, () => clock.wallMs()), machine.view);
+  const resolver = new TokenResolver(machine.view, rules, () => clock.wallMs());
+  const access = new RequestAccess(resolver, machine.view);
   const server = { isUp: true, followsTokens: true, countsReads: false };
   const events: FeedEvent[] = [];
   let stream: FeedStream;
@@ -64,6 +65,7 @@ async function scene() {
   await settle();
   return {
     hub,
+    resolver,
     server,
     events,
     view,
@@ -102,6 +104,19 @@ test('a token gets a topic that it may read whole, and its changes', async () =>
   await put('other');
   expect(receivedKeys()).toEqual(['app/a', 'app/b']);
   expect(view.tables.kv.size).toBe(2);
+});
+
+test('a token counts as used from its agent while it is followed', async () => {
+  const { permit, resolver, settle } = await scene();
+  const uses = () => resolver.takeUses().filter(({ accessor }) => accessor === 'a');
+  await permit(prefix('app/'));
+  uses();
+  await settle(10_000);
+  expect(uses()).toEqual([{ accessor: 'a', place: { node: 'c', address: '' } }]);
+  for (let minute = 0; minute < 2; minute++) await settle(60_000);
+  uses();
+  await settle(10_000);
+  expect(uses()).toEqual([]);
 });
 
 test('rows of one token are no permit for another', async () => {

@@ -58,6 +58,8 @@ export class StreamSource {
   }
 
   private take({ event, data, id }: ServerEvent): void {
+    // The end of a stream is no sign of life: the agent may have lost the leader.
+    if (event === 'end') return;
     if (id !== '') this.seen = id;
     if (event === 'snapshot') this.snapshot(data);
     else if (event === 'change') this.change(JSON.parse(data) as Changes);
