@@ -53,7 +53,8 @@ export function createXdsProcess(flags: Flags, line: CommandLine, logSource: Log
   );
   const admin = new AdminServer(line.admin, { metrics, readiness: () => view.readiness() });
   const uses = new TokenUseReport({ access, view, state, clock: systemClock, node: '' });
-  const tunnel = flags['tunnel-path'] === '' ? [] : [tunnelServer(flags['tunnel-path'], serveEnvoy)];
+  const tunnel =
+    flags['tunnel-path'] === '' ? [] : [tunnelServer(flags['tunnel-path'], serveEnvoy, () => view.whenReady())];
   const parts = inSequence([eventLoopLag(metrics, 'xds'), admin, view, uses, ...tunnel, grpc]);
   return {
     get grpcPort() {

@@ -15,6 +15,7 @@ import {
 import type { Sender } from '../api/origin';
 import { apiErrorToStatus } from './api-status';
 import { senderOf, withSender, type CallSender } from './call-sender';
+import { serveDirectly } from './direct-stream';
 import { rawDefinition, type ServiceName } from './load-service';
 import { tokenOf, withToken } from './permission';
 import type { GrpcServer } from './server';
@@ -102,6 +103,7 @@ const streamRelay =
 
 function isTaken(path: string, call: OfferedStream['call'], { take, sender = asSaid, streams }: RelayOptions): boolean {
   if (!take?.({ path, call, token: tokenOf(call), sender: sender(senderOf(call)) })) return false;
+  serveDirectly(call);
   if (streams) {
     streams.count++;
     call.once('close', () => streams.count--);

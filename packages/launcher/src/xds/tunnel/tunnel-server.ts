@@ -18,12 +18,25 @@ export interface TunnelCall extends Caller {
 /** This is a gRPC status. */
 const INTERNAL = 13;
 
-/** Accepts the streams that a {@link TunnelClient} carries. Only the agent can reach the socket, as its directory is private. */
-export function tunnelServer(path: string, accept: (call: TunnelCall) => TunnelStream): Startable {
+/**
+ * Accepts the streams that a {@link TunnelClient} carries. Only the agent can reach the socket, as its directory is private.
+ *
+ * @param whenReady streams wait until it resolves, because a worker without its copy of the state would refuse all tokens
+ */
+export function tunnelServer(
+  path: string,
+  accept: (call: TunnelCall) => TunnelStream,
+  whenReady: () => Promise<void>,
+): Startable {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket.on('close', () => sockets.delete(socket)));
-    serve(socket, accept);
+    // The event `close` follows each error.
+    socket.on('error', () => undefined);
+    whenReady().then(
+      () => serve(socket, accept),
+      () => socket.destroy(),
+    );
   });
   return {
     async start() {
@@ -60,6 +73,5 @@ function serve(socket: Socket, accept: (call: TunnelCall) => TunnelStream): void
       end(id, { code: INTERNAL, details: `the request cannot be read: ${messageOf(thrown)}` });
     }
   });
-  // The event `close` follows each error.
-  socket.on('error', () => undefined).on('close', () => [...streams.keys()].forEach(close));
+  socket.on('close', () => [...streams.keys()].forEach(close));
 }

@@ -14,19 +14,25 @@ afterAll(() => rmSync(directory, { recursive: true }));
 let client: TunnelClient;
 let server: ReturnType<typeof tunnelServer>;
 let closed: string[];
+let ready: Promise<void>;
 
 beforeEach(() => {
+  ready = Promise.resolve();
   const ended: string[] = (closed = []);
   client = new TunnelClient(() => path, systemClock);
-  server = tunnelServer(path, (call) => ({
-    receive(request) {
-      const text = request.toString();
-      if (text === 'unreadable') throw new Error('no protobuf');
-      if (text === 'refuse') return call.end({ code: 7, details: `not ${call.token}` });
-      call.write(Buffer.from(`${call.agentNode} ${text}`));
-    },
-    close: () => void ended.push(call.token),
-  }));
+  server = tunnelServer(
+    path,
+    (call) => ({
+      receive(request) {
+        const text = request.toString();
+        if (text === 'unreadable') throw new Error('no protobuf');
+        if (text === 'refuse') return call.end({ code: 7, details: `not ${call.token}` });
+        call.write(Buffer.from(`${call.agentNode} ${text}`));
+      },
+      close: () => void ended.push(call.token),
+    }),
+    () => ready,
+  );
 });
 afterEach(async () => {
   client.close();
@@ -57,6 +63,17 @@ test('streams wait for the worker, and each gets its own responses in order, als
   await eventually('all responses', async () => streams.every(({ responses }) => responses.length === 2));
   for (const [i, { responses }] of streams.entries())
     expect(responses).toEqual([`node-${i} first`, `node-${i} ${i % 50 === 0 ? large : 'second'}`]);
+});
+
+test('streams wait until the worker has its copy of the state', async () => {
+  let becomeReady = (): void => undefined;
+  ready = new Promise((resolve) => (becomeReady = resolve));
+  await server.start();
+  const { responses } = open('a', 'hello');
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  expect(responses).toEqual([]);
+  becomeReady();
+  await eventually('a response', async () => responses.length === 1);
 });
 
 test('the end of a stream reaches the other side, and leaves the others open', async () => {

@@ -1,0 +1,37 @@
+import type { EventEmitter } from 'node:events';
+import { silentLogger } from '@tribune/platform';
+import { addRelay, DISCOVERY_SERVICE, GrpcServer, openClient } from '@tribune/protocol';
+import { ProxyRoute } from './proxy-route';
+
+const [PERMISSION_DENIED, RESOURCE_EXHAUSTED] = [7, 8];
+
+const listener = (): GrpcServer => new GrpcServer({ address: '127.0.0.1:0', security: 'plain' }, silentLogger);
+
+/** It ends each stream with this status. */
+const server = (code: number, details: string): GrpcServer =>
+  listener().add(DISCOVERY_SERVICE, {
+    deltaAggregatedResources: (call: EventEmitter) => call.emit('error', { code, details }),
+  });
+
+test('the proxies of a client agent go to another server after theirs has had too many', async () => {
+  const servers = [server(RESOURCE_EXHAUSTED, 'full'), server(PERMISSION_DENIED, 'other')];
+  const route = new ProxyRoute(() => servers.map(({ port }) => `127.0.0.1:${port}`), 'plain');
+  const agent = listener();
+  addRelay(agent, DISCOVERY_SERVICE, route.relay);
+  for (const one of [...servers, agent]) await one.start();
+  const client = openClient(DISCOVERY_SERVICE, { address: `127.0.0.1:${agent.port}`, security: 'plain' });
+  const stub = client as unknown as {
+    deltaAggregatedResources(): EventEmitter;
+  };
+  const connect = (): Promise<string> =>
+    new Promise((resolve) =>
+      stub.deltaAggregatedResources().on('error', ({ details }: { details: string }) => resolve(details)),
+    );
+  try {
+    expect([await connect(), await connect(), await connect()]).toEqual(['full', 'other', 'other']);
+  } finally {
+    client.close();
+    route.close();
+    await Promise.all([...servers, agent].map((one) => one.stop()));
+  }
+});
