@@ -7,8 +7,11 @@ import type { Policy } from '../objects/objects';
 import { parseRules } from '../rules/parse-rules';
 import { entryNamed, policySet, type LinkedPrivileges } from './policy-set';
 
-/** Distinct sets of privileges that are remembered. */
-const SETS_MAX = 2_048;
+/**
+ * This many distinct sets of privileges are remembered, as many as tokens. Each agent can have a set of its own, and above the limit
+ * their open streams would push out one another's rules all the time.
+ */
+const SETS_MAX = 16_384;
 
 /** What the tokens with the same policies, roles and identities have in common. */
 export interface Rules {
