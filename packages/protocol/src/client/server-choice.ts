@@ -99,7 +99,11 @@ export class ServerChoice<Stub extends Client = StateStub> {
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
     const { security, forwarded, service = 'tribune.state.v1.State' } = this.options;
     const { keepalive = forwarded ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE } = this.options;
-    return { address, stub: openClient<Stub>(service, { address, security, keepalive }), metadata };
+    return {
+      address,
+      stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),
+      metadata,
+    };
   }
 
   private drop(): void {

@@ -2,8 +2,14 @@ import { checkServerIdentity } from 'node:tls';
 import { credentials, experimental, type ChannelCredentials, type ChannelOptions } from '@grpc/grpc-js';
 import { trustAnchors, type Security, type TransportSecurity } from '@tribune/platform';
 
+/** A server asks the other servers for this name in the TLS handshake. It proves nothing, and only spares it the wait for its turn. */
+export const nameAmongServers = ({ settings }: TransportSecurity): string => `raft.${settings.serverName}`;
+
 /** How a channel connects: each new connection uses the current certificates. */
-export function channelSecurity(security: Security): {
+export function channelSecurity(
+  security: Security,
+  isAmongServers = false,
+): {
   readonly credentials: ChannelCredentials;
   readonly options: ChannelOptions;
 } {
@@ -22,7 +28,9 @@ export function channelSecurity(security: Security): {
           security.verifiesServerName ? checkServerIdentity(security.settings.serverName, certificate) : undefined,
       },
     ),
-    options: { 'grpc.ssl_target_name_override': security.settings.serverName },
+    options: {
+      'grpc.ssl_target_name_override': isAmongServers ? nameAmongServers(security) : security.settings.serverName,
+    },
   };
 }
 

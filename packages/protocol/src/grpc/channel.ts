@@ -22,6 +22,8 @@ export interface ChannelSettings {
   /** Own credentials are for clients of services that are not Tribune's. */
   readonly security: Security | ChannelCredentials;
   readonly keepalive?: Keepalive;
+  /** A server calls another one of its datacenter. @default false */
+  readonly isAmongServers?: boolean;
   /** Bytes of one message that is received. @default no limit: it comes from an agent of this cluster */
   readonly messageBytesMax?: number;
   /** Of another client, which is used instead of a new one. Only that client closes it. */
@@ -45,7 +47,9 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
   const { address, security, keepalive, channel, messageBytesMax } = settings;
   const Constructor = loadService(name).client;
   const own = security === 'plain' || security instanceof TransportSecurity;
-  const { credentials, options } = own ? channelSecurity(security) : { credentials: security, options: {} };
+  const { credentials, options } = own
+    ? channelSecurity(security, settings.isAmongServers)
+    : { credentials: security, options: {} };
   return new Constructor(address, credentials, {
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,

@@ -6,7 +6,8 @@ import {
   type Server as TlsServer,
   type TLSSocket,
 } from 'node:tls';
-import { tlsReason, type Logger, type TransportSecurity } from '@tribune/platform';
+import { HandshakeQueue, systemClock, tlsReason, type Logger, type TransportSecurity } from '@tribune/platform';
+import { nameAmongServers } from './channel-security';
 import { peek } from './first-bytes';
 import { RefusalLog } from './refusal-log';
 
@@ -40,6 +41,7 @@ export class ConnectionGate {
   private forPeers: SecureContext | undefined;
   private readonly unfollow: readonly (() => void)[];
   private readonly refusals: RefusalLog;
+  private readonly queue = new HandshakeQueue(() => this.options.security.settings.handshakeTimeoutMs, systemClock);
 
   constructor(
     private readonly options: GateOptions,
@@ -57,17 +59,29 @@ export class ConnectionGate {
   accept(socket: Socket): void {
     const { security, acceptsPlain, acceptsConsul } = this.options;
     const allowsPlain = acceptsPlain && !security.settings.verifyIncoming;
-    if (!allowsPlain && !acceptsConsul) return this.shake(socket);
-    peek(socket, security.settings.handshakeTimeoutMs, ([first]) => {
+    if (!allowsPlain && !acceptsConsul) return this.enqueue(socket);
+    peek(socket, security.settings.handshakeTimeoutMs, (bytes) => {
+      const [first] = bytes;
       const isAnnounced = acceptsConsul && ANNOUNCED_TLS.has(first);
       if (isAnnounced) socket.read(1);
-      if (isAnnounced || first === HANDSHAKE || !allowsPlain) this.shake(socket);
+      // Without the other servers there is no leader, so they do not wait behind the agents.
+      if (first === HANDSHAKE && bytes.includes(nameAmongServers(security))) this.shake(socket);
+      else if (isAnnounced || first === HANDSHAKE || !allowsPlain) this.enqueue(socket);
       else this.enter(socket, 'server');
     });
   }
 
   close(): void {
     for (const unfollow of this.unfollow) unfollow();
+    this.queue.close();
+  }
+
+  private enqueue(socket: Socket): void {
+    socket.on('error', () => socket.destroy());
+    this.queue.add({
+      begin: () => socket.destroyed || this.shake(socket),
+      drop: () => this.refuse(socket, 'too many clients are waiting for their TLS handshake'),
+    });
   }
 
   private shake(socket: Socket): void {

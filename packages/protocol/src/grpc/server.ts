@@ -90,6 +90,9 @@ const STRANGER_CALLS_MAX = 16;
 const FIRST_BYTES_MS = 10_000;
 const SETTINGS_MS = 10_000;
 
+/** This many connections can wait to be accepted. With Node's 511, those of other servers are lost when all agents reconnect. */
+const BACKLOG = 4_096;
+
 type Services = Map<ServiceName, UntypedServiceImplementation>;
 
 /** Takes a connection of an agent of Consul. Its first byte, which names the protocol, is still to be read. */
@@ -202,7 +205,9 @@ export class GrpcServer implements Startable {
       this.refusals.refuse(socket, 'the client has as many connections as it may have');
     });
     const target = address.startsWith('unix:') ? { path: address.slice('unix:'.length) } : splitHostPort(address);
-    await new Promise<void>((resolve, reject) => listener.once('error', reject).listen(target, resolve));
+    await new Promise<void>((resolve, reject) =>
+      listener.once('error', reject).listen({ ...target, backlog: BACKLOG }, resolve),
+    );
     listener.on('error', (error) => this.logger.error('gRPC listener failed', { error }));
     this.listeners = [...this.listeners, listener];
     const bound = listener.address() as AddressInfo | string;

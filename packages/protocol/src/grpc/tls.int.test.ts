@@ -1,6 +1,6 @@
 import { connect } from 'node:tls';
 import type { Client } from '@grpc/grpc-js';
-import { silentLogger, TransportSecurity, type Security, type TlsSettings } from '@tribune/platform';
+import { HandshakeQueue, silentLogger, TransportSecurity, type Security, type TlsSettings } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
 import { callUnary, GrpcServer, openClient, refused, type Access, type ServiceName } from '../index';
 
@@ -52,6 +52,20 @@ describe('gRPC with TLS', () => {
   const reload = (given: Security): Promise<unknown> =>
     callUnary(open(given, 'tribune.control.v1.Control'), 'reload', {}, 2_000);
   const serving = { status: 'SERVING' };
+
+  test('another server does not wait for its handshake behind the agents', async () => {
+    const own = await security(ca, SERVER, STRICT);
+    server = new GrpcServer({ address: '127.0.0.1:0', security: own }, silentLogger).addConsul(() => undefined);
+    await server.start();
+    const queued = jest.spyOn(HandshakeQueue.prototype, 'add');
+    const peer = openClient(HEALTH, { address: `127.0.0.1:${server.port}`, security: own, isAmongServers: true });
+    clients.push(peer);
+    expect(await callUnary(peer, 'check', { service: '' })).toEqual(serving);
+    expect(queued).not.toHaveBeenCalled();
+    expect(await ask(await security(ca, CLIENT, STRICT))).toEqual(serving);
+    expect(queued).toHaveBeenCalledTimes(1);
+    queued.mockRestore();
+  });
 
   test('connections for another protocol are for servers, of any datacenter', async () => {
     server = new GrpcServer({ address: '127.0.0.1:0', security: await security(ca, SERVER, STRICT) }, silentLogger);

@@ -278,7 +278,7 @@ export class GrpcPeerTransport implements PeerTransport {
   private connect(id: ServerId): Connection | undefined {
     const address = this.collaborators.addressBook(id);
     if (address === undefined) return undefined;
-    return { address, client: openClient(SERVICE, { address, security: this.options.security }) };
+    return { address, client: openClient(SERVICE, { address, security: this.options.security, isAmongServers: true }) };
   }
 
   private disconnect(id: ServerId): void {

@@ -1,0 +1,66 @@
+import type { Clock } from '../clock/clock';
+
+export interface Handshake {
+  begin(): void;
+  /** It has waited too long, or too many are waiting. */
+  drop(): void;
+}
+
+/** The first half of a handshake may take this share of the time, and the second half takes about as long. */
+const SHARE = 1 / 3;
+/** After a calm period, this much time may be used at once. */
+const BURST_MS = 100;
+const WAITING_MAX = 16_384;
+
+/**
+ * Paces the TLS handshakes of a listener. Each takes milliseconds of CPU time, so thousands of clients that reconnect would leave
+ * none for starting up and for heartbeats. The newest client goes first, because older ones may have given up.
+ */
+export class HandshakeQueue {
+  /** The oldest comes first. */
+  private readonly waiting: { readonly handshake: Handshake; readonly sinceMs: number }[] = [];
+  private budgetMs = BURST_MS;
+  private budgetAtMs: number;
+  private isBusy = false;
+
+  constructor(
+    private readonly waitMaxMs: () => number,
+    private readonly clock: Clock,
+  ) {
+    this.budgetAtMs = clock.monotonicMs();
+  }
+
+  add(handshake: Handshake): void {
+    if (this.waiting.length >= WAITING_MAX) this.waiting.shift()!.handshake.drop();
+    this.waiting.push({ handshake, sinceMs: this.clock.monotonicMs() });
+    if (!this.isBusy) this.next();
+  }
+
+  close(): void {
+    for (const { handshake } of this.waiting.splice(0)) handshake.drop();
+  }
+
+  private next(): void {
+    const nowMs = this.clock.monotonicMs();
+    this.budgetMs = Math.min(BURST_MS, this.budgetMs + (nowMs - this.budgetAtMs) * SHARE);
+    this.budgetAtMs = nowMs;
+    this.dropOlderThan(nowMs - this.waitMaxMs());
+    this.isBusy = this.waiting.length > 0;
+    if (!this.isBusy) return;
+    if (this.budgetMs <= 0) return void this.clock.setTimer(1 - this.budgetMs / SHARE, () => this.next());
+    // Node works on the handshake later in this turn of the event loop, or in the next one.
+    setImmediate(() => setImmediate(() => this.spent(this.clock.monotonicMs() - nowMs)));
+    this.waiting.pop()!.handshake.begin();
+  }
+
+  /** The time includes other work. Its limit keeps one long pause of the process from closing the port for longer. */
+  private spent(ms: number): void {
+    this.budgetMs -= Math.min(ms, BURST_MS);
+    this.next();
+  }
+
+  private dropOlderThan(limitMs: number): void {
+    const fresh = this.waiting.findIndex(({ sinceMs }) => sinceMs >= limitMs);
+    for (const { handshake } of this.waiting.splice(0, fresh < 0 ? this.waiting.length : fresh)) handshake.drop();
+  }
+}
