@@ -55,6 +55,22 @@ describe('members in the catalog', () => {
     expect(tables().nodes.get('leader')).toMatchObject({ taggedAddresses: { lan: '127.0.0.1' }, meta: { rack: '1' } });
   });
 
+  it('are written 64 at a time, but never two with the same id together', async () => {
+    const renamed = member('renamed', { tags: client('c99').tags });
+    await world.join(...Array.from({ length: 100 }, (_, i) => client(`c${i}`)), renamed);
+    const gates: (() => void)[] = [];
+    const proposedInRound = async (): Promise<number> => {
+      const { length } = world.proposed;
+      world.gate = new Promise((resolve) => gates.push(resolve));
+      if (gates.length === 1) duty.begin();
+      else gates.at(-2)!();
+      await world.settle();
+      return world.proposed.length - length;
+    };
+    const rounds = [await proposedInRound(), await proposedInRound(), await proposedInRound(), await proposedInRound()];
+    expect(rounds).toEqual([1, 64, 35, 1]);
+  });
+
   it('cause no writes while nothing changes', async () => {
     await world.join(LEADER, client('c1'));
     duty.begin();

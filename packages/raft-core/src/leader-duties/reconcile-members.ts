@@ -16,6 +16,9 @@ const FULL_RECONCILE_MS = 60_000;
 const ABSENT_CRITICAL_MS = FULL_RECONCILE_MS;
 const ABSENT_DEREGISTER_MS = 10 * 60_000;
 
+/** This many members are written at a time, so that a failed zone does not take a round of the log for each of its nodes. */
+const GROUP_MAX = 64;
+
 /** Keeps the nodes in the catalog and their `serfHealth` consistent with gossip. */
 export class ReconcileMembers implements Duty {
   readonly name = 'reconcile-members';
@@ -57,8 +60,7 @@ export class ReconcileMembers implements Duty {
     this.metrics.reconcileSeconds.observe((this.collaborators.clock.monotonicMs() - startedMs) / 1000);
   }
 
-  // One at a time, only the newest status per member: a member that changes rapidly causes one write, not a queue of
-  // them.
+  // Only the newest status of a member waits: a member that changes rapidly causes one write, not a queue of them.
   private enqueue(change: MemberChange): void {
     this.waiting.set(change.member.name, change);
     if (!this.working) void this.work();
@@ -66,14 +68,31 @@ export class ReconcileMembers implements Duty {
 
   private async work(): Promise<void> {
     this.working = true;
-    for (let next = this.waiting.values().next(); !next.done && this.leading; next = this.waiting.values().next()) {
-      const { value: change } = next;
-      this.waiting.delete(change.member.name);
-      for (const node of this.formerHolders(change)) await this.releaseId(node);
-      const command = this.commandFor(change);
-      if (command) await this.write(command, change.member.name);
-    }
+    while (this.waiting.size > 0 && this.leading)
+      await Promise.all(this.takeGroup().map((change) => this.reconcile(change)));
     this.working = false;
+  }
+
+  /** The next changes that can be written together. Those that concern the same node id must see one another's result. */
+  private takeGroup(): readonly MemberChange[] {
+    const { nodes } = this.collaborators.view.tables;
+    const group: MemberChange[] = [];
+    const seen = new Set<string>();
+    for (const change of this.waiting.values()) {
+      const { name, tags } = change.member;
+      const ids = [tags.id, nodes.get(name)?.id].flatMap((id) => (id ? id.toLowerCase() : []));
+      if (group.length === GROUP_MAX || ids.some((id) => seen.has(id))) break;
+      for (const id of ids) seen.add(id);
+      this.waiting.delete(name);
+      group.push(change);
+    }
+    return group;
+  }
+
+  private async reconcile(change: MemberChange): Promise<void> {
+    for (const node of this.formerHolders(change)) await this.releaseId(node);
+    const command = this.commandFor(change);
+    if (command) await this.write(command, change.member.name);
   }
 
   /**

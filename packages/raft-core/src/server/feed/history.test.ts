@@ -33,6 +33,17 @@ describe('a batch', () => {
     expect(names(one.rows('sessions', 4))).toEqual(['b']);
     expect(one.rows('catalog', 4)).toBeUndefined();
   });
+
+  it('finds the rows of each topic among many revisions', () => {
+    const revisions = Array.from({ length: 100 }, (_, i) => {
+      const deltas = [setting(`s${i + 1}`, i + 1)];
+      return { revision: i + 1, deltas, selected: new Map([[`topic-${i % 40}`, deltas]]) };
+    });
+    const large = new Batch(0, 100, revisions, 1);
+    expect(names(large.rows('topic-0', 0))).toEqual(['s1', 's41', 's81']);
+    expect(names(large.rows('topic-1', 2))).toEqual(['s42', 's82']);
+    expect(large.rows('topic-40', 0)).toBeUndefined();
+  });
 });
 
 describe('the history', () => {

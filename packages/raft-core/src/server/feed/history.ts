@@ -14,6 +14,7 @@ type Select = (deltas: readonly Delta[]) => readonly Delta[];
 
 /** Revisions that were applied together. Encoded once per topic for all subscribers. */
 export class Batch {
+  private byTopic: Map<string, Revision[]> | undefined;
   private readonly encoded = new Map<string, Uint8Array | undefined>();
 
   constructor(
@@ -39,9 +40,21 @@ export class Batch {
   }
 
   deltas(topic: string, position: number): readonly Delta[] {
-    const part = (each: Revision): readonly Delta[] =>
-      topic === ALL ? each.deltas : (each.selected?.get(topic) ?? []);
-    return this.revisions.filter(({ revision }) => revision > position).flatMap(part);
+    const part = (each: Revision): readonly Delta[] => (topic === ALL ? each.deltas : each.selected!.get(topic)!);
+    const revisions = topic === ALL ? this.revisions : this.revisionsOf(topic);
+    return revisions.filter(({ revision }) => revision > position).flatMap(part);
+  }
+
+  /** A large batch concerns many topics, and a search for each of them would take quadratic time. */
+  private revisionsOf(topic: string): readonly Revision[] {
+    if (this.revisions.length <= SEARCHED_MAX) return this.revisions.filter(({ selected }) => selected?.has(topic));
+    if (!this.byTopic) {
+      this.byTopic = new Map();
+      for (const each of this.revisions)
+        for (const key of each.selected?.keys() ?? [])
+          if (!this.byTopic.get(key)?.push(each)) this.byTopic.set(key, [each]);
+    }
+    return this.byTopic.get(topic) ?? [];
   }
 
   private encode(topic: string, position: number, select: Select = (deltas) => deltas): Uint8Array | undefined {
@@ -49,6 +62,9 @@ export class Batch {
     return deltas.length > 0 ? encodeDeltas(deltas) : undefined;
   }
 }
+
+/** A batch with more revisions gets an index of its topics. */
+const SEARCHED_MAX = 32;
 
 export interface HistoryLimits {
   readonly revisionsMax: number;
