@@ -170,6 +170,12 @@ importers:
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
+      '@tribune/health-runner':
+        specifier: workspace:*
+        version: link:../health-runner
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -179,6 +185,9 @@ importers:
       '@tribune/raft-core':
         specifier: workspace:*
         version: link:../raft-core
+      '@tribune/replica':
+        specifier: workspace:*
+        version: link:../replica
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store

@@ -91,9 +91,7 @@ export class AgentUnderTest {
 
   /** Proportional set size of the agent and all its child processes, in MiB. */
   memoryMiB(): number {
-    return processTree(this.process.pid!)
-      .map((pid) => /^Pss: +(\d+) kB$/m.exec(readOrEmpty(`/proc/${pid}/smaps_rollup`))?.[1] ?? '0')
-      .reduce((sum, kib) => sum + Number(kib) / 1024, 0);
+    return treeMemoryMiB(this.pid);
   }
 
   /** Resident memory of the agent and all its child processes, in MiB. What they share, such as the program, counts once. */
@@ -108,7 +106,7 @@ export class AgentUnderTest {
 
   /** Of the agent and all its child processes so far. */
   cpuSeconds(): number {
-    return processTree(this.pid).reduce((sum, pid) => sum + cpuSeconds(pid), 0);
+    return treeCpuSeconds(this.pid);
   }
 
   get pid(): number {
@@ -162,6 +160,15 @@ function configuration(name: string, home: string, port: number): object {
     },
   };
 }
+
+/** The proportional set size of a process and all its descendants. */
+export const treeMemoryMiB = (root: number): number =>
+  processTree(root)
+    .map((pid) => /^Pss: +(\d+) kB$/m.exec(readOrEmpty(`/proc/${pid}/smaps_rollup`))?.[1] ?? '0')
+    .reduce((sum, kib) => sum + Number(kib) / 1024, 0);
+
+export const treeCpuSeconds = (root: number): number =>
+  processTree(root).reduce((sum, pid) => sum + cpuSeconds(pid), 0);
 
 function processTree(root: number): readonly number[] {
   const parents = readdirSync('/proc')

@@ -1,0 +1,66 @@
+import { Agent, request } from 'node:http';
+import { setTimeout as pause } from 'node:timers/promises';
+
+export interface Reply {
+  /** It is 0 when no response has arrived. */
+  readonly status: number;
+  readonly body: string;
+  readonly index: string;
+}
+
+const RETRY_MS = 200;
+const GIVE_UP_MS = 90_000;
+
+/** A client of the HTTP API. After a failure it uses the next of its hosts. */
+export class Api {
+  private readonly connections = new Agent({ keepAlive: true });
+  private failures = 0;
+
+  constructor(
+    private readonly hosts: readonly string[],
+    private readonly port: number,
+    private readonly token: string,
+  ) {}
+
+  send(method: string, path: string, body?: object): Promise<Reply> {
+    const { hosts, port, token, connections: agent, failures } = this;
+    const target = { host: hosts[failures % hosts.length], port, method, path: `/v1${path}`, agent };
+    return new Promise((resolve) => {
+      const failed = ({ message }: Error): void => {
+        this.failures = failures + 1;
+        resolve({ status: 0, body: message, index: '' });
+      };
+      const sent = request({ ...target, headers: { 'x-consul-token': token } }, (response) => {
+        const chunks: Buffer[] = [];
+        const index = String(response.headers['x-consul-index']);
+        response.on('data', (chunk: Buffer) => chunks.push(chunk)).on('error', failed);
+        response.on('end', () =>
+          resolve({ status: response.statusCode!, body: Buffer.concat(chunks).toString(), index }),
+        );
+      });
+      sent.on('error', failed).end(body && JSON.stringify(body));
+    });
+  }
+
+  /** Repeats the request until it succeeds, and returns the parsed response. */
+  async insist<T>(method: string, path: string, body?: object): Promise<T> {
+    for (const untilMs = performance.now() + GIVE_UP_MS; ; await pause(RETRY_MS)) {
+      const { status, body: text } = await this.send(method, path, body);
+      if (status === 200) return JSON.parse(text || 'null') as T;
+      if (status === 400 || performance.now() > untilMs) throw new Error(`${method} ${path}: ${status} ${text}`);
+    }
+  }
+}
+
+/** Does the work for all items, a limited number at a time. */
+export async function inParallel<T>(
+  items: readonly T[],
+  width: number,
+  work: (item: T) => Promise<unknown>,
+): Promise<void> {
+  const left = items.values();
+  const lane = async (): Promise<void> => {
+    for (let next = left.next(); !next.done; next = left.next()) await work(next.value);
+  };
+  await Promise.all(Array.from({ length: width }, lane));
+}

@@ -1,0 +1,114 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { inParallel } from './api';
+import type { Datacenter } from './datacenter';
+import type { VirtualPool } from './gossip/virtual-pool';
+import { membersOf, nodeOf, ZONES, type Plan } from './plan';
+import type { Zones } from './zones';
+
+export interface Run {
+  readonly plan: Plan;
+  readonly datacenter: Datacenter;
+  readonly zones: Zones;
+  /** Only virtual agents need one. */
+  readonly pool: VirtualPool | undefined;
+  readonly idleMs: number;
+  /** The nodes that the scenario has made fail. */
+  readonly victims: Set<string>;
+  /** Repeats the test until it holds. Throws when the time of the run is over. */
+  until(test: () => Promise<boolean>): Promise<void>;
+  /** Waits until all members are ready and have seen the change. */
+  untilDone(change: number): Promise<void>;
+}
+
+export interface Scenario {
+  readonly name: string;
+  readonly title: string;
+  /** Elections are part of the scenario. */
+  readonly losesLeader?: boolean;
+  play(run: Run): Promise<void>;
+}
+
+const WAVES = 5;
+const FAILING_ZONE = ZONES - 1;
+/** A server may have this many proxies more than its share before it moves some. */
+const balanced = (members: number): number => Math.max(100, Math.ceil(Math.ceil(members / 3) * 1.1));
+
+const changeForAll = async (run: Run): Promise<void> => run.untilDone(await run.datacenter.change());
+
+async function start(run: Run): Promise<void> {
+  const change = await run.datacenter.change();
+  await run.pool?.start();
+  run.zones.order({ kind: 'start' });
+  await run.untilDone(0);
+  // Applications that watched from the beginning would get each instance of their upstreams as a change of its own.
+  run.zones.order({ kind: 'watch' });
+  await run.untilDone(change);
+}
+
+async function deploy(run: Run): Promise<void> {
+  for (let wave = 0; wave < WAVES; wave++) {
+    run.zones.order({ kind: 'deploy', wave, waves: WAVES });
+    await run.untilDone(0);
+  }
+}
+
+async function killLeader(run: Run): Promise<void> {
+  const leader = await run.datacenter.leader();
+  run.victims.add(leader.name);
+  await run.datacenter.kill(leader);
+  await changeForAll(run);
+}
+
+async function returnServer(run: Run): Promise<void> {
+  const { datacenter, zones, plan } = run;
+  for (const server of datacenter.servers) if (!server.pid) server.start();
+  await run.until(async () =>
+    (await datacenter.api.send('GET', '/operator/autopilot/health')).body.includes('"FailureTolerance":1'),
+  );
+  await run.until(async () => Math.max(...(await zones.progress(0)).servers) <= balanced(plan.members));
+  await changeForAll(run);
+}
+
+async function coldStart(run: Run): Promise<void> {
+  const { datacenter } = run;
+  for (const { name } of datacenter.servers) run.victims.add(name);
+  await Promise.all(datacenter.servers.map((server) => datacenter.kill(server)));
+  for (const server of datacenter.servers) server.start();
+  await changeForAll(run);
+}
+
+/** Gossip finds failed agents. The nodes of proxies have none, so their platform reports them. */
+async function failZone(run: Run): Promise<void> {
+  const { plan, datacenter, zones, pool, victims } = run;
+  const nodes = new Set(membersOf(plan, FAILING_ZONE).map((member) => nodeOf(plan, member)));
+  for (const node of nodes) victims.add(node);
+  zones.fail(FAILING_ZONE);
+  pool?.fail(FAILING_ZONE);
+  if (plan.kind === 'proxies')
+    await inParallel([...nodes], 16, (Node) =>
+      datacenter.api.insist('PUT', '/catalog/register', {
+        Node,
+        SkipNodeUpdate: true,
+        Check: { Name: 'node', Status: 'critical' },
+      }),
+    );
+  else
+    await run.until(async () => {
+      await pause(200);
+      const failed = new Set(datacenter.failures());
+      return [...nodes].every((node) => failed.has(node));
+    });
+  await changeForAll(run);
+}
+
+/** They are played in this order. The failed zone is the last, as it does not return. */
+export const SCENARIOS: readonly Scenario[] = [
+  { name: 'start', title: 'all start', play: start },
+  { name: 'idle', title: 'idle', play: ({ idleMs }) => pause(idleMs) },
+  { name: 'change', title: 'one change reaches all', play: changeForAll },
+  { name: 'deploy', title: 'rolling deploy', play: deploy },
+  { name: 'leader', title: 'leader killed, until a change reaches all', losesLeader: true, play: killLeader },
+  { name: 'return', title: 'that server returns and takes its share', play: returnServer },
+  { name: 'cold', title: 'cold start of all servers, until a change reaches all', losesLeader: true, play: coldStart },
+  { name: 'zone', title: 'one of three zones fails', play: failZone },
+];
