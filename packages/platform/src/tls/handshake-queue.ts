@@ -1,5 +1,6 @@
 import type { Clock } from '../clock/clock';
 
+/** The first message of its client has arrived. */
 export interface Handshake {
   begin(): void;
   /** It has waited too long, or too many are waiting. */
@@ -10,6 +11,8 @@ export interface Handshake {
 const SHARE = 1 / 3;
 /** After a calm period, this much time may be used at once. */
 const BURST_MS = 100;
+/** After this time, other work gets a turn of the event loop. */
+const TURN_MS = 8;
 const WAITING_MAX = 16_384;
 
 /**
@@ -21,6 +24,7 @@ export class HandshakeQueue {
   private readonly waiting: { readonly handshake: Handshake; readonly sinceMs: number }[] = [];
   private budgetMs = BURST_MS;
   private budgetAtMs: number;
+  private turnMs = 0;
   private isBusy = false;
 
   constructor(
@@ -48,15 +52,18 @@ export class HandshakeQueue {
     this.isBusy = this.waiting.length > 0;
     if (!this.isBusy) return;
     if (this.budgetMs <= 0) return void this.clock.setTimer(1 - this.budgetMs / SHARE, () => this.next());
-    // Node works on the handshake later in this turn of the event loop, or in the next one.
-    setImmediate(() => setImmediate(() => this.spent(this.clock.monotonicMs() - nowMs)));
     this.waiting.pop()!.handshake.begin();
+    // Node answers the client's first message in a tick that `begin` has queued.
+    process.nextTick(() => this.spent(this.clock.monotonicMs() - nowMs));
   }
 
-  /** The time includes other work. Its limit keeps one long pause of the process from closing the port for longer. */
+  /** The limit keeps one long pause of the process from closing the port for longer. */
   private spent(ms: number): void {
     this.budgetMs -= Math.min(ms, BURST_MS);
-    this.next();
+    this.turnMs += ms;
+    if (this.turnMs < TURN_MS) return this.next();
+    this.turnMs = 0;
+    setImmediate(() => this.next());
   }
 
   private dropOlderThan(limitMs: number): void {

@@ -59,7 +59,6 @@ export class ConnectionGate {
   accept(socket: Socket): void {
     const { security, acceptsPlain, acceptsConsul } = this.options;
     const allowsPlain = acceptsPlain && !security.settings.verifyIncoming;
-    if (!allowsPlain && !acceptsConsul) return this.enqueue(socket);
     peek(socket, security.settings.handshakeTimeoutMs, (bytes) => {
       const [first] = bytes;
       const isAnnounced = acceptsConsul && ANNOUNCED_TLS.has(first);
@@ -77,7 +76,6 @@ export class ConnectionGate {
   }
 
   private enqueue(socket: Socket): void {
-    socket.on('error', () => socket.destroy());
     this.queue.add({
       begin: () => socket.destroyed || this.shake(socket),
       drop: () => this.refuse(socket, 'too many clients are waiting for their TLS handshake'),

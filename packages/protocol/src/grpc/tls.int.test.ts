@@ -55,7 +55,7 @@ describe('gRPC with TLS', () => {
 
   test('another server does not wait for its handshake behind the agents', async () => {
     const own = await security(ca, SERVER, STRICT);
-    server = new GrpcServer({ address: '127.0.0.1:0', security: own }, silentLogger).addConsul(() => undefined);
+    server = new GrpcServer({ address: '127.0.0.1:0', security: own }, silentLogger);
     await server.start();
     const queued = jest.spyOn(HandshakeQueue.prototype, 'add');
     const peer = openClient(HEALTH, { address: `127.0.0.1:${server.port}`, security: own, isAmongServers: true });
