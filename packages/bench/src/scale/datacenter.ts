@@ -47,7 +47,8 @@ export class Datacenter {
     await api.insist('PUT', '/acl/token', { SecretID: APP_TOKEN, Policies: [{ Name: 'app' }] });
     const isMesh = plan.kind === 'proxies';
     const owners = new Set(allMembers(plan).map((member) => (isMesh ? serviceAt : nodeOf)(plan, member)));
-    await inParallel([...owners], WRITERS, (name) =>
+    // Tokens that are created at the same time conflict, and are written again.
+    await inParallel([...owners], 1, (name) =>
       api.insist('PUT', '/acl/token', {
         SecretID: secretOf(name),
         ...(isMesh
