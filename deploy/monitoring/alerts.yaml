@@ -105,6 +105,22 @@ groups:
           summary: "{{ $labels.instance }} has seen {{ $value | humanize }} changes of the leader in 15 minutes"
           description: Usual causes are slow disks, missing CPU time and packet loss between the servers.
 
+      - alert: TribuneSnapshotsFail
+        expr: max by (job) (max_over_time(tribune_raft_core_snapshot_checks{status="critical"}[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Scheduled snapshots of {{ $labels.job }} fail"
+          description: The checks of the service consul-snapshot have the reason.
+
+      - alert: TribuneSnapshotOld
+        expr: time() - (max by (job) (tribune_raft_core_snapshot_saved_timestamp_seconds) > 0) > 26 * 3600
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The last snapshot of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          description: "The limit suits daily snapshots; lower it for hourly ones. List them with: tribune snapshot list PLACE"
+
       - alert: TribuneMembersFailed
         expr: max by (job, pool) (tribune_gossip_members_count{status="failed"}) > 0
         for: 5m

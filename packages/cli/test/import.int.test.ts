@@ -41,10 +41,12 @@ test('tokens, policies and roles need no -partial', async () => {
   expect([code, stdout]).toEqual([0, expect.stringMatching(/ACL tokens: 9.*ACL policies: 5.*ACL roles: 1/)]);
 });
 
-test('snapshot inspect says what the file is', async () => {
-  expect((await agent.run('snapshot', 'inspect', SNAPSHOT)).stderr).toBe(
-    `Error reading snapshot: ${SNAPSHOT} is a snapshot of Consul. \`tribune import\` reads it\n`,
-  );
+test('snapshot inspect and decode read a snapshot of Consul', async () => {
+  expect(await agent.run('snapshot', 'inspect', SNAPSHOT)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/KVS +\d+/),
+  });
+  expect((await agent.run('snapshot', 'decode', SNAPSHOT)).stdout).toContain('"Type":"KVS"');
 });
 
 test.each([

@@ -10,6 +10,8 @@ export class S3Mock {
   readonly objects = new Map<string, Buffer>();
   readonly headers: Record<string, unknown>[] = [];
   refuses = false;
+  /** This many of the next requests get a 503. */
+  slowDowns = 0;
   private readonly server: Server = createServer(async (request, response) => {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
@@ -21,6 +23,9 @@ export class S3Mock {
     const isKnown = /Credential=key\/\d+\/us-east-1\/s3\/aws4_request/.test(String(request.headers.authorization));
     if (this.refuses || bucket !== 'backups' || !isWhole || !isKnown)
       return response.writeHead(403).end('<Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>');
+    if (this.slowDowns-- > 0) return response.writeHead(503).end('<Error><Code>SlowDown</Code></Error>');
+    if (request.method === 'PUT' && createHash('md5').update(body).digest('base64') !== request.headers['content-md5'])
+      return response.writeHead(400).end('<Error><Message>Object Lock requires Content-MD5</Message></Error>');
     const [status, answer] = this.answer(request.method!, key.join('/'), searchParams, body);
     response.writeHead(status).end(answer);
   });
@@ -46,7 +51,10 @@ export class S3Mock {
       return this.objects.has(key) ? [200, this.objects.get(key)] : [404, '<Message>No such key</Message>'];
     const keys = [...this.objects.keys()].filter((one) => one.startsWith(query.get('prefix') ?? '')).sort();
     const from = Number(query.get('continuation-token') ?? 0);
-    const next = from + PAGE < keys.length ? `<NextContinuationToken>${from + PAGE}</NextContinuationToken>` : '';
+    const next =
+      from + PAGE < keys.length
+        ? `<NextContinuationToken>${from + PAGE}</NextContinuationToken>`
+        : '<NextContinuationToken></NextContinuationToken>';
     const contents = keys.slice(from, from + PAGE).map((one) => `<Contents><Key>${one}</Key></Contents>`);
     return [200, `<ListBucketResult>${contents.join('')}${next}</ListBucketResult>`];
   }

@@ -63,6 +63,35 @@ test('snapshots in a bucket are rotated and restored', async () => {
   expect(nothing.stderr).toContain('There is no snapshot in s3://backups/empty');
 });
 
+test('a busy bucket is asked again, and retention leaves subdirectories and other names alone', async () => {
+  const others = ['dr/consul-20261201.snap', 'dr/consul-dc2/consul-1000000000000000000.snap'];
+  for (const key of others) s3.objects.set(key, Buffer.from('other'));
+  const flags = [`-aws-s3-endpoint=${endpoint}`, '-aws-s3-bucket=backups', '-aws-s3-key-prefix=/dr', '-retain=1'];
+  for (const slowDowns of [2, 0]) {
+    s3.slowDowns = slowDowns;
+    expect(await once(...flags, '-aws-access-key-id=key', '-aws-secret-access-key=x')).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+  }
+  const keys = [...s3.objects.keys()].filter((key) => key.startsWith('dr/'));
+  expect(keys).toEqual([...others, expect.stringMatching(/^dr\/consul-\d{19}\.snap$/)]);
+  const terminal = new FakeTerminal({ env: { ...AWS, AWS_S3_ENDPOINT: endpoint } });
+  expect(await run(['snapshot', 'inspect', `s3://backups/${keys[2]}`], terminal)).toBe(0);
+  expect(terminal.stdout).toContain('KVS');
+});
+
+test('a snapshot counts as the last one only when it is stored', async () => {
+  const saved = async () =>
+    /^tribune_raft_core_snapshot_saved_timestamp_seconds (.*)$/m.exec(await agent.get('/metrics'))[1];
+  const before = await saved();
+  const flags = [`-aws-s3-endpoint=${endpoint}`, '-aws-access-key-id=key', '-aws-secret-access-key=x'];
+  expect(await once(...flags, '-aws-s3-bucket=refusing')).toMatchObject({ code: 1 });
+  expect(await saved()).toBe(before);
+  expect(await once(...flags, '-aws-s3-bucket=backups')).toMatchObject({ code: 0 });
+  expect(Number(await saved())).toBeGreaterThan(Number(before));
+});
+
 test('a check of the service tells when a snapshot is missing, and that of a second agent waits', async () => {
   const checks = async () => {
     const found = JSON.parse(await agent.get('/v1/health/checks/consul-snapshot'));

@@ -8,10 +8,12 @@ export { ArchiveError } from './archive/archive-error';
 export {
   isConsulArchive,
   readArchive,
+  readArchiveMeta,
   readConsulArchive,
   writeArchive,
   type ArchiveMeta,
 } from './archive/snapshot-archive';
+export { CONSUL_STATE_START, consulRecords } from './archive/consul-records';
 export { framed } from './archive/state-frames';
 export { ConsulRows, listOfCounts } from './state/consul-rows';
 

@@ -2,9 +2,11 @@
  * The agent: reads its configuration, starts the components in order, supervises them, stops them in reverse.
  * @packageDocumentation
  */
+import type * as RaftModule from '@tribune/raft-core';
 import type * as XdsModule from '@tribune/xds';
 
 export { agentManual } from './config/load/agent-manual';
+export { snapshotAgentProblems } from './config/snapshot-agent';
 export { readServiceFiles } from './config/read-service-files';
 export { expandAddress } from './config/sockaddr/expand-address';
 export { readSource } from './config/load/read-source';
@@ -15,3 +17,7 @@ export { runValidate, validateManual } from './agent/run-validate';
 export function envoyAccessLog(given: object): readonly object[] {
   return (require('@tribune/xds') as typeof XdsModule).envoyAccessLog({ ...given });
 }
+
+/** Reads a file in `raft/snapshots` of a server's `data_dir`. */
+export const readServerSnapshot: typeof RaftModule.readSnapshotFile = (path, use) =>
+  (require('@tribune/raft-core') as typeof RaftModule).readSnapshotFile(path, use);

@@ -14,3 +14,4 @@ export type { StoredSnapshot } from './storage/snapshot-store';
 export type { LogBatch, LogStore, RestoredLog } from './storage/log-store';
 export type { PeerReceiver, PeerTransport, SnapshotHeader } from './transport/peer-transport';
 export type { Predecessor, PredecessorState } from './server/predecessor';
+export { readSnapshotFile } from './storage/file-snapshot-store';

@@ -1,6 +1,7 @@
 import { printJson, type Json } from '../json/exact-json';
 import { command } from './command';
-import { checkOwnSnapshot, fileOf, readVerified } from './snapshot';
+import { withSnapshotOf } from './snapshot';
+import { leftOutText, readSnapshot } from './snapshots/snapshot-file';
 import { rowJson, rowsOf } from './snapshot-rows';
 
 export const snapshotDecode = command({
@@ -13,16 +14,17 @@ export const snapshotDecode = command({
       {"Type": "<type name>", "Data": {<row>}}`,
   api: 'none',
   flags: {},
-  async run({ args, terminal }) {
-    const path = fileOf(args);
-    await checkOwnSnapshot(path);
-    // First without output: the header comes first, and nothing of a damaged file is printed.
-    const header = await readVerified('Error reading snapshot', path);
-    const print = (Type: string, Data: Json): void => terminal.print(printJson({ Data, Type }));
-    print('SnapshotHeader', header as unknown as Json);
-    await readVerified('Error extracting snapshot data', path, (chunk) => {
-      for (const { type, row } of rowsOf(chunk)) print(type, rowJson(row));
-    });
-    return 0;
-  },
+  run: ({ args, terminal }) =>
+    withSnapshotOf(args, terminal, async (path) => {
+      // First without output: the header comes first, and nothing of a damaged file is printed.
+      const read = await readSnapshot('Error reading snapshot', path);
+      const print = (Type: string, Data: Json): void => terminal.print(printJson({ Data, Type }));
+      print('SnapshotHeader', read.meta as unknown as Json);
+      await readSnapshot('Error extracting snapshot data', path, (chunk) => {
+        for (const { type, row } of rowsOf(chunk)) print(type, rowJson(row));
+      });
+      const leftOut = leftOutText(read);
+      if (leftOut) terminal.printError(leftOut);
+      return 0;
+    }),
 });

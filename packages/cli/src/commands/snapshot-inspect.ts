@@ -3,13 +3,16 @@ import { printJson, type Json } from '../json/exact-json';
 import { CommandError } from '../errors/command-error';
 import { readableBytes } from '../output/readable-bytes';
 import { command } from './command';
-import { checkOwnSnapshot, fileOf, readVerified } from './snapshot';
+import { withSnapshotOf } from './snapshot';
+import { leftOutText, readSnapshot } from './snapshots/snapshot-file';
 import { rowsOf } from './snapshot-rows';
 import { oneLine } from '../output/printable';
 
 export const snapshotInspect = command({
   usage: 'snapshot inspect [options] FILE',
-  about: `  Displays information about a snapshot file on disk.
+  about: `  Displays information about a snapshot of Tribune or Consul. FILE can also be a
+  pipe, a server's own file in its data directory, or a directory or s3:// place
+  as for "tribune snapshot restore".
 
   To inspect the file "backup.snap":
 
@@ -29,17 +32,19 @@ export const snapshotInspect = command({
     kvfilter: text('Can only be used with -kvdetails. Limits KV key breakdown using this prefix filter.'),
   },
   async run({ flags, args, terminal }) {
-    const path = fileOf(args);
-    await checkOwnSnapshot(path);
     const types = new Statistics();
     const keys = new Statistics();
-    const { ID, Size, Index, Term, Version } = await readVerified('Error reading snapshot', path, (chunk) => {
+    const count = (chunk: Uint8Array): void => {
       for (const { type, key, bytes } of rowsOf(chunk)) {
         types.add(type, bytes);
         if (flags.kvdetails && key?.startsWith(flags.kvfilter))
           keys.add(key.split('/').slice(0, flags.kvdepth).join('/'), bytes);
       }
-    });
+    };
+    const read = await withSnapshotOf(args, terminal, (path) => readSnapshot('Error reading snapshot', path, count));
+    const { ID, Size, Index, Term, Version } = read.meta;
+    const leftOut = leftOutText(read);
+    if (leftOut) terminal.printError(leftOut);
     const info: SnapshotInfo = {
       Meta: { ID, Size, Index, Term, Version },
       types,

@@ -12,6 +12,7 @@ import { messageFlag } from '../flags/message-flag';
 import { unexpectedStatus } from '../http/failure';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
+import type { Terminal } from '../terminal/terminal';
 
 export const snapshotSave = command({
   usage: 'snapshot save [options] FILE',
@@ -73,9 +74,9 @@ async function datacenterOf(client: HttpClient): Promise<string> {
   return Config.Datacenter;
 }
 
-export async function download(client: HttpClient, path: string): Promise<void> {
+export async function download(client: HttpClient, path: string, pending = false): Promise<void> {
   const answer = await withContext('Error saving snapshot', async () => {
-    const message = await client.stream(addressOf('GET /v1/snapshot'));
+    const message = await client.stream(addressOf('GET /v1/snapshot', pending ? { pending } : {}));
     if (message.statusCode === 200) return message;
     throw unexpectedStatus(message.statusCode ?? 0, await textOf(message));
   });
@@ -105,7 +106,8 @@ export const snapshotRestore = command({
 
     $ tribune snapshot restore backup.snap
 
-  To restore the newest one that "tribune snapshot agent" has saved:
+  To restore the newest one that "tribune snapshot agent" has saved (snapshots of a
+  rebuilt cluster that is still empty are passed over):
 
     $ tribune snapshot restore /backups
     $ tribune snapshot restore s3://bucket/consul-snapshot
@@ -115,22 +117,29 @@ export const snapshotRestore = command({
   api: 'server',
   flags: messageFlag,
   async run({ args, terminal, client }) {
-    const { savedSnapshot } = require('./snapshots/saved-snapshot') as typeof import('./snapshots/saved-snapshot');
-    const { name, path, release } = await savedSnapshot(fileOf(args), terminal.env);
-    try {
+    const name = await withSnapshotOf(args, terminal, async (path, chosen) => {
       await checkReadable(path);
       await withContext('Error restoring snapshot', () =>
         client().tell('PUT /v1/snapshot', {}, { body: createReadStream(path) }),
       );
-    } finally {
-      await release();
-    }
+      return chosen;
+    });
     terminal.print(name === undefined ? 'Restored snapshot' : `Restored snapshot ${name}`);
     return 0;
   },
 });
 
-interface SnapshotSummary {
+/** Gives `use` the snapshot that the command's argument means, as a local file. */
+export function withSnapshotOf<T>(
+  args: readonly string[],
+  terminal: Terminal,
+  use: (path: string, name: string | undefined) => Promise<T>,
+): Promise<T> {
+  const { withSavedSnapshot } = require('./snapshots/saved-snapshot') as typeof import('./snapshots/saved-snapshot');
+  return withSavedSnapshot({ place: fileOf(args), env: terminal.env, tell: (line) => terminal.printError(line) }, use);
+}
+
+export interface SnapshotSummary {
   readonly ID: string;
   readonly Size: number;
   readonly Index: number;
@@ -153,20 +162,8 @@ export async function checkReadable(path: string): Promise<void> {
   }
 }
 
-/** For commands that read the file themselves. The servers accept snapshots of Consul, too. */
-export async function checkOwnSnapshot(path: string): Promise<void> {
-  await checkReadable(path);
-  const { isConsulArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-  if (await isConsulArchive(createReadStream(path)))
-    throw new CommandError(`Error reading snapshot: ${path} is a snapshot of Consul. \`tribune import\` reads it`);
-}
-
-/** Reads the whole file and verifies its checksums. `use` gets each part of the state. */
-export function readVerified(
-  context: string,
-  path: string,
-  use?: (chunk: Uint8Array) => void,
-): Promise<SnapshotSummary> {
+/** Reads the whole file and verifies its checksums. */
+export function readVerified(context: string, path: string): Promise<SnapshotSummary> {
   const { readArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-  return withContext(context, () => readArchive(createReadStream(path), use));
+  return withContext(context, () => readArchive(createReadStream(path)));
 }

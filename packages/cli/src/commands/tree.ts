@@ -211,6 +211,10 @@ const snapshot: Group = {
       'Displays information about a snapshot file',
       () => (require('./snapshot-inspect') as typeof import('./snapshot-inspect')).snapshotInspect,
     ),
+    list: leaf(
+      'Lists the snapshots in a directory or bucket',
+      () => (require('./snapshots/snapshot-list') as typeof import('./snapshots/snapshot-list')).snapshotList,
+    ),
     restore: leaf(
       'Restores snapshot of server state',
       () => (require('./snapshot') as typeof import('./snapshot')).snapshotRestore,

@@ -93,6 +93,16 @@ export async function isConsulArchive(file: AsyncIterable<Uint8Array>): Promise<
   }
 }
 
+/** Reads only the beginning of a snapshot file of either kind. Nothing is verified. */
+export async function readArchiveMeta(file: AsyncIterable<Uint8Array>): Promise<ArchiveMeta> {
+  const reader = new ByteReader(gunzipped(startingAsGzip(file)));
+  try {
+    return metaOf(await takeMeta(reader));
+  } finally {
+    await reader.close();
+  }
+}
+
 /** How the state is divided. */
 type Divide<T> = (state: AsyncIterable<Uint8Array>) => AsyncIterable<T>;
 

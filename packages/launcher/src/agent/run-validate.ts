@@ -3,6 +3,7 @@ import type { Flags } from '../config/load/flags';
 import { parseFlags } from '../config/load/flags';
 import { loadConfig } from '../config/load-config';
 import { ConfigError, problemLine } from '../config/schema/problem';
+import { snapshotAgentProblems } from '../config/snapshot-agent';
 
 export const validateManual: Manual = {
   usage: 'validate [options] FILE_OR_DIRECTORY...',
@@ -27,7 +28,14 @@ export async function runValidate(argv: readonly string[]): Promise<number> {
   const { flags, paths } = separate(argv.filter((one) => !/^--?quiet(=\w+)?$/.test(one)));
   if (paths.length === 0) return say(process.stderr, 'Must specify at least one config file or directory\n', 1);
   try {
-    const { warnings } = loadConfig({ ...flags, paths });
+    const { warnings, keys } = loadConfig({ ...flags, paths });
+    // A server starts with such a block, because it does its other work without snapshots.
+    const problems = snapshotAgentProblems(keys.snapshot_agent).map(({ key, message }) => ({
+      key,
+      message,
+      source: paths.join(', '),
+    }));
+    if (problems.length > 0) throw new ConfigError(problems);
     for (const warning of quiet ? [] : warnings) say(process.stderr, `${warning}\n`, 0);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

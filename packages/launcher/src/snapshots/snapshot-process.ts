@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { hostname } from 'node:os';
+import { join, resolve } from 'node:path';
 import {
   joinHostPort,
   makeFolder,
@@ -10,10 +11,11 @@ import {
   type Readiness,
   type Timer,
 } from '@tribune/platform';
-import type { ApiAddress } from '../composition/own-api';
+import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 import type { Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
 import type { AgentConfig } from '../config/agent-config';
+import { snapshotAgentSettings } from '../config/snapshot-agent';
 
 export interface SnapshotProcessParts {
   readonly clock: Clock;
@@ -38,6 +40,7 @@ const COMMAND = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../../../dis
 export class SnapshotProcess implements Component {
   readonly name = 'snapshot-agent';
   private readonly process: ProcessComponent;
+  private readonly service: string;
   private timer: Timer | undefined;
 
   constructor(
@@ -45,7 +48,8 @@ export class SnapshotProcess implements Component {
     private readonly parts: SnapshotProcessParts,
   ) {
     const { dataPath, clock } = parts;
-    const folder = join(dataPath, 'saved-snapshots');
+    const folder = resolve(dataPath, 'saved-snapshots');
+    this.service = snapshotAgentSettings(config.snapshotAgent).get('snapshot.service') || 'consul-snapshot';
     makeFolder(folder, 0o700);
     this.process = new ProcessComponent(
       {
@@ -78,9 +82,39 @@ export class SnapshotProcess implements Component {
       if (!isReady()) return this.begin(POLL_MS);
       const again = (error: unknown): void => {
         logger.error('the snapshot agent has ended, and starts again', { reason: messageOf(error) });
-        if (this.timer) this.begin(RESTART_MS);
+        if (!this.timer) return;
+        this.begin(RESTART_MS);
+        this.raiseAlarm(messageOf(error)).catch((failure: unknown) =>
+          logger.warn('the check of the snapshot agent was not set', { reason: messageOf(failure) }),
+        );
       };
       this.process.start(again).catch(again);
+    });
+  }
+
+  /** A process that ends at once never registers its checks. This is the check that it takes over when it runs. */
+  private async raiseAlarm(reason: string): Promise<void> {
+    const id = `${this.service}:${hostname()}`;
+    const check = { CheckID: `${id}:alive`, Name: 'Consul Snapshot Agent Alive', TTL: '30s', Status: 'critical' };
+    await this.put('/v1/agent/service/register', { ID: id, Name: this.service, Check: check });
+    const Output = `${reason}; the log of the server has the cause`;
+    await this.put(`/v1/agent/check/update/${encodeURIComponent(check.CheckID)}`, { Status: 'critical', Output });
+  }
+
+  private put(path: string, body: object): Promise<void> {
+    const { api, secret } = this.parts;
+    const asked = {
+      method: 'PUT',
+      path,
+      headers: { 'X-Consul-Token': secret() },
+      signal: AbortSignal.timeout(RESTART_MS),
+    };
+    return new Promise((done, fail) => {
+      requestOwnApi(api(), { ...asked, agent: false }, JSON.stringify(body), (response) => {
+        response.resume();
+        if (response.statusCode === 200) done();
+        else fail(new Error(`status ${response.statusCode}`));
+      }).on('error', fail);
     });
   }
 }
@@ -90,13 +124,17 @@ function environmentOf(
   { api, secret }: SnapshotProcessParts,
 ): NodeJS.ProcessEnv {
   const { tls, ...place } = api();
-  const address = 'socketPath' in place ? `unix://${place.socketPath}` : joinHostPort(place.host, place.port);
+  const address = 'socketPath' in place ? `unix://${resolve(place.socketPath)}` : joinHostPort(place.host, place.port);
   return {
     TRIBUNE_SNAPSHOT_AGENT: JSON.stringify({ snapshot_agent: snapshotAgent }),
     TRIBUNE_HTTP_ADDR: address,
     TRIBUNE_HTTP_TOKEN: secret(),
     // It is this server, whatever its certificate says.
     ...(tls && { TRIBUNE_HTTP_SSL: 'true', TRIBUNE_HTTP_SSL_VERIFY: 'false' }),
-    ...(tls && https.certFile !== '' && { TRIBUNE_CLIENT_CERT: https.certFile, TRIBUNE_CLIENT_KEY: https.keyFile }),
+    ...(tls &&
+      https.certFile !== '' && {
+        TRIBUNE_CLIENT_CERT: resolve(https.certFile),
+        TRIBUNE_CLIENT_KEY: resolve(https.keyFile),
+      }),
   };
 }

@@ -32,7 +32,9 @@ export async function askAws({ method, url, headers, body }: AwsRequest): Promis
   const status = answer.statusCode ?? 0;
   if (status >= 200 && status < 300) return answer;
   const text = (await textOf(answer)).replace(/\s+/g, ' ').slice(0, ERROR_TEXT_MAX);
-  throw new Error(`${method} ${url.origin}${url.pathname}: ${status} ${elementIn(text, 'Message') ?? text}`);
+  const region = answer.headers['x-amz-bucket-region'];
+  const reason = `${elementIn(text, 'Message') ?? text}${region ? ` (the bucket is in the region ${region})` : ''}`;
+  throw Object.assign(new Error(`${method} ${url.origin}${url.pathname}: ${status} ${reason}`), { status });
 }
 
 export const textOf = async (answer: IncomingMessage): Promise<string> =>

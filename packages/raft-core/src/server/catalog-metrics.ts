@@ -1,6 +1,6 @@
 import { KIND_NAMES } from '@tribune/config-entry';
 import type { Metrics } from '@tribune/platform';
-import { PEERING } from '@tribune/model';
+import { PEERING, SAVED_SNAPSHOT } from '@tribune/model';
 import { usageOf, type Usage, type View } from '@tribune/state-store';
 import type { LanMembers } from './lan-members';
 
@@ -44,6 +44,14 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
         view.tables.checks.ofService(SNAPSHOT_SERVICE).filter((check) => check.status === status).length,
       ]),
     ['status'],
+  );
+  metrics.computed(
+    'tribune_raft_core_snapshot_saved_timestamp_seconds',
+    'When a snapshot was last saved; 0 if none was',
+    () => {
+      const { AtMs = 0 } = JSON.parse(view.tables.settings.get(SAVED_SNAPSHOT)?.value ?? '{}') as { AtMs?: number };
+      return AtMs / 1000;
+    },
   );
   const alive = (role: string): number =>
     members.all().filter(({ status, tags }) => status === 'alive' && tags.role === role).length;

@@ -90,6 +90,16 @@ function storedSnapshot(path: string, meta: SnapshotMeta, bytes: number): Stored
   return { meta, bytes, chunks: () => readChunks(path) };
 }
 
+/** Reads a server's own snapshot file, for tools. The chunks count only if it resolves. */
+export async function readSnapshotFile(
+  path: string,
+  use: (chunk: Uint8Array) => void,
+): Promise<{ meta: SnapshotMeta; bytes: number }> {
+  const summary = await readThrough(path);
+  for await (const chunk of readChunks(path)) use(chunk);
+  return summary;
+}
+
 async function* readChunks(path: string): AsyncGenerator<Uint8Array> {
   const file = await open(path, 'r');
   try {

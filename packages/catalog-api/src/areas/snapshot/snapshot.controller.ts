@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, indexHeaders } from '../../http/answers/reads';
@@ -27,10 +28,20 @@ export class SnapshotController {
     const { leaderAddress, lastContactMs } = await this.state.status();
     const contactMs = isStale && Number.isFinite(lastContactMs) ? Math.round(lastContactMs) : 0;
     // Without a leader nothing can be remembered.
-    const sent = isStale ? file : this.snapshots.remembered(file, call.caller);
+    const sent = isStale || call.query.has('pending') ? file : this.snapshots.remembered(file, call.caller);
     return stream('application/x-gzip', sent, [
       ...indexHeaders(index, { knownLeader: leaderAddress !== '', lastContactMs: contactMs }),
     ]);
+  }
+
+  @Serves('PUT /v1/snapshot/stored')
+  async stored(call: Call): Promise<Reply> {
+    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    await call.caller.require('acl', 'write');
+    const size = call.query.get('size') || '0';
+    if (!/^\d{1,15}$/.test(size)) throw badRequest('size must be a number of bytes');
+    await this.snapshots.remember(Number(size), call.caller);
+    return empty(200);
   }
 
   @Serves('PUT /v1/snapshot')

@@ -88,13 +88,15 @@ export class SnapshotService {
       size += chunk.length;
       yield chunk;
     }
-    const { writes, clock, logger } = this;
-    const value = JSON.stringify({ Size: size, AtMs: Math.round(clock.wallMs()) });
-    const command = { type: 'setting', name: SAVED_SNAPSHOT, value } as const;
     // The snapshot is complete all the same.
-    writes
-      .ask(command, by)
-      .catch((error: unknown) => logger.info('a saved snapshot is not in the history', { reason: messageOf(error) }));
+    this.remember(size, by).catch((error: unknown) =>
+      this.logger.info('a saved snapshot is not in the history', { reason: messageOf(error) }),
+    );
+  }
+
+  async remember(size: number, by: Requester): Promise<void> {
+    const value = JSON.stringify({ Size: size, AtMs: Math.round(this.clock.wallMs()) });
+    await this.writes.ask({ type: 'setting', name: SAVED_SNAPSHOT, value }, by);
   }
 
   /**

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
-import { basename } from 'node:path';
+import { isIP } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
 import {
   askAws,
   elementIn,
@@ -49,6 +50,11 @@ interface Sent {
   readonly body?: string;
 }
 
+const ATTEMPTS_MAX = 4;
+const FIRST_PAUSE_MS = 250;
+/** A page has up to a thousand keys. */
+const PAGES_MAX = 1_000;
+
 /** A bucket of S3, or of a store that speaks its protocol. */
 export class S3Store implements SnapshotStore {
   constructor(
@@ -63,7 +69,7 @@ export class S3Store implements SnapshotStore {
       ...(encryption !== '' && { 'x-amz-server-side-encryption': encryption }),
       ...(encryption === 'aws:kms' && kmsKey !== '' && { 'x-amz-server-side-encryption-aws-kms-key-id': kmsKey }),
     };
-    const answer = await this.send('PUT', staticName || this.keyOf(name), { headers, body: path });
+    const answer = await this.send('PUT', staticName.replace(/^\/+/, '') || this.keyOf(name), { headers, body: path });
     answer.resume();
     await rm(path);
   }
@@ -71,15 +77,19 @@ export class S3Store implements SnapshotStore {
   async names(): Promise<readonly string[]> {
     if (this.settings.staticName !== '') return [];
     const keys: string[] = [];
-    for (let next: string | undefined = ''; next !== undefined;) {
+    const tokens = new Set<string>();
+    for (let next: string | undefined = ''; next !== undefined && !tokens.has(next);) {
+      if (tokens.add(next).size > PAGES_MAX) throw new Error(`the listing has more than ${PAGES_MAX} pages`);
       const query = {
         'list-type': '2',
         prefix: this.keyOf('consul-'),
+        delimiter: '/',
         ...(next !== '' && { 'continuation-token': next }),
       };
       const xml = await textOf(await this.send('GET', '', { query }));
-      for (const [, key] of xml.matchAll(/<Key>([^<]*)<\/Key>/g)) keys.push(basename(key!));
-      next = elementIn(xml, 'NextContinuationToken');
+      for (const [, key] of xml.matchAll(/<Key>([^<]*)<\/Key>/g)) keys.push(decoded(key!).slice(this.keyOf('').length));
+      const token = elementIn(xml, 'NextContinuationToken');
+      next = elementIn(xml, 'IsTruncated') === 'false' || !token ? undefined : decoded(token);
     }
     return snapshotNames(keys);
   }
@@ -88,42 +98,85 @@ export class S3Store implements SnapshotStore {
     (await this.send('DELETE', this.keyOf(name))).resume();
   }
 
-  /** The content of a snapshot, by the whole key. */
-  read(key: string): Promise<IncomingMessage> {
-    return this.send('GET', key);
+  read(name: string): Promise<IncomingMessage> {
+    return this.send('GET', this.keyOf(name));
   }
 
-  keyOf(name: string): string {
-    const { prefix } = this.settings;
+  private keyOf(name: string): string {
+    const prefix = this.settings.prefix.replace(/^\/+|\/+$/g, '');
     return prefix === '' ? name : `${prefix}/${name}`;
   }
 
-  private async send(
+  /** S3 answers 500 and 503 in normal use, so these and lost connections are tried again. */
+  private async send(method: string, key: string, sent: Sent = {}): Promise<IncomingMessage> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.sendOnce(method, key, sent);
+      } catch (error) {
+        if (attempt === ATTEMPTS_MAX || !isTransient(error)) throw error;
+        await delay(FIRST_PAUSE_MS * 2 ** (attempt - 1));
+      }
+    }
+  }
+
+  private async sendOnce(
     method: string,
     key: string,
-    { query = {}, headers = {}, body }: Sent = {},
+    { query = {}, headers: given = {}, body }: Sent,
   ): Promise<IncomingMessage> {
     const { settings } = this;
-    const { bucket, region, endpoint, isPathStyle } = settings;
-    const base = new URL(endpoint === '' ? `https://s3.${region}.amazonaws.com` : withScheme(endpoint));
-    const path = `/${[...(isPathStyle ? [bucket] : []), ...key.split('/')].map(encodedText).join('/')}`;
-    const url = new URL(path, isPathStyle ? base : `${base.protocol}//${bucket}.${base.host}`);
+    const url = s3Url(settings, key);
     url.search = encodedQuery(query);
-    const bodyHash = body === undefined ? EMPTY_HASH : await fileHash(body);
-    // The store compares the content with its hash: what it has accepted is complete.
-    const unsigned = { method, host: url.host, path, query, headers, bodyHash };
+    // The store compares the content with its hashes: what it has accepted is complete. Object Lock requires the MD5.
+    const { sha256: bodyHash, md5 } =
+      body === undefined ? { sha256: EMPTY_HASH, md5: undefined } : await fileHashes(body);
+    const headers = { ...given, ...(md5 && { 'content-md5': md5 }) };
+    const unsigned = { method, host: url.host, path: url.pathname, query, headers, bodyHash };
     const credentials = await findCredentials(settings, this.env);
-    const signed = signedHeaders(unsigned, credentials, { region, service: 's3' }, new Date());
+    const signed = signedHeaders(unsigned, credentials, { region: settings.region, service: 's3' }, new Date());
     if (body === undefined) return askAws({ method, url, headers: signed });
     const length = { 'content-length': String((await stat(body)).size) };
-    return askAws({ method, url, headers: { ...signed, ...length }, body: createReadStream(body) });
+    const content = createReadStream(body);
+    return askAws({ method, url, headers: { ...signed, ...length }, body: content }).catch((error: unknown) => {
+      content.destroy();
+      throw error;
+    });
   }
 }
 
+/** No key can change the host. A bucket that does not fit into a host name is in the path, as with AWS's own clients. */
+export function s3Url(settings: Pick<S3Settings, 'bucket' | 'region' | 'endpoint' | 'isPathStyle'>, key: string): URL {
+  const { bucket, region, endpoint } = settings;
+  const url = new URL(endpoint === '' ? `https://s3.${region}.${domainOf(region)}` : withScheme(endpoint));
+  const isAddress = isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0;
+  const fitsHost = (url.protocol === 'https:' ? /^[a-z\d-]+$/ : /^[a-z\d.-]+$/).test(bucket);
+  const isPathStyle = settings.isPathStyle || isAddress || !fitsHost;
+  if (!isPathStyle) url.hostname = `${bucket}.${url.hostname}`;
+  const path = [...(isPathStyle ? [bucket] : []), ...key.split('/')].map(encodedText).join('/');
+  url.pathname = `${url.pathname.replace(/\/+$/, '')}/${path}`;
+  return url;
+}
+
+const domainOf = (region: string): string =>
+  region.startsWith('cn-') ? 'amazonaws.com.cn' : region.startsWith('eusc-') ? 'amazonaws.eu' : 'amazonaws.com';
+
 const withScheme = (endpoint: string): string => (/^https?:\/\//.test(endpoint) ? endpoint : `https://${endpoint}`);
 
-async function fileHash(path: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const piece of createReadStream(path)) hash.update(piece as Buffer);
-  return hash.digest('hex');
+function isTransient(error: unknown): boolean {
+  const { status, code = '' } = error as { readonly status?: number; readonly code?: string };
+  if (status !== undefined) return status >= 500 || status === 429 || status === 408;
+  return ['ECONNRESET', 'ECONNREFUSED', 'EPIPE', 'ETIMEDOUT', 'EAI_AGAIN'].includes(code);
+}
+
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
+
+const decoded = (xml: string): string =>
+  xml.replace(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, code?: string, name = '') =>
+    code ? String.fromCodePoint(Number(`0${code}`)) : (ENTITIES[name] ?? whole),
+  );
+
+async function fileHashes(path: string): Promise<{ readonly sha256: string; readonly md5: string }> {
+  const [sha256, md5] = [createHash('sha256'), createHash('md5')];
+  for await (const piece of createReadStream(path)) for (const hash of [sha256, md5]) hash.update(piece as Buffer);
+  return { sha256: sha256.digest('hex'), md5: md5.digest('base64') };
 }

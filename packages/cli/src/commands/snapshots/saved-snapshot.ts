@@ -1,58 +1,108 @@
-import { createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream } from 'node:fs';
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError, withContext } from '../../errors/command-error';
 import { s3Environment, S3Store, type S3Settings } from './s3-store';
-import { FolderStore } from './snapshot-store';
+import { clustersIn, type SnapshotCluster } from './snapshot-clusters';
+import { ageText, contentsOf, type SnapshotContents } from './snapshot-contents';
+import { FolderStore, savedAtMs, type SnapshotStore } from './snapshot-store';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-interface SavedSnapshot {
-  /** Undefined if the source was the file itself. */
-  readonly name?: string;
-  readonly path: string;
-  /** Deletes a copy. */
-  release(): Promise<void>;
+/** Works with a snapshot as a local file. `name` is undefined if the source was the file itself. */
+type Use<T> = (path: string, name: string | undefined) => Promise<T>;
+
+export interface SnapshotSource {
+  /** A file, a pipe, a directory, or `s3://bucket/prefix` with or without the name of a snapshot. */
+  readonly place: string;
+  readonly env: Environment;
+  /** Is told which snapshot of a store was chosen, and why. */
+  readonly tell: (line: string) => void;
 }
 
-const released = async (): Promise<void> => undefined;
-
-/** `source` is a file, or a folder or `s3://bucket/prefix`, of which the newest snapshot is meant. */
-export async function savedSnapshot(source: string, env: Environment): Promise<SavedSnapshot> {
-  if (source.startsWith('s3://')) return withContext('Error reading the bucket', () => fromBucket(source, env));
-  const isFolder = await stat(source).then(
-    (found) => found.isDirectory(),
+export async function withSavedSnapshot<T>({ place, env, tell }: SnapshotSource, use: Use<T>): Promise<T> {
+  if (place.startsWith('s3://') && place.endsWith('.snap')) {
+    const name = decodeURIComponent(posix.basename(place));
+    return withStored(bucketAt(posix.dirname(place), env), name, (path) => use(path, name));
+  }
+  const store = await storeAt(place, env);
+  if (store) return withChosen(store, { place, env, tell }, use);
+  const isPipe = await stat(place).then(
+    (found) => !found.isFile(),
     () => false,
   );
-  if (!isFolder) return { path: source, release: released };
-  const name = newest(await new FolderStore(source).names(), source);
-  return { name, path: join(source, name), release: released };
+  return isPipe
+    ? withCopy(
+        async () => createReadStream(place),
+        (path) => use(path, undefined),
+      )
+    : use(place, undefined);
 }
 
-async function fromBucket(source: string, env: Environment): Promise<SavedSnapshot> {
-  const { hostname: bucket, pathname } = new URL(source);
-  const place = decodeURIComponent(pathname.slice(1)).replace(/\/+$/, '');
-  const isOne = place.endsWith('.snap');
+/** Undefined if the place is neither a directory nor a bucket. */
+export async function storeAt(place: string, env: Environment): Promise<SnapshotStore | undefined> {
+  if (place.startsWith('s3://')) return bucketAt(place, env);
+  return (await stat(place).catch(() => undefined))?.isDirectory() ? new FolderStore(place) : undefined;
+}
+
+export const clustersAt = (store: SnapshotStore): Promise<readonly SnapshotCluster[]> =>
+  withContext('Error listing the snapshots', async () => clustersIn(store, await store.names()));
+
+export const withStored = <T>(store: SnapshotStore, name: string, use: (path: string) => Promise<T>): Promise<T> =>
+  store instanceof FolderStore ? use(join(store.folder, name)) : withCopy(() => store.read(name), use);
+
+/** A snapshot is read several times, which a pipe or a download does not allow. */
+async function withCopy<T>(open: () => Promise<Readable>, use: (path: string) => Promise<T>): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), 'snapshot-'));
-  const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
-    const store = new S3Store(bucketSettings(bucket, isOne ? '' : place, env), folder, env);
-    const name = isOne ? place : newest(await store.names(), source);
     const path = join(folder, 'copy.snap');
-    await pipeline(await store.read(isOne ? place : store.keyOf(name)), createWriteStream(path, { mode: 0o600 }));
-    return { name, path, release };
-  } catch (error) {
-    await release();
-    throw error;
+    await withContext('Error reading snapshot', async () =>
+      pipeline(await open(), createWriteStream(path, { mode: 0o600 })),
+    );
+    return await use(path);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
   }
 }
 
-function newest(names: readonly string[], source: string): string {
-  const name = names.at(-1);
-  if (name === undefined) throw new CommandError(`There is no snapshot in ${source}`);
-  return name;
+interface Candidate extends SnapshotContents {
+  readonly name: string;
+  readonly cluster: string;
+}
+
+/**
+ * A cluster that is being rebuilt saves snapshots of its empty state, which are then the newest. So where a store has those of several
+ * clusters, one without keys is passed over, and one with less than half of an earlier cluster's data is not chosen at all.
+ */
+async function withChosen<T>(store: SnapshotStore, { place, tell }: SnapshotSource, use: Use<T>): Promise<T> {
+  const candidates: Candidate[] = [];
+  for (const { name: cluster, snapshots } of (await clustersAt(store)).toReversed()) {
+    const name = snapshots.at(-1)!;
+    const contents = await withStored(store, name, (path) => contentsOf(`Error reading snapshot ${name}`, path));
+    candidates.push({ ...contents, name, cluster });
+  }
+  const chosen = candidates.find(({ keys }) => keys > 0) ?? candidates[0];
+  if (!chosen) throw new CommandError(`There is no snapshot in ${place}`);
+  const isDoubtful = candidates.some(({ keys, entries }) => chosen.keys < keys / 2 || chosen.entries < entries / 2);
+  if (isDoubtful) {
+    const lines = candidates.map((one) => `  ${place.replace(/\/+$/, '')}/${described(one)}`);
+    const problem = `${place} has snapshots of several clusters, and the newer ones have much less data. Name the file that you mean:`;
+    throw new CommandError([problem, ...lines].join('\n'));
+  }
+  tell(`Chose ${described(chosen)}`);
+  for (const other of candidates) if (other !== chosen) tell(`Passed over ${described(other)}`);
+  return withStored(store, chosen.name, (path) => use(path, chosen.name));
+}
+
+const described = ({ name, cluster, keys, entries }: Candidate): string =>
+  `${name} (age: ${ageText(savedAtMs(name))}, cluster: ${cluster}, keys: ${keys}, entries: ${entries})`;
+
+function bucketAt(place: string, env: Environment): S3Store {
+  const { hostname: bucket, pathname } = new URL(place);
+  return new S3Store(bucketSettings(bucket, decodeURIComponent(pathname), env), tmpdir(), env);
 }
 
 function bucketSettings(bucket: string, prefix: string, env: Environment): S3Settings {

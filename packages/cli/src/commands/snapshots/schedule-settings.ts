@@ -44,7 +44,9 @@ const API_FLAGS: Readonly<Record<string, string>> = {
 export function readScheduleSettings(
   flags: FlagValues<typeof scheduleFlags>,
   env: Readonly<Record<string, string | undefined>>,
+  warn: (line: string) => void,
 ): ScheduleSettings {
+  const { snapshotAgentProblems } = require('@tribune/launcher') as typeof import('@tribune/launcher');
   const given = new Map<string, unknown>();
   const files = [...flags['config-file'], ...flags['config-dir'].flatMap(jsonFilesIn)];
   // The variable comes from a server that has the settings in its own configuration.
@@ -52,8 +54,12 @@ export function readScheduleSettings(
     ['TRIBUNE_SNAPSHOT_AGENT', env['TRIBUNE_SNAPSHOT_AGENT'] || '{}'],
     ...files.map((path) => [path, textIn(path)]),
   ];
-  for (const [source, text] of texts)
-    for (const [place, value] of membersOf(snapshotAgentIn(source!, text!))) given.set(place, value);
+  for (const [source, text] of texts) {
+    const block = snapshotAgentIn(source!, text!);
+    for (const { key, message, isUnknown } of snapshotAgentProblems(block))
+      if (isUnknown) warn(`${source}: ${key}: ${message}`);
+    for (const [place, value] of membersOf(block)) given.set(place, value);
+  }
   for (const [name, { place }] of Object.entries(settingFlags)) {
     const value = flags[name as keyof typeof settingFlags];
     if (value !== undefined) given.set(place, value);
@@ -136,7 +142,7 @@ function jsonFilesIn(folder: string): readonly string[] {
 
 function textIn(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
   } catch (error) {
     throw new CommandError(fileErrorText('open', path, error));
   }

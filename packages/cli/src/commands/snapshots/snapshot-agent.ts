@@ -39,7 +39,7 @@ export const snapshotAgent = command({
   flags: scheduleFlags,
   async run({ flags, args, terminal }) {
     expectArguments(args);
-    const settings = readScheduleSettings(flags, terminal.env);
+    const settings = readScheduleSettings(flags, terminal.env, (line) => terminal.printError(line));
     const api = { ...settings.api, ...Object.fromEntries(Object.entries(flags).filter(([, value]) => value)) };
     const store = await storeOf(settings, terminal);
     const { client, logout } = await connected(settings, api, terminal);

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { rm } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
@@ -9,11 +9,14 @@ import { LockStore } from '../lock/lock-store';
 import { Mutex } from '../lock/mutex';
 import { download, readVerified } from '../snapshot';
 import type { ScheduleSettings } from './schedule-settings';
+import { clustersIn } from './snapshot-clusters';
 import type { SnapshotService } from './snapshot-service';
 import { newSnapshotName, type SnapshotStore } from './snapshot-store';
 
 /** The agent may be starting, or the cluster may have no leader. */
 const RETRY_MS = 5_000;
+/** A failed snapshot is tried again after this time, multiplied by the number of failures in a row. */
+const AFTER_FAILURE_MS = 60_000;
 const MONITOR_RETRIES = 10;
 
 export interface SnapshotScheduleParts {
@@ -28,16 +31,27 @@ export async function saveSnapshot({ settings, client, store, log }: SnapshotSch
   const name = newSnapshotName();
   const path = join(store.folder, `${name}.unverified.tmp${randomInt(1e9)}`);
   try {
-    await download(client, path);
+    await download(client, path, true);
     await readVerified('Error verifying snapshot', path);
+    const { size } = await stat(path);
     await store.keep(path, name);
+    // Earlier servers lack this call, and have recorded the download.
+    await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);
   } finally {
     await rm(path, { force: true });
   }
-  const old = settings.retain === 0 ? [] : (await store.names()).slice(0, -settings.retain);
-  for (const one of old)
-    await store.remove(one).catch((error: unknown) => log(`[WARN] ${one} is still there: ${messageOf(error)}`));
+  const warn = (what: string) => (error: unknown) => log(`[WARN] ${what}: ${messageOf(error)}`);
+  const old = await expired(store, name, settings.retain).catch(warn('old snapshots are still there'));
+  for (const one of old ?? []) await store.remove(one).catch(warn(`${one} is still there`));
   return name;
+}
+
+/** Those of another cluster stay: after a total loss, they are all that is left of it. */
+async function expired(store: SnapshotStore, saved: string, retain: number): Promise<readonly string[]> {
+  const names = retain === 0 ? [] : await store.names();
+  if (names.length <= retain) return [];
+  const own = (await clustersIn(store, names)).find(({ snapshots }) => snapshots.includes(saved));
+  return own?.snapshots.slice(0, -retain) ?? [];
 }
 
 /** Saves snapshots at intervals, while it holds the lock that all snapshot agents of the datacenter share. */
@@ -103,7 +117,8 @@ export class SnapshotSchedule {
         log(`[ERR] Snapshot failed: ${messageOf(error)}`);
         await this.service.failed(messageOf(error)).catch(() => undefined);
       }
-      await sleep(foregroundClock, settings.intervalMs, signal);
+      const waitMs = failures === 0 ? settings.intervalMs : Math.min(settings.intervalMs, AFTER_FAILURE_MS * failures);
+      await sleep(foregroundClock, waitMs, signal);
     }
   }
 }

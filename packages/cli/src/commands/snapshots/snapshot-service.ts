@@ -39,6 +39,8 @@ export class SnapshotService {
       {},
       { body: printJson({ ID: this.id, Name: service, Check: check }) },
     );
+    // A registration keeps the status that the check had.
+    await this.tell('alive', 'pass', 'running');
     this.beat ??= setInterval(
       () => void this.tell('alive', 'pass', 'running').catch(() => this.register().catch(() => undefined)),
       BEAT_MS,

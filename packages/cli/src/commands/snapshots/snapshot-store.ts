@@ -1,5 +1,6 @@
-import { mkdir, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 
 /** A place that keeps snapshots by name. */
 export interface SnapshotStore {
@@ -9,17 +10,21 @@ export interface SnapshotStore {
   keep(path: string, name: string): Promise<void>;
   /** The names of all snapshots, the oldest first. */
   names(): Promise<readonly string[]>;
+  read(name: string): Promise<Readable>;
   remove(name: string): Promise<void>;
 }
 
-const NAME = /^consul-\d+\.snap$/;
+/** Other programs' files, such as `consul-20261201.snap`, are neither counted nor deleted. */
+const NAME = /^consul-\d{19}\.snap$/;
 
 /** Named after the time in nanoseconds, as in Consul: names in order are snapshots in order. */
 export const newSnapshotName = (): string =>
   `consul-${Date.now()}${String(process.hrtime.bigint() % 1_000_000n).padStart(6, '0')}.snap`;
 
 export const snapshotNames = (names: readonly string[]): readonly string[] =>
-  names.filter((name) => NAME.test(name)).sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  names.filter((name) => NAME.test(name)).sort();
+
+export const savedAtMs = (name: string): number => Number(name.slice('consul-'.length, -'000000.snap'.length));
 
 export class FolderStore implements SnapshotStore {
   constructor(readonly folder: string) {}
@@ -30,6 +35,10 @@ export class FolderStore implements SnapshotStore {
 
   async names(): Promise<readonly string[]> {
     return snapshotNames(await readdir(this.folder));
+  }
+
+  async read(name: string): Promise<Readable> {
+    return (await open(join(this.folder, name))).createReadStream();
   }
 
   async remove(name: string): Promise<void> {

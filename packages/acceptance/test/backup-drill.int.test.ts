@@ -1,0 +1,82 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
+import { AgentProcess } from '../src/agent-process';
+import { TRIBUNE } from '../src/child';
+
+const SERVER = { server: true, bootstrap: true };
+const backups = mkdtempSync(join(tmpdir(), 'backups-'));
+const agents = [];
+afterAll(async () => {
+  for (const agent of agents) await agent.dispose();
+  rmSync(backups, { recursive: true });
+});
+
+async function server(settings) {
+  agents.push(await AgentProcess.create('drill', { ...SERVER, ...settings }));
+  return agents.at(-1).start().ready();
+}
+
+const shell = ({ ports }, line) =>
+  new Promise((resolve) => {
+    const env = { ...process.env, CONSUL_HTTP_ADDR: `127.0.0.1:${ports.http}` };
+    const script = `tribune() { "${process.execPath}" "${TRIBUNE}" "$@"; }; ${line}`;
+    execFile('sh', ['-c', script], { env, cwd: backups }, (error, stdout, stderr) =>
+      resolve({ code: error?.code ?? 0, stdout, stderr }),
+    );
+  });
+const saved = () => readdirSync(backups).filter((name) => name.endsWith('.snap'));
+
+test('after the loss of all disks, the steps of the manual bring the data back', async () => {
+  const lost = await server({ raft_snapshot_threshold: 5 });
+  for (let key = 0; key < 20; key++) await lost.http.send('PUT', `/v1/kv/app/${key}`, `value ${key}`);
+  const data = await lost.http.json('/v1/kv/app/?recurse');
+  await shell(lost, 'tribune snapshot agent -interval=0');
+  const [good] = saved();
+  const own = join(lost.dataFolder, 'raft/snapshots');
+  const file = await eventually("the server's own snapshot", async () =>
+    readdirSync(own).find((name) => name.endsWith('.snapshot')),
+  );
+  await lost.kill();
+  const ownFile = readdirSync(own).findLast((name) => name.endsWith('.snapshot')) ?? file;
+  for (const line of [
+    `tribune snapshot inspect ${join(own, ownFile)}`,
+    `cat ${good} | tribune snapshot inspect /dev/stdin`,
+  ])
+    expect(await shell(lost, line)).toMatchObject({ code: 0, stdout: expect.stringContaining('Total') });
+
+  const rebuilt = await server({ snapshot_agent: { snapshot: { retain: 1 }, local_storage: { path: backups } } });
+  await eventually('a snapshot of the empty cluster', async () => rebuilt.process.output.includes('Saved snapshot'));
+  const { stdout: list } = await shell(rebuilt, 'tribune snapshot list .');
+  const [newest, oldest] = list
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((line) => line.split(/ +/));
+  expect([newest[4], oldest[4], oldest[0]]).toEqual(['0', '20', good]);
+  expect(newest[2]).not.toBe(oldest[2]);
+  expect(await shell(rebuilt, 'tribune snapshot restore .')).toMatchObject({
+    code: 0,
+    stdout: `Restored snapshot ${good}\n`,
+    stderr: expect.stringMatching(/^Chose .* keys: 20.*\nPassed over .* keys: 0/),
+  });
+  expect(await rebuilt.http.json('/v1/kv/app/?recurse')).toMatchObject(data.map(({ Key, Value }) => ({ Key, Value })));
+  await rebuilt.kill();
+});
+
+test('a schedule that cannot run is critical, and restore does not guess between a small new cluster and a large old one', async () => {
+  const agent = await server({ snapshot_agent: { snapshot: { interval: '1d' } } });
+  await eventually('a critical check', async () => {
+    const checks = await agent.http.json('/v1/health/checks/consul-snapshot');
+    return checks.some(({ Status, Output }) => Status === 'critical' && Output.includes('the log of the server'));
+  });
+  expect(await shell(agent, `tribune validate ${agent.folder}/agent.json`)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('snapshot.interval'),
+  });
+  await agent.http.send('PUT', '/v1/kv/one', 'new');
+  const refused = await shell(agent, 'tribune snapshot agent -interval=0 && tribune snapshot restore .');
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Name the file that you mean') });
+});

@@ -1,0 +1,61 @@
+import { createReadStream } from 'node:fs';
+import { open, readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type * as ConsulDataModule from '@tribune/consul-data';
+import type * as LauncherModule from '@tribune/launcher';
+import { withContext } from '../../errors/command-error';
+import { checkReadable, type SnapshotSummary } from '../snapshot';
+
+type Use = (chunk: Uint8Array) => void;
+
+export interface ReadSnapshot {
+  readonly meta: SnapshotSummary;
+  /** The numbers of a Consul snapshot's objects that Tribune has no rows for, by name. */
+  readonly unsupported: ReadonlyMap<string, number>;
+}
+
+/** Reads and verifies a saved snapshot, or a server's own file, of Tribune or of Consul. `use` gets the state as Tribune's rows. */
+export async function readSnapshot(context: string, path: string, use: Use = () => undefined): Promise<ReadSnapshot> {
+  await checkReadable(path);
+  const data = require('@tribune/consul-data') as typeof ConsulDataModule;
+  const rows = new data.ConsulRows(use);
+  return withContext(context, async () => {
+    const meta = await readByKind(data, path, use, rows);
+    await rows.flush();
+    return { meta, unsupported: rows.unsupported };
+  });
+}
+
+async function readByKind(
+  data: typeof ConsulDataModule,
+  path: string,
+  use: Use,
+  rows: ConsulDataModule.ConsulRows,
+): Promise<SnapshotSummary> {
+  const start = await firstBytes(path, Math.max(4, data.CONSUL_STATE_START.length));
+  if (start.toString('latin1', 0, 4) === 'TRSN') {
+    const { meta, bytes } = await (require('@tribune/launcher') as typeof LauncherModule).readServerSnapshot(path, use);
+    return { ID: `${meta.term}-${meta.index}`, Size: bytes, Index: meta.index, Term: meta.term, Version: 1 };
+  }
+  if (start.subarray(0, data.CONSUL_STATE_START.length).equals(data.CONSUL_STATE_START)) {
+    const meta = JSON.parse(await readFile(join(dirname(path), 'meta.json'), 'utf8')) as SnapshotSummary;
+    for await (const record of data.consulRecords(createReadStream(path))) await rows.add(record);
+    return meta;
+  }
+  if (!(await data.isConsulArchive(createReadStream(path)))) return data.readArchive(createReadStream(path), use);
+  return data.readConsulArchive(createReadStream(path), (record) => rows.add(record));
+}
+
+async function firstBytes(path: string, count: number): Promise<Buffer> {
+  const file = await open(path);
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(count), 0, count, 0).finally(() => file.close());
+  return buffer.subarray(0, bytesRead);
+}
+
+/** The line that tells what a listing of a Consul snapshot lacks; undefined if it lacks nothing. */
+export function leftOutText({ unsupported }: ReadSnapshot): string | undefined {
+  const { listOfCounts } = require('@tribune/consul-data') as typeof ConsulDataModule;
+  return unsupported.size === 0
+    ? undefined
+    : `Not shown, because Tribune does not support them: ${listOfCounts(unsupported)}`;
+}

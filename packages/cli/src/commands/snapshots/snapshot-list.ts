@@ -1,0 +1,46 @@
+import { messageOf } from '@tribune/platform/coded-error';
+import { CommandError } from '../../errors/command-error';
+import { int } from '../../flags/flag';
+import { columns } from '../../output/columns';
+import { command } from '../command';
+import { fileOf } from '../snapshot';
+import { clustersAt, storeAt, withStored } from './saved-snapshot';
+import { ageText, contentsOf } from './snapshot-contents';
+import { savedAtMs } from './snapshot-store';
+
+export const snapshotList = command({
+  usage: 'snapshot list [options] PLACE',
+  about: `  Lists the snapshots that "tribune snapshot agent" has saved, the newest first,
+  with their age, the cluster that made them, and what they hold. Each one is
+  read and verified; the exit code is 1 if one is damaged.
+
+    $ tribune snapshot list /backups
+    $ tribune snapshot list s3://bucket/consul-snapshot`,
+  api: 'none',
+  flags: { limit: int('How many snapshots are listed. With 0, all are. The default value is 50.', 50) },
+  async run({ flags, args, terminal }) {
+    const place = fileOf(args);
+    const store = await storeAt(place, terminal.env);
+    if (!store) throw new CommandError(`${place} is neither a directory nor an s3:// place`);
+    const all = (await clustersAt(store))
+      .flatMap((cluster) => cluster.snapshots.map((name) => ({ name, cluster: cluster.name })))
+      .sort((a, b) => (a.name < b.name ? 1 : -1));
+    if (all.length === 0) throw new CommandError(`There is no snapshot in ${place}`);
+    const rows = [['Name', 'Age', 'Cluster', 'Index', 'Keys', 'Entries', 'Instances']];
+    let code = 0;
+    for (const { name, cluster } of flags.limit > 0 ? all.slice(0, flags.limit) : all) {
+      const counts = await withStored(store, name, (path) => contentsOf(name, path)).then(
+        ({ index, keys, entries, instances }) => [index, keys, entries, instances].map(String),
+        (error: unknown) => {
+          terminal.printError(messageOf(error));
+          code = 1;
+          return ['unreadable', '-', '-', '-'];
+        },
+      );
+      rows.push([name, ageText(savedAtMs(name)), cluster, ...counts]);
+    }
+    terminal.print(columns(rows));
+    if (all.length >= rows.length) terminal.printError(`The store has ${all.length} snapshots; -limit=0 lists all`);
+    return code;
+  },
+});

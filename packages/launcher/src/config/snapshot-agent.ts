@@ -1,0 +1,68 @@
+import { parseGoDuration } from '@tribune/http-api';
+import { nearest } from '@tribune/platform/nearest';
+
+export interface SnapshotAgentProblem {
+  readonly key: string;
+  readonly message: string;
+  /** The schedule runs all the same, without this key. */
+  readonly isUnknown: boolean;
+}
+
+/** Returns what is wrong with a value. */
+type Check = (text: string) => string | undefined;
+
+const any: Check = () => undefined;
+const count: Check = (text) => (/^\d+$/.test(text) ? undefined : 'expected a whole number');
+const bool: Check = (text) => (/^(true|false)$/.test(text) ? undefined : 'expected true or false');
+const duration: Check = (text) =>
+  text === '0' || (parseGoDuration(text) ?? -1) >= 0 ? undefined : 'expected a duration such as "1h" or "24h"';
+const unsupported: Check = (text) =>
+  text === '' ? undefined : 'expected nothing: use a directory or an S3-compatible store';
+
+const group = (name: string, check: Check, keys: string): (readonly [string, Check])[] =>
+  keys.split(/\s+/).map((key) => [name === '' ? key : `${name}.${key}`, check]);
+
+/** The keys of Consul's snapshot agent. */
+const KEYS = new Map([
+  ...group('', any, 'http_addr token datacenter ca_file ca_path cert_file key_file tls_server_name license_path'),
+  ...group('log', any, 'level enable_syslog syslog_facility'),
+  ...group('login', any, 'auth_method bearer_token bearer_token_file'),
+  ...group('snapshot', duration, 'interval deregister_after'),
+  ...group('snapshot', count, 'retain max_failures'),
+  ...group('snapshot', bool, 'stale'),
+  ...group('snapshot', any, 'service lock_key local_scratch_path'),
+  ...group('local_storage', any, 'path'),
+  ...group('aws_storage', any, 's3_bucket s3_region s3_endpoint s3_key_prefix s3_static_snapshot_name s3_kms_key'),
+  ...group('aws_storage', any, 'access_key_id secret_access_key session_token'),
+  ...group('aws_storage', any, 'role_arn role_session_name web_identity_token_file sts_endpoint'),
+  ...group('aws_storage', bool, 's3_force_path_style s3_server_side_encryption s3_enable_kms'),
+  ...group('azure_blob_storage', any, 'account_name account_key environment'),
+  ...group('azure_blob_storage', unsupported, 'container_name'),
+  ...group('google_storage', unsupported, 'bucket'),
+]);
+
+/** Checks the block `snapshot_agent`. */
+export function snapshotAgentProblems(block: unknown): readonly SnapshotAgentProblem[] {
+  return [...snapshotAgentSettings(block)].flatMap(([place, text]): SnapshotAgentProblem[] => {
+    const key = `snapshot_agent.${place}`;
+    const check = place.startsWith('login.meta.') ? any : KEYS.get(place);
+    if (!check) return [{ key, message: unknown(place), isUnknown: true }];
+    const problem = check(text);
+    return problem === undefined ? [] : [{ key, message: `${problem}, got ${JSON.stringify(text)}`, isUnknown: false }];
+  });
+}
+
+/** Returns the given values as text, by places such as `snapshot.retain`. */
+export const snapshotAgentSettings = (block: unknown): ReadonlyMap<string, string> => new Map(membersOf(block, ''));
+
+function membersOf(value: unknown, above: string): readonly (readonly [string, string])[] {
+  const object: unknown = Array.isArray(value) ? value[0] : value;
+  if (object === null || object === undefined) return [];
+  if (typeof object !== 'object') return [[above.slice(0, -1), String(object)]];
+  return Object.entries(object).flatMap(([name, member]) => membersOf(member, `${above}${name}.`));
+}
+
+function unknown(place: string): string {
+  const meant = nearest(place, [...KEYS.keys()]);
+  return meant === undefined ? 'unknown key' : `unknown key; did you mean ${meant}?`;
+}
