@@ -57,7 +57,7 @@ test('AWS credentials get a token for the service that a tag of the role names',
   const method = ['-type=aws-iam', '-name=aws', `-config=${JSON.stringify(config)}`];
   expect((await agent.run('acl', 'auth-method', 'create', ...method)).stderr).toBe('');
   const rule = ['-method=aws', '-bind-type=service', '-bind-name=${entity_name}-${entity_tags.team}'];
-  const selector = '-selector=entity_tags.team == green and entity_path == shop';
+  const selector = '-selector=entity_tags.team == green and entity_path == "/shop/"';
   expect((await agent.run('acl', 'binding-rule', 'create', ...rule, selector)).stderr).toBe('');
 
   const sink = agent.path('my.token');

@@ -19,10 +19,12 @@ class PrivateCa {
   private root = '';
   private issued = '';
   private polls = 0;
+  template = '';
 
-  async exist(): Promise<void> {
-    this.root = await selfSign({ ...VALID, commonName: 'theirs', isAuthority: true }, this.key);
+  async exist({ pathLength, UsageMode }: Members = {}): Promise<void> {
+    this.root = await selfSign({ ...VALID, commonName: 'theirs', isAuthority: true, pathLength }, this.key);
     this.describe('ACTIVE', { SigningAlgorithm: 'SHA256WITHECDSA' });
+    this.authority!['UsageMode'] = UsageMode;
   }
 
   private describe(Status: string, CertificateAuthorityConfiguration: Members): void {
@@ -60,6 +62,7 @@ class PrivateCa {
   }
 
   private async sign({ Csr, TemplateArn, Validity }: Members): Promise<string> {
+    this.template = TemplateArn;
     if (TemplateArn.endsWith('RootCACertificate/V1'))
       return selfSign({ ...VALID, commonName: 'new', isAuthority: true }, this.key);
     const { publicKey, uris } = readRequest(Buffer.from(Csr, 'base64').toString());
@@ -106,6 +109,23 @@ describe('a private authority of AWS', () => {
     expect(own.subjectAltName).toBe(`URI:${names.uri}`);
     expect(Date.parse(own.validTo)).toBeLessThan(Date.parse(parent.validTo));
     expect(aws.seen).not.toContain('CreateCertificateAuthority');
+  });
+
+  it.each([
+    [{ UsageMode: 'SHORT_LIVED_CERTIFICATE' }, 'its UsageMode is SHORT_LIVED_CERTIFICATE'],
+    [{ pathLength: 0 }, 'its certificate has the path length 0'],
+  ])('with %j cannot sign an intermediate CA', async (properties, cause) => {
+    await aws.exist(properties);
+    await expect(checkAws({ ExistingARN: ARN })).rejects.toThrow(cause);
+  });
+
+  it.each([
+    [undefined, 3],
+    [2, 1],
+  ])('with the path length %s is asked for the path length %s', async (pathLength, below) => {
+    await aws.exist({ pathLength });
+    await awsAuthority({ ExistingARN: ARN }, names);
+    expect(aws.template).toContain(`SubordinateCACertificate_PathLen${below}/`);
   });
 
   it('is created once', async () => {

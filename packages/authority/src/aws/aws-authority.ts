@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { certificatesIn } from '@tribune/platform';
 import { environmentOf } from '@tribune/platform/aws';
-import { newAuthorityKey, requestFor } from '@tribune/platform/x509';
+import { newAuthorityKey, pathLengthOf, requestFor } from '@tribune/platform/x509';
 import {
   authoritySettings,
   awsAuthoritySettings,
@@ -23,6 +23,7 @@ interface Described {
   readonly Arn: string;
   readonly Status: string;
   readonly Type: string;
+  readonly UsageMode?: string;
   readonly CertificateAuthorityConfiguration?: {
     readonly SigningAlgorithm?: string;
     readonly Subject?: { readonly CommonName?: string };
@@ -39,14 +40,14 @@ const USABLE: readonly string[] = ['ACTIVE', 'PENDING_CERTIFICATE'];
 export async function awsAuthority(config: Config, names: RootNames): Promise<RemoteAuthority> {
   const settings = authoritySettings(config);
   const pca = await authorityFor(config, settings, names);
-  const described = await describe(pca);
-  const chain = await chainOf(pca);
+  const { described, chain } = await inspect(pca);
   const root = chain.at(-1);
   if (root === undefined || !isRoot(root)) throw new Error(`${pca.arn} has no root certificate`);
   const privateKey = await newAuthorityKey(settings);
   const csr = await requestFor(privateKey, { commonName: names.commonName, uris: [names.uri] });
-  // One that is not the root itself may not sign authorities that sign others.
-  const template = `SubordinateCACertificate_PathLen${described.Type === 'ROOT' ? 3 : 0}`;
+  // Only a root CA can allow further CAs below the servers' one, and only within its own path length.
+  const pathLength = described.Type === 'ROOT' ? Math.min(3, pathLengthOf(chain[0]!) - 1) : 0;
+  const template = `SubordinateCACertificate_PathLen${pathLength}`;
   const untilMs = Date.parse(new X509Certificate(chain[0]!).validTo);
   const ttlMs = Math.min(settings.intermediateTtlMs, untilMs - Date.now() - DAY_MS);
   const certificate = await sign(pca, { csr, template, ttlMs, described });
@@ -56,7 +57,7 @@ export async function awsAuthority(config: Config, names: RootNames): Promise<Re
 /** Rejects if AWS cannot be used as configured. */
 export async function checkAws(config: Config): Promise<void> {
   const { existing } = awsAuthoritySettings(config);
-  if (existing) await describe({ arn: existing.arn, client: new PcaClient(existing.region) });
+  if (existing) await inspect({ arn: existing.arn, client: new PcaClient(existing.region) });
   else await new PcaClient(ownRegion()).ask('ListCertificateAuthorities', { MaxResults: 1 });
 }
 
@@ -123,6 +124,18 @@ async function describe({ arn, client }: Pca): Promise<Described> {
   if (!USABLE.includes(described.Status))
     throw new Error(`the configured PCA is not active: status is ${described.Status}`);
   return described;
+}
+
+/** Rejects a private CA that cannot sign the servers' intermediate CA. */
+async function inspect(pca: Pca): Promise<{ readonly described: Described; readonly chain: readonly string[] }> {
+  const refusal = (cause: string): Error =>
+    new Error(`${pca.arn} cannot sign the intermediate CA that the servers need: ${cause}`);
+  const described = await describe(pca);
+  if (described.UsageMode === 'SHORT_LIVED_CERTIFICATE')
+    throw refusal('its UsageMode is SHORT_LIVED_CERTIFICATE, not GENERAL_PURPOSE');
+  const chain = described.Status === 'ACTIVE' ? await chainOf(pca) : [];
+  if (chain[0] !== undefined && pathLengthOf(chain[0]) === 0) throw refusal('its certificate has the path length 0');
+  return { described, chain };
 }
 
 /** From its own certificate to the root. */

@@ -1,4 +1,13 @@
-import { askAws, environmentOf, findCredentials, hashOf, signedHeaders, textOf } from '@tribune/platform/aws';
+import {
+  askAws,
+  endpointFrom,
+  environmentOf,
+  findCredentials,
+  hashOf,
+  regionalEndpoint,
+  signedHeaders,
+  textOf,
+} from '@tribune/platform/aws';
 import { messageOf, sleep, systemClock } from '@tribune/platform';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -12,8 +21,7 @@ export class PcaClient {
 
   async ask(operation: string, members: Members): Promise<Members> {
     const { env } = process;
-    const endpoint = env['AWS_ENDPOINT_URL_ACM_PCA'] || env['AWS_ENDPOINT_URL'];
-    const url = new URL(endpoint || `https://acm-pca.${this.region}.amazonaws.com`);
+    const url = new URL(endpointFrom(env, 'ACM_PCA') || regionalEndpoint('acm-pca', this.region));
     const body = JSON.stringify(members);
     const headers = {
       'content-type': 'application/x-amz-json-1.1',

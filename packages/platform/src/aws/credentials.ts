@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { regionalEndpoint } from './partitions';
+import { readProfile, type Environment } from './profile';
 import { askAws, elementIn, textOf } from './request';
 import type { AwsCredentials } from './signature';
 
@@ -12,8 +12,6 @@ export interface AwsRole {
   readonly endpoint: string;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 const isComplete = ({ accessKeyId, secretAccessKey }: AwsCredentials): boolean =>
   accessKeyId !== '' && secretAccessKey !== '';
 
@@ -24,14 +22,18 @@ export interface AwsSettings {
   readonly credentials?: AwsCredentials;
 }
 
+/** Returns the URL that the environment sets for a service such as `STS`, or '' for the default. */
+export const endpointFrom = (env: Environment, service: string): string =>
+  env[`AWS_ENDPOINT_URL_${service}`] || env['AWS_ENDPOINT_URL'] || '';
+
 /** What the variables of AWS's own programs say. */
 export const environmentOf = (env: Environment, sessionName: string): Omit<AwsSettings, 'credentials'> => ({
-  region: env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || 'us-east-1',
+  region: env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || readProfile(env).settings.get('region') || 'us-east-1',
   role: {
     arn: env['AWS_ROLE_ARN'] ?? '',
     sessionName: env['AWS_ROLE_SESSION_NAME'] || sessionName,
     tokenFile: env['AWS_WEB_IDENTITY_TOKEN_FILE'] ?? '',
-    endpoint: env['AWS_ENDPOINT_URL_STS'] ?? '',
+    endpoint: endpointFrom(env, 'STS'),
   },
 });
 
@@ -48,13 +50,13 @@ export async function findCredentials(
   };
   if (isComplete(ofEnvironment)) return ofEnvironment;
   if (role.arn !== '' && role.tokenFile !== '') return ofRole(role, region);
-  const found = (await inFile(env)) ?? (await ofContainer(env));
+  const found = inProfile(env) ?? (await ofContainer(env));
   if (found) return found;
   throw new Error('there are no credentials for AWS: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY');
 }
 
 async function ofRole({ arn, sessionName, tokenFile, endpoint }: AwsRole, region: string): Promise<AwsCredentials> {
-  const url = new URL(endpoint || `https://sts.${region}.amazonaws.com`);
+  const url = new URL(endpoint || regionalEndpoint('sts', region));
   url.search = new URLSearchParams({
     Action: 'AssumeRoleWithWebIdentity',
     Version: '2011-06-15',
@@ -71,11 +73,18 @@ async function ofRole({ arn, sessionName, tokenFile, endpoint }: AwsRole, region
   };
 }
 
-async function inFile(env: Environment): Promise<AwsCredentials | undefined> {
-  const path = env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials');
-  const text = await readFile(path, 'utf8').catch(() => '');
-  const profile = text.split(/^\s*\[/m).find((part) => part.startsWith(`${env['AWS_PROFILE'] || 'default'}]`)) ?? '';
-  const member = (name: string): string => new RegExp(`^\\s*${name}\\s*=\\s*(\\S+)`, 'm').exec(profile)?.[1] ?? '';
+/** A profile with one of these settings stands for another identity than its keys do. */
+const UNSUPPORTED_SETTINGS: readonly string[] = ['role_arn', 'credential_process', 'sso_session', 'sso_start_url'];
+
+function inProfile(env: Environment): AwsCredentials | undefined {
+  const { name, settings } = readProfile(env);
+  const unsupported = UNSUPPORTED_SETTINGS.find((setting) => settings.has(setting));
+  if (unsupported !== undefined)
+    throw new Error(
+      `the AWS profile ${JSON.stringify(name)} uses ${unsupported}, which is not supported: ` +
+        'set the variables that `aws configure export-credentials --format env` prints',
+    );
+  const member = (setting: string): string => settings.get(setting) ?? '';
   const found = {
     accessKeyId: member('aws_access_key_id'),
     secretAccessKey: member('aws_secret_access_key'),

@@ -2,7 +2,8 @@
  * Requests to Amazon's services, and to others that speak their protocols.
  * @packageDocumentation
  */
-export { environmentOf, findCredentials, type AwsRole, type AwsSettings } from './credentials';
+export { iamEndpoint, isAwsHost, regionalEndpoint } from './partitions';
+export { endpointFrom, environmentOf, findCredentials, type AwsRole, type AwsSettings } from './credentials';
 export { askAws, elementIn, textOf, type AwsRequest } from './request';
 export {
   EMPTY_HASH,

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
@@ -20,10 +21,12 @@ const ERROR_TEXT_MAX = 500;
 
 /** Resolves with the answer of a service outside of the cluster. Rejects when it refuses. */
 export async function askAws({ method, url, headers, body }: AwsRequest): Promise<IncomingMessage> {
+  const bundle = process.env['AWS_CA_BUNDLE'];
   const options = throughProxy({
     ...urlToHttpOptions(url),
     method,
     headers,
+    ...(bundle && { ca: await readFile(bundle) }),
   });
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = sendRequest(options, body, resolve).on('error', reject);

@@ -51,3 +51,6 @@ export const tagOf = ({ idBlock }: Element): number | undefined =>
 
 /** The library uses the whole underlying buffer, and Node's buffers are often views of larger ones. */
 const exact = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
+
+export const numberOf = (element: Element | undefined): number | undefined =>
+  element instanceof asn1.Integer ? element.valueBlock.valueDec : undefined;

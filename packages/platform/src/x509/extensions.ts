@@ -10,7 +10,7 @@ const KEY_USAGE = '2.5.29.15';
 export const SUBJECT_ALT_NAME = '2.5.29.17';
 /** PKCS #9: extensions that the certificate should have. */
 export const REQUESTED_EXTENSIONS = '1.2.840.113549.1.9.14';
-const BASIC_CONSTRAINTS = '2.5.29.19';
+export const BASIC_CONSTRAINTS = '2.5.29.19';
 const NAME_CONSTRAINTS = '2.5.29.30';
 const EXTENDED_KEY_USAGE = '2.5.29.37';
 

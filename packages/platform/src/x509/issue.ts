@@ -8,6 +8,7 @@ import {
   integer,
   isOid,
   nothing,
+  numberOf,
   octetsOf,
   oid,
   parse,
@@ -21,6 +22,7 @@ import {
 } from './der';
 import {
   AUTHORITY_KEY_ID,
+  BASIC_CONSTRAINTS,
   authorityKeyExtension,
   extensionsOf,
   keyId,
@@ -73,6 +75,14 @@ export function crossSign(
 /** Hexadecimal pairs with colons; empty when the certificate has none. */
 export const subjectKeyIdOf = (certificate: string): string =>
   [...partsOf(certificate).subjectKeyId].map((byte) => byte.toString(16).padStart(2, '0')).join(':');
+
+/** Returns how many CAs may follow this CA in a chain; `Infinity` if its certificate sets no limit. */
+export function pathLengthOf(certificate: string): number {
+  const extension = partsOf(certificate)
+    .extensions.map(childrenOf)
+    .find(([id]) => isOid(id, BASIC_CONSTRAINTS));
+  return (extension && numberOf(childrenOf(parse(octetsOf(extension.at(-1))))[1])) ?? Infinity;
+}
 
 /** A request for a certificate of an authority elsewhere, which decides what it says (PKCS #10). PEM. */
 export async function requestFor(

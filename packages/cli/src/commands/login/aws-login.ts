@@ -5,6 +5,8 @@ import {
   environmentOf,
   findCredentials,
   hashOf,
+  iamEndpoint,
+  regionalEndpoint,
   signedHeaders,
   type AwsCredentials,
   type SignatureScope,
@@ -39,7 +41,7 @@ export async function awsBearerToken(flags: AwsFlags, env: Environment): Promise
     },
     env,
   );
-  const sts = new URL(flags['aws-sts-endpoint'] || `https://sts.${region}.amazonaws.com`);
+  const sts = new URL(flags['aws-sts-endpoint'] || found.role.endpoint || regionalEndpoint('sts', region));
   const signer = { credentials, scope: { region, service: 'sts' }, now: new Date() };
   const serverId = flags['aws-server-id-header-value'];
   const own: Headers = serverId === '' ? {} : { 'x-consul-iam-serverid': serverId };
@@ -64,11 +66,12 @@ async function detailsRequest(sts: URL, signer: Signer, own: Headers, endpoint: 
   const [, kind, name] =
     /:(user|assumed-role|role)\/(?:.*\/)?([^/]+)$/.exec(roleArn(elementIn(answer, 'Arn') ?? '')) ?? [];
   if (name === undefined) throw new CommandError('Error logging in: AWS names neither a role nor a user');
-  const iam = new URL(endpoint || 'https://iam.amazonaws.com');
+  const standard = iamEndpoint(signer.scope.region);
+  const iam = new URL(endpoint || standard.url);
   const subject: Headers =
     kind === 'user' ? { Action: 'GetUser', UserName: name } : { Action: 'GetRole', RoleName: name };
   const body = formOf({ ...subject, Version: '2010-05-08' });
-  const scope = { region: endpoint === '' ? 'us-east-1' : signer.scope.region, service: 'iam' };
+  const scope = { region: endpoint === '' ? standard.region : signer.scope.region, service: 'iam' };
   return {
     [`${DETAILS}-method`]: 'POST',
     [`${DETAILS}-url`]: iam.href,

@@ -2,14 +2,13 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
-import { isIP } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   askAws,
   elementIn,
   EMPTY_HASH,
   encodedQuery,
-  encodedText,
+  endpointFrom,
   environmentOf,
   findCredentials,
   signedHeaders,
@@ -17,17 +16,13 @@ import {
   type AwsCredentials,
   type AwsRole,
 } from '@tribune/platform/aws';
+import { objectUrl, type BucketAddress } from './s3-url';
 import { snapshotNames, type SnapshotStore } from './snapshot-store';
 
-export interface S3Settings {
-  readonly bucket: string;
-  readonly region: string;
-  /** '' for AWS. */
-  readonly endpoint: string;
+export interface S3Settings extends BucketAddress {
   readonly prefix: string;
   /** '' for a new name each time. */
   readonly staticName: string;
-  readonly isPathStyle: boolean;
   readonly encryption: '' | 'AES256' | 'aws:kms';
   readonly kmsKey: string;
   readonly credentials: AwsCredentials;
@@ -40,7 +35,7 @@ export const s3Environment = (
   sessionName: string,
 ): Pick<S3Settings, 'region' | 'endpoint' | 'role'> => ({
   ...environmentOf(env, sessionName),
-  endpoint: env['AWS_S3_ENDPOINT'] ?? '',
+  endpoint: env['AWS_S3_ENDPOINT'] || endpointFrom(env, 'S3'),
 });
 
 interface Sent {
@@ -125,7 +120,7 @@ export class S3Store implements SnapshotStore {
     { query = {}, headers: given = {}, body }: Sent,
   ): Promise<IncomingMessage> {
     const { settings } = this;
-    const url = s3Url(settings, key);
+    const url = objectUrl(settings, key);
     url.search = encodedQuery(query);
     // The store compares the content with its hashes: what it has accepted is complete. Object Lock requires the MD5.
     const { sha256: bodyHash, md5 } =
@@ -143,24 +138,6 @@ export class S3Store implements SnapshotStore {
     });
   }
 }
-
-/** No key can change the host. A bucket that does not fit into a host name is in the path, as with AWS's own clients. */
-export function s3Url(settings: Pick<S3Settings, 'bucket' | 'region' | 'endpoint' | 'isPathStyle'>, key: string): URL {
-  const { bucket, region, endpoint } = settings;
-  const url = new URL(endpoint === '' ? `https://s3.${region}.${domainOf(region)}` : withScheme(endpoint));
-  const isAddress = isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0;
-  const fitsHost = (url.protocol === 'https:' ? /^[a-z\d-]+$/ : /^[a-z\d.-]+$/).test(bucket);
-  const isPathStyle = settings.isPathStyle || isAddress || !fitsHost;
-  if (!isPathStyle) url.hostname = `${bucket}.${url.hostname}`;
-  const path = [...(isPathStyle ? [bucket] : []), ...key.split('/')].map(encodedText).join('/');
-  url.pathname = `${url.pathname.replace(/\/+$/, '')}/${path}`;
-  return url;
-}
-
-const domainOf = (region: string): string =>
-  region.startsWith('cn-') ? 'amazonaws.com.cn' : region.startsWith('eusc-') ? 'amazonaws.eu' : 'amazonaws.com';
-
-const withScheme = (endpoint: string): string => (/^https?:\/\//.test(endpoint) ? endpoint : `https://${endpoint}`);
 
 function isTransient(error: unknown): boolean {
   const { status, code = '' } = error as { readonly status?: number; readonly code?: string };

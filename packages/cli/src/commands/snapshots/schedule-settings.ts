@@ -104,7 +104,7 @@ function s3Settings(
     bucket: own('s3_bucket'),
     region: own('s3_region', region),
     endpoint: own('s3_endpoint', endpoint),
-    prefix: own('s3_key_prefix', 'consul-snapshot').replace(/\/+$/, ''),
+    prefix: own('s3_key_prefix', 'consul-snapshot').replace(/^\/+|\/+$/g, ''),
     staticName: own('s3_static_snapshot_name'),
     isPathStyle: isOn('aws_storage.s3_force_path_style'),
     encryption: isOn('aws_storage.s3_enable_kms')
@@ -122,7 +122,7 @@ function s3Settings(
       arn: own('role_arn', role.arn),
       sessionName: own('role_session_name', role.sessionName),
       tokenFile: own('web_identity_token_file', role.tokenFile),
-      endpoint: own('sts_endpoint'),
+      endpoint: own('sts_endpoint', role.endpoint),
     },
   };
 }

@@ -59,11 +59,12 @@ export interface AwsDetails {
 
 /** What `GetRole` or `GetUser` tells. */
 export function detailsIn(xml: string, type: 'user' | 'role'): AwsDetails {
-  const tags = [...xml.matchAll(/<member>\s*(<Key>[^]*?)<\/member>/g)].map(([, member]) => member!);
+  const [, list = ''] = /<Tags>([^]*?)<\/Tags>/.exec(xml) ?? [];
+  const tags = [...list.matchAll(/<member>([^]*?)<\/member>/g)].map(([, member]) => member!);
   return {
     arn: textIn(xml, 'Arn'),
     id: textIn(xml, type === 'user' ? 'UserId' : 'RoleId'),
-    path: textIn(xml, 'Path').replace(/^\/|\/$/g, ''),
-    tags: new Map(tags.map((member) => [textIn(member, 'Key'), textIn(member, 'Value')])),
+    path: textIn(xml, 'Path'),
+    tags: new Map(tags.map((member) => [textIn(member, 'Key'), textsIn(member, 'Value')[0] ?? ''])),
   };
 }

@@ -1,4 +1,4 @@
-import { askAws } from '@tribune/platform/aws';
+import { askAws, isAwsHost } from '@tribune/platform/aws';
 import { readLimited, sleep, type Clock } from '@tribune/platform';
 
 /** A request to Amazon that somebody else has signed: its answer tells who that is. */
@@ -21,13 +21,6 @@ export interface AwsService {
 
 const ANSWER_MAX = 1 << 20;
 const PAUSE_MS = 500;
-const REGION = String.raw`[a-z]{2}(?:-[a-z]+)+-\d+`;
-
-/** No other names: some that look alike belong to customers of Amazon. */
-function isOfAmazon(host: string, { name, region }: AwsService): boolean {
-  const place = region === '' ? `(?:${REGION}\\.)?` : `${region.replace(/[^\w-]/g, '')}\\.`;
-  return new RegExp(String.raw`^${name.toLowerCase()}(?:-fips)?\.${place}amazonaws\.com(?:\.cn)?$`).test(host);
-}
 
 /**
  * Where the request is sent: to the configured endpoint, or to the one of Amazon that is signed for. A login could otherwise make the servers
@@ -39,7 +32,7 @@ function targetOf({ url }: SignedRequest, service: AwsService): URL {
   if (url.search !== '' || url.username !== '' || url.hash !== '') throw refusal;
   const own = endpoint === '' ? undefined : new URL(endpoint);
   const isOwn = own?.host === url.host;
-  if (!isOwn && !(isOfAmazon(url.host, service) && url.port === '')) throw refusal;
+  if (!isOwn && !(isAwsHost(url.host, name.toLowerCase(), service.region) && url.port === '')) throw refusal;
   if (own) {
     if (url.pathname !== '/' && url.pathname !== own.pathname) throw refusal;
     return own;

@@ -74,7 +74,7 @@ describe('logins with AWS IAM', () => {
   it('path and tags are those of the same role', async () => {
     const token = tokenFor({ headers: withDetails() });
     const { selectable } = await verify({ ...detailed, IAMEntityTags: ['env'] }, token);
-    expect(selectable).toMatchObject({ entity_path: 'some/path', entity_tags: { env: 'a <b>' } });
+    expect(selectable).toMatchObject({ entity_path: '/some/path/', entity_tags: { env: 'a <b>' } });
     roleId = 'other';
     await expect(verify(detailed, token)).rejects.toThrow('unique id mismatch');
   });

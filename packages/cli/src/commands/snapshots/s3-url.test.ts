@@ -1,4 +1,4 @@
-import { s3Url } from './s3-store';
+import { objectUrl } from './s3-url';
 
 test.each([
   [{}, 'a b/x', 'https://backups.s3.eu-west-1.amazonaws.com/a%20b/x'],
@@ -13,6 +13,6 @@ test.each([
   ],
 ])('with %j, the key %s is at %s', (changed, key, url) => {
   expect(
-    s3Url({ bucket: 'backups', region: 'eu-west-1', endpoint: '', isPathStyle: false, ...changed }, key).href,
+    objectUrl({ bucket: 'backups', region: 'eu-west-1', endpoint: '', isPathStyle: false, ...changed }, key).href,
   ).toBe(url);
 });

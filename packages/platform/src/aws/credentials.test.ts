@@ -1,0 +1,53 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { environmentOf, findCredentials } from './credentials';
+
+const directory = mkdtempSync(join(tmpdir(), 'aws-profile-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const files = { AWS_CONFIG_FILE: join(directory, 'config'), AWS_SHARED_CREDENTIALS_FILE: join(directory, 'keys') };
+const config = `\ufeff[default]
+region = eu-west-1
+# region = us-west-2
+[profile  shop] ; A comment.
+Region=cn-north-1
+aws_access_key_id = old
+aws_secret_access_key = secret
+[profile admin]
+role_arn = arn:aws:iam::1:role/admin
+source_profile = default
+aws_access_key_id = a
+aws_secret_access_key = b
+[profile vault]
+credential_process = aws-vault export
+`;
+writeFileSync(files.AWS_CONFIG_FILE, config.replaceAll('\n', '\r\n'));
+writeFileSync(files.AWS_SHARED_CREDENTIALS_FILE, '[shop]\naws_access_key_id = new');
+
+const credentialsOf = (AWS_PROFILE) => {
+  const env = { ...files, AWS_PROFILE };
+  return findCredentials(environmentOf(env, 'test'), env);
+};
+
+test.each([
+  [{}, 'eu-west-1'],
+  [{ AWS_PROFILE: 'shop' }, 'cn-north-1'],
+  [{ AWS_PROFILE: 'shop', AWS_REGION: 'us-east-2' }, 'us-east-2'],
+  [{ AWS_PROFILE: 'vault' }, 'us-east-1'],
+])('with %j the region is %s', (env, region) => {
+  expect(environmentOf({ ...files, ...env }, 'test').region).toBe(region);
+});
+
+test('the keys of a profile come from both files', async () => {
+  expect(await credentialsOf('shop')).toEqual({ accessKeyId: 'new', secretAccessKey: 'secret', sessionToken: '' });
+});
+
+test.each([
+  ['admin', 'role_arn'],
+  ['vault', 'credential_process'],
+])('the profile %s is refused for its %s', (profile, setting) =>
+  expect(credentialsOf(profile)).rejects.toThrow(
+    `the AWS profile "${profile}" uses ${setting}, which is not supported`,
+  ),
+);
