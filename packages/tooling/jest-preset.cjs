@@ -12,6 +12,13 @@ module.exports = (packageDir) => ({
   // step (WAIT_MAX_MS of testkit), whose error is more specific.
   testTimeout: 240_000,
   testMatch: ['<rootDir>/src/**/*.test.ts', '<rootDir>/test/**/*.test.ts'],
-  transform: { '^.+\\.ts$': [require.resolve('./jest-transformer.cjs'), { ...swc, module: { type: 'commonjs' } }] },
+  transform: {
+    '\\.ts$|/node_modules/jose/.+\\.js$': [
+      require.resolve('./jest-transformer.cjs'),
+      { ...swc, module: { type: 'commonjs' } },
+    ],
+  },
+  // jose has only ES modules, which Jest cannot require.
+  transformIgnorePatterns: ['^(?!.*/node_modules/jose/).*/node_modules/'],
   testEnvironmentOptions: { customExportConditions: ['@tribune/source', 'node', 'node-addons'] },
 });

@@ -1,6 +1,5 @@
 import { PassThrough } from 'node:stream';
-import { Client } from '@modelcontextprotocol/sdk/client/index.js';
-import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
+import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { serveLoopback, serveStreams, type Change } from '../src/assistant/server';
 import { HttpClient } from '../src/http/http-client';
 import { readSettings } from '../src/http/settings';
@@ -62,7 +61,7 @@ test('an assistant changes only what is allowed, and the history says that it wa
   await connected(SECRET, [], async (client) => {
     const { tools } = await client.listTools();
     expect(tools.every(({ annotations }) => annotations?.readOnlyHint)).toBe(true);
-    expect(await call(client, 'drain', { node: 'here', enable: true, reason: 'x' })).toContain('not found');
+    await expect(call(client, 'drain', { node: 'here', enable: true, reason: 'x' })).rejects.toThrow('not found');
   });
   await connected(SECRET, ['drain'], async (client) => {
     await call(client, 'drain', { node: 'here', service: 'web', enable: true, reason: 'new disk' });
@@ -89,4 +88,31 @@ test('a program that starts the command talks to it by its streams', async () =>
   expect(JSON.parse(answers[0]!)).toMatchObject({ id: 1, result: { serverInfo: { name: 'tribune' } } });
   input.end();
   await served;
+});
+
+const line = (id, method, params) => `${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`;
+
+test('requests are answered after the input has ended', async () => {
+  const input = new PassThrough();
+  let output = '';
+  const params = { protocolVersion: '2025-06-18', capabilities: {}, clientInfo: { name: 'test', version: '1' } };
+  input.end(line(1, 'initialize', params) + line(2, 'tools/call', { name: 'list_services', arguments: {} }));
+  const write = (chunk) => void (output += Buffer.from(chunk).toString());
+  await serveStreams({ input, write }, clientWith(SECRET), [], new AbortController().signal);
+  expect(output).toContain('Services: 3');
+});
+
+test('a client that speaks only the revision 2026-07-28 is served', async () => {
+  const service = await serveLoopback(0, clientWith(SECRET), []);
+  const client = new Client({ name: 'test', version: '1' }, { versionNegotiation: { mode: { pin: '2026-07-28' } } });
+  const requestInit = { headers: { 'X-Consul-Token': SECRET } };
+  try {
+    await client.connect(new StreamableHTTPClientTransport(new URL(service.url), { requestInit }));
+    expect(await call(client, 'list_services')).toMatch(/^Services: 3$/m);
+    const refused = await fetch(service.url);
+    expect([refused.status, refused.headers.get('allow')]).toEqual([405, 'POST']);
+  } finally {
+    await client.close();
+    await service.close();
+  }
 });

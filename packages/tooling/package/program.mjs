@@ -37,7 +37,7 @@ function covers(folder, platform) {
 
 /** The licences of the npm packages in the bundle, which have to go with it. */
 export function thirdPartyLicences() {
-  const names = readdirSync(dist).filter((name) => /^(services|command|part-.*)\.js\.map$/.test(name));
+  const names = readdirSync(dist).filter((name) => name.endsWith('.js.map'));
   const maps = names.map((name) => JSON.parse(readFileSync(join(dist, name), 'utf8')));
   const sources = maps.flatMap((map) => map.sources);
   const folders = new Set(sources.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+(?=\/)/.exec(path)?.[0] ?? []));

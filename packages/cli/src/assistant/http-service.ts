@@ -1,5 +1,10 @@
-import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
-import { StreamableHTTPServerTransport } from '@modelcontextprotocol/sdk/server/streamableHttp.js';
+import { toNodeHandler } from '@modelcontextprotocol/node';
+import {
+  createMcpHandler,
+  isLegacyRequest,
+  WebStandardStreamableHTTPServerTransport,
+  type McpServer,
+} from '@modelcontextprotocol/server';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -43,7 +48,10 @@ async function answer(
   if (!isLocal(`http://${request.headers.host}`) || !isLocal(request.headers.origin ?? 'http://localhost'))
     return refuse(403, 'Only programs on this machine are answered');
   if (request.url !== PATH) return refuse(404, `The address is ${PATH}`);
-  if (request.method !== 'POST') return refuse(405, 'There are no sessions: only POST is answered');
+  if (request.method !== 'POST') {
+    response.setHeader('allow', 'POST');
+    return refuse(405, 'There are no sessions: only POST is answered');
+  }
   const body = await bodyOf(request);
   if (body === undefined) return refuse(413, `A request can have ${BODY_MAX} bytes`);
   let message: unknown;
@@ -53,10 +61,17 @@ async function answer(
     return refuse(400, 'The request is not JSON');
   }
   const server = serverFor(tokenOf(request));
-  const transport = new StreamableHTTPServerTransport({ sessionIdGenerator: undefined, enableJsonResponse: true });
   response.on('close', () => void server.close());
+  await toNodeHandler({ fetch: (web) => respond(server, web, message) })(request, response, message);
+}
+
+/** Clients of the revisions before 2026-07-28 get JSON too; the SDK's own fallback would send them an event stream. */
+async function respond(server: McpServer, request: Request, parsedBody: unknown): Promise<Response> {
+  if (!(await isLegacyRequest(request, parsedBody)))
+    return createMcpHandler(() => server).fetch(request, { parsedBody });
+  const transport = new WebStandardStreamableHTTPServerTransport({ enableJsonResponse: true });
   await server.connect(transport);
-  await transport.handleRequest(request, response, message);
+  return transport.handleRequest(request, { parsedBody });
 }
 
 function isLocal(url: string): boolean {

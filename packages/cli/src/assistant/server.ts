@@ -1,8 +1,8 @@
-import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
+import { McpServer } from '@modelcontextprotocol/server';
+import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import { messageOf } from '@tribune/platform/coded-error';
 import { TRIBUNE_VERSION } from '@tribune/platform/version';
-import { Writable, type Readable } from 'node:stream';
+import { PassThrough, Writable, type Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import type { HttpClient } from '../http/http-client';
 import { changes } from './changes';
@@ -60,10 +60,11 @@ export async function serveStreams(
     signal.addEventListener('abort', () => resolve());
   });
   const open: Answers = new Set();
-  const server = serverFor(client, allowed, open);
-  await server.connect(new StdioServerTransport(input, output));
+  // The transport must not see the end of the input: a client may close it and still wait for its responses.
+  const transport = new StdioServerTransport(input.pipe(new PassThrough(), { end: false }), output);
+  const server = serveStdio(() => serverFor(client, allowed, open), { transport });
   await ended;
-  // Who has sent all questions may close the stream, and still reads the answers.
+  await setImmediate();
   if (!signal.aborted) await Promise.all(open);
   await setImmediate();
   await server.close();

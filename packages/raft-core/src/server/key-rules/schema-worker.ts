@@ -1,8 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { quoteGo } from '@tribune/http-api/text';
-import Ajv, { type ErrorObject, type Options, type ValidateFunction } from 'ajv';
-import Ajv2020 from 'ajv/dist/2020';
-import { RE2JS } from 're2js';
+import type { ErrorObject, ValidateFunction } from 'ajv';
+import { compileSchema } from './schema-compiler';
 
 /** A request to the thread; it handles one at a time. Without a value, only the schema is checked. */
 export interface SchemaRequest {
@@ -16,21 +15,6 @@ export interface SchemaAnswer {
   readonly problem?: string;
 }
 
-/** In linear time, unlike the expressions of JavaScript. */
-function pattern(text: string): { test(value: string): boolean; toString(): string } {
-  const compiled = RE2JS.compile(text);
-  return { test: (value) => compiled.matcher(value).find(), toString: () => text };
-}
-
-const OPTIONS: Options = {
-  strict: false,
-  // As in the standard, a format is a comment.
-  validateFormats: false,
-  logger: false,
-  code: { regExp: Object.assign(pattern, { code: 'pattern' }) },
-};
-const OLDER = /"\$schema":"http:\/\/json-schema.org\/draft-0[67]\/schema#?"/;
-
 /** Compiled schemas. */
 const COMPILED_MAX = 64;
 const compiled = new Map<string, ValidateFunction>();
@@ -39,8 +23,7 @@ function validatorOf(schema: string): ValidateFunction {
   let validate = compiled.get(schema);
   if (validate) return validate;
   if (compiled.size >= COMPILED_MAX) compiled.clear();
-  const library = OLDER.test(schema) ? new Ajv(OPTIONS) : new Ajv2020(OPTIONS);
-  validate = library.compile(JSON.parse(schema) as object);
+  validate = compileSchema(schema);
   compiled.set(schema, validate);
   return validate;
 }

@@ -1,2 +1,4 @@
+import type * as Jose from 'jose' with { 'resolution-mode': 'import' };
+
 /** Loaded with the first auth method: most agents have none. */
-export const jose = (): typeof import('jose') => require('jose') as typeof import('jose');
+export const jose = (): typeof Jose => require('jose') as typeof Jose;

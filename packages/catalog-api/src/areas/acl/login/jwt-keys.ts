@@ -1,6 +1,6 @@
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import type { RemoteJson } from '@tribune/platform/remote-json';
-import type { CompactVerifyResult } from 'jose';
+import type { CompactVerifyResult } from 'jose' with { 'resolution-mode': 'import' };
 import { jose } from './jose';
 import { KeySet } from './key-set';
 import type { JwtConfig } from './method-config';

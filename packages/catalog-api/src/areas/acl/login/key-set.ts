@@ -1,5 +1,5 @@
 import { sleep, systemClock, type Clock } from '@tribune/platform';
-import type { CompactVerifyResult, createLocalJWKSet, JSONWebKeySet } from 'jose';
+import type { CompactVerifyResult, createLocalJWKSet, JSONWebKeySet } from 'jose' with { 'resolution-mode': 'import' };
 import { jose } from './jose';
 
 /** The address is asked no more often than this, whatever tokens are sent. Milliseconds. */
