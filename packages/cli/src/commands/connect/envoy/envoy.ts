@@ -58,6 +58,10 @@ const withEnvironment = (flags: Flags, env: Terminal['env']): Flags => ({
 
 const gatewayOf = (flags: Flags): string => (flags['mesh-gateway'] ? 'mesh' : flags.gateway);
 
+/** As in Consul, a gateway that is named by its ID takes its cluster name from the flags, not from its registration. */
+const gatewayCluster = (flags: Flags): string | undefined =>
+  flags['proxy-id'] === '' ? undefined : flags.service || GATEWAYS[gatewayOf(flags)];
+
 function checkFlags(flags: Flags): void {
   const gateway = gatewayOf(flags);
   const { 'proxy-id': id, 'sidecar-for': service, 'node-name': node } = flags;
@@ -136,7 +140,13 @@ async function configOf(
   const { Kind, Service, Datacenter = '', Proxy } = await readProxy(client, id, flags['node-name']);
   const service = Proxy?.DestinationServiceName || Service;
   return bootstrap({
-    proxy: { id, cluster: service, source: service, datacenter: Datacenter, node: flags['node-name'] },
+    proxy: {
+      id,
+      cluster: Proxy?.DestinationServiceName || gatewayCluster(flags) || Service,
+      source: service,
+      datacenter: Datacenter,
+      node: flags['node-name'],
+    },
     agent: { ...reached, token },
     admin: await adminAddress(flags['admin-bind'], agent),
     accessLog: await adminAccessLog(client, flags['admin-access-log-path']),

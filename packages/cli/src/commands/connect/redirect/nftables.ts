@@ -43,11 +43,26 @@ function ruleOf(words: readonly string[], family: string): string {
   const [protocol, port, destination, user] = ['-p', '--dport', '-d', '--uid-owner'].map(after);
   return [
     ...(user === undefined ? [] : [`meta skuid ${user}`]),
-    ...(destination === undefined ? [] : [`${family} daddr ${destination}`]),
-    ...(port === undefined ? [] : [`${protocol} dport ${port.replace(':', '-')}`]),
+    ...(destination === undefined ? [] : [`${family} daddr ${networkOf(destination)}`]),
+    ...(port === undefined ? [] : [`${protocol} dport ${portsOf(port)}`]),
     ...(protocol === undefined || port !== undefined ? [] : [`meta l4proto ${protocol}`]),
     verdict(after('-j')!, after('--to-port'), after('--to-destination')),
   ].join(' ');
+}
+
+/** iptables accepts ranges with an open end, such as `1024:`; nft needs both ends. */
+function portsOf(ports: string): string {
+  const [first, last] = ports.split(':');
+  return last === undefined ? ports : `${first || 0}-${last || 65535}`;
+}
+
+/** iptables accepts a dotted mask, such as `10.0.0.0/255.0.0.0`; nft takes it as a bitwise comparison. */
+function networkOf(network: string): string {
+  const [address = '', mask = ''] = network.split('/');
+  if (!mask.includes('.')) return network;
+  const masks = mask.split('.');
+  const masked = address.split('.').map((byte, at) => Number(byte) & Number(masks[at]));
+  return `& ${mask} == ${masked.join('.')}`;
 }
 
 function verdict(target: string, port: string | undefined, destination: string | undefined): string {

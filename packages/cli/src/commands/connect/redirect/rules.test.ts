@@ -88,3 +88,13 @@ test('nftables gets the same rules', () => {
     '}',
   ]);
 });
+
+test.each([
+  [4, ['ip daddr & 255.255.0.0 == 10.1.0.0 return', 'tcp dport 0-80 return', 'tcp dport 1024-65535 return']],
+  [6, ['ip6 daddr fd00::/8 return', 'tcp dport 0-80 return', 'tcp dport 1024-65535 return']],
+])('nftables gets the exclusions of IPv%s in its own notation', (version, rules) => {
+  const outbound = { outboundPorts: ['1024:', ':80'], outboundNetworks: ['10.1.2.3/255.255.0.0', 'fd00::/8'] };
+  const excluded = { inboundPorts: [], users: [], ...outbound };
+  const script = nftablesScript({ ...redirection, excluded }, version, false);
+  expect(script).toContain(['chain CONSUL_PROXY_OUTPUT {', ...rules, 'meta skuid'].join('\n    '));
+});

@@ -1,3 +1,5 @@
+import { isIP } from 'node:net';
+
 /** Which connections a transparent proxy takes over. */
 export interface Redirection {
   /** Of the user that the proxy runs as: its own connections are left alone. */
@@ -39,7 +41,9 @@ export function redirectionRules(redirection: Redirection, version: IpVersion, h
     `-A ${OUTBOUND} -j ${TO_OUTBOUND}`,
     // Inserted before those above.
     ...excluded.outboundPorts.map((port) => `-I ${OUTBOUND} -p tcp --dport ${port} -j RETURN`),
-    ...excluded.outboundNetworks.map((network) => `-I ${OUTBOUND} -d ${network} -j RETURN`),
+    ...excluded.outboundNetworks
+      .filter((network) => isOfVersion(network, version))
+      .map((network) => `-I ${OUTBOUND} -d ${network} -j RETURN`),
     ...excluded.users.map((user) => `-I ${OUTBOUND} -m owner --uid-owner ${user} -j RETURN`),
     `-A ${TO_INBOUND} -p tcp -j REDIRECT --to-port ${inboundPort}`,
     `-A PREROUTING -p tcp -j ${INBOUND}`,
@@ -48,6 +52,10 @@ export function redirectionRules(redirection: Redirection, version: IpVersion, h
   ];
   return rules.map((rule) => `-t nat ${rule}`);
 }
+
+/** A host name can have addresses of both versions. */
+const isOfVersion = (network: string, version: IpVersion): boolean =>
+  [0, version].includes(isIP(network.split('/')[0]!));
 
 /** They come before the rule that takes over all TCP connections. */
 function dnsRules({ dnsAddress, dnsPort }: Redirection, version: IpVersion): readonly string[] {
