@@ -13,6 +13,8 @@ import type { Role } from './session';
 const LOOK_MS = 5_000;
 const PAUSE_MS_MIN = 250;
 const PAUSE_MS_MAX = 16_000;
+/** A follower refuses the stream. Behind a load balancer, the next attempt may reach the leader. */
+const FOLLOWER_RETRIES = 5;
 /** Nobody can do anything about it but an operator. */
 const REFUSED_MS = 60_000;
 /** The other cluster may be gone for ever. */
@@ -77,17 +79,20 @@ export class PeerDialer implements SingleTask {
     const { view } = this.streams.rows;
     let told = '';
     let lostMs = clock.monotonicMs();
-    for (let turn = 0, failures = 0; !signal.aborted; turn++) {
+    for (let turn = 0, failures = 0, followers = 0; !signal.aborted; turn++) {
       const peering = peeringWithId(view.tables, id) ?? deletedPeering(this.streams, id);
       if (peering?.State !== 'ACTIVE' || peering.stream?.peerId === undefined) return;
       const addresses = [...this.ports.ownGateways(), ...(peering.contact?.addresses ?? [])];
       const startMs = clock.monotonicMs();
       const error = await this.dial(peering, addresses[turn % addresses.length]!, signal);
       if (signal.aborted || error === undefined) continue;
+      const code = statusOf(error);
+      const isFollower = code === RpcStatus.FAILED_PRECONDITION;
+      followers = isFollower ? (followers + 1) % (FOLLOWER_RETRIES + 1) : 0;
+      if (followers > 0) continue;
       const nowMs = clock.monotonicMs();
       failures = nowMs - startMs > PAUSE_MS_MAX ? 1 : failures + 1;
       if (failures === 1) lostMs = nowMs;
-      const code = statusOf(error);
       if (code === RpcStatus.UNIMPLEMENTED && (await this.returnToEarlier(peering))) return;
       if (failures > FAREWELLS_MAX && !peeringWithId(view.tables, id)) return this.streams.rows.forgetDeleted(peering);
       const known = { authorities: authoritiesOf(peering, view.tables), nowMs: clock.wallMs() };
@@ -100,7 +105,7 @@ export class PeerDialer implements SingleTask {
           ...(advice !== undefined && { error: messageOf(error) }),
         });
       if (nowMs - lostMs >= LOST_MS) await this.streams.markFailing(id, { reason }).catch(() => undefined);
-      if (turn % addresses.length < addresses.length - 1) continue;
+      if (!isFollower && turn % addresses.length < addresses.length - 1) continue;
       const rounds = Math.floor(failures / addresses.length);
       const pauseMs = advice !== undefined ? REFUSED_MS : Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** rounds);
       await this.rest(pauseMs * (0.75 + random.next() / 2), signal);
