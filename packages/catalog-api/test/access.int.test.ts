@@ -62,6 +62,16 @@ test('no route shows anything to a token without permissions', async () => {
   expect(leaks).toEqual([]);
 });
 
+test.each([
+  ['web', 'hidden', true],
+  ['web', 'web', false],
+  ['management', 'hidden', false],
+])('the token %s executes the prepared query %s: filtered is %s', async (token, query, isFiltered) => {
+  const answer = await as(token, `GET /v1/query/${query}/execute`);
+  expect(jsonOf(answer)).toMatchObject({ ResultsFilteredByACLs: isFiltered });
+  expect(answer.headers['x-consul-results-filtered-by-acls']).toBe(isFiltered ? 'true' : undefined);
+});
+
 test('no route changes anything for a token without permissions', async () => {
   const { view } = harness.state;
   const changing: string[] = [];

@@ -17,6 +17,8 @@ export interface Question {
   readonly body?: unknown;
   /** Whether 404 is an error. @default it means that there is nothing */
   readonly mustExist?: boolean;
+  /** Replaces the text of that error, for agents that recognize it by its wording. */
+  readonly notFound?: string;
 }
 export type Parameters = Readonly<Record<string, string | number | boolean | bigint | readonly string[] | undefined>>;
 
@@ -86,6 +88,7 @@ export class ServerApi {
     const { statusCode: status = 0, headers } = answer;
     const text = await textOf(answer);
     if (status === 404 && !question.mustExist) return { status, headers, json: null };
+    if (status === 404) throw new RefusedCall(status, question.notFound ?? text);
     // A transaction that has failed has an answer like others.
     if (isError(status) && !(status === 409 && text.startsWith('{'))) throw new RefusedCall(status, text);
     return { status, headers, json: text === '' ? null : parsed(text) };

@@ -52,7 +52,12 @@ const put = (kind: Kind, id: string, body: unknown): Question => ({
   ...{ method: 'PUT', body },
   path: id === '' ? ['acl', kind] : ['acl', kind, id],
 });
-const remove = (kind: Kind, id: string): Question => ({ method: 'DELETE', path: ['acl', kind, id] });
+const remove = (kind: Kind, id: string): Question => ({
+  method: 'DELETE',
+  path: ['acl', kind, id],
+  mustExist: true,
+  notFound: `${kind.replace('-', ' ')} does not exist: ACL not found`,
+});
 /** By id, or by name where that is given instead. */
 const one = (kind: 'policy' | 'role', id: string, name: string): Question => ({
   path: id === '' && name !== '' ? ['acl', kind, 'name', name] : ['acl', kind, id],

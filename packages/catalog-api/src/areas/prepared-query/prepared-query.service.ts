@@ -17,6 +17,7 @@ import { protectionHeaders } from '../health/health.service';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
 import { isTemplate, preparedQueryJson } from './definition';
+import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
 import { QueryFailover, type Located } from './failover';
@@ -43,6 +44,15 @@ interface ExecutedQuery extends Located {
   readonly query: PreparedQuery;
   /** Nearest first. */
   readonly isSorted: boolean;
+  /** True if the token may not read some instances that the query selects. */
+  readonly isFiltered: boolean;
+}
+
+interface Selection {
+  readonly instances: readonly CheckServiceNode[];
+  readonly isHealthy: boolean;
+  readonly isFiltered: boolean;
+  readonly near: string;
 }
 
 /** After sorting, the node that was asked from is looked for among this many. */
@@ -132,6 +142,7 @@ export class PreparedQueryService {
     return {
       index,
       headers: protectionHeaders(instances),
+      isFiltered: executed.isFiltered && isToldOfHidden(await caller.grant()),
       value: {
         Service: query.Service.Service,
         Nodes: translates ? nodes.map(withWanAddresses) : nodes,
@@ -155,11 +166,11 @@ export class PreparedQueryService {
     const { index, query } = found;
     // The query's own token wins, so that users without rights can run it.
     const runner = query.Token === '' ? caller : caller.as(query.Token);
-    const { near, instances, isHealthy } = await this.select(query.Service, execution, isStale, runner);
+    const { near, instances, isHealthy, isFiltered } = await this.select(query.Service, execution, isStale, runner);
     const { Peer: peer } = query.Service;
     const here = { instances, datacenter: peer === '' ? this.local.datacenter : '', peer, failovers: 0 };
     const isSorted = near !== '';
-    if (isHealthy) return { index, query, ...here, isSorted };
+    if (isHealthy) return { index, query, ...here, isSorted, isFiltered };
     const elsewhere = await this.failover.search(
       {
         service: query.Service,
@@ -172,16 +183,11 @@ export class PreparedQueryService {
       },
       here,
     );
-    return { index, query, ...elsewhere, isSorted: isSorted && elsewhere.instances === instances };
+    return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
   }
 
   /** The instances that a query selects and the token may read, in this datacenter or of a peer. */
-  async select(
-    service: ServiceQuery,
-    execution: Execution,
-    isStale: boolean,
-    caller: Caller,
-  ): Promise<{ readonly instances: readonly CheckServiceNode[]; readonly isHealthy: boolean; readonly near: string }> {
+  async select(service: ServiceQuery, execution: Execution, isStale: boolean, caller: Caller): Promise<Selection> {
     const { fence, random, peers } = this;
     const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
       execution.limit > 0 ? all.slice(0, execution.limit) : all;
@@ -189,7 +195,7 @@ export class PreparedQueryService {
     if (service.Peer !== '') {
       const imported = await peers.instances(service.Peer, { service: service.Service, connect }, caller);
       const selected = selectImported(imported, service, random);
-      return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected) };
+      return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
     }
     const { authorizer } = await caller.grant();
     const wanted = execution.near || service.Near;
@@ -197,10 +203,12 @@ export class PreparedQueryService {
     const { value } = await fence.read(topics, isStale, async (all) => {
       const tables = authorizer.isUnlimited ? all : new VisibleTables(all, authorizer);
       const near = this.nodeOf(tables, wanted, execution);
-      return { near, instances: await this.sorted(tables, executeQuery(tables, service, random, execution), near) };
+      const visible = executeQuery(tables, service, random, execution);
+      const isFiltered = tables instanceof VisibleTables && tables.hasHidden;
+      return { near, isFiltered, instances: await this.sorted(tables, visible, near) };
     });
-    const { near, instances } = await value;
-    return { near, instances: limited(instances), isHealthy: hasHealthy(instances) };
+    const { near, instances, isFiltered } = await value;
+    return { near, isFiltered, instances: limited(instances), isHealthy: hasHealthy(instances) };
   }
 
   private async find(

@@ -16,6 +16,7 @@ import { chain } from '../chain';
 import { GrantedWaits } from './granted-waits';
 import { checkImported } from './imported-answers';
 import { Parking } from './parking';
+import { HIDDEN_ROWS } from './read-access';
 import { readOptions, type ReadOptions } from './read-options';
 import { fail, failureReply, FRESH, handedOver, indexHeaders, queryMetaJson, replyOf } from './read-replies';
 import { grantedRead, keyOf, type GrantedRead, type ReadRequest, type ReadSpec } from './read-request';
@@ -28,6 +29,8 @@ export interface Once {
   readonly index: number;
   readonly value: object;
   readonly headers?: readonly string[];
+  /** True if the caller is to be told that ACLs have hidden some results. */
+  readonly isFiltered?: boolean;
 }
 
 /** Keys of earlier requests that are stored; the oldest is dropped first. */
@@ -100,11 +103,13 @@ export class Reads {
     const isStale = options.consistency === 'stale';
     try {
       const freshness = isStale ? await this.freshness(options) : FRESH;
-      const { index, value, headers: own = [] } = await evaluate(isStale);
+      const { index, value, headers: own = [], isFiltered = false } = await evaluate(isStale);
       const headers = [...own, ...indexHeaders(index, freshness)];
       headers.push('X-Consul-Effective-Consistency', options.consistency);
       if (options.cached) headers.push('X-Cache', 'MISS');
-      return json({ ...value, ...queryMetaJson(index, freshness, options.consistency) }, headers);
+      if (isFiltered) headers.push(...HIDDEN_ROWS);
+      const meta = queryMetaJson(index, freshness, options.consistency);
+      return json({ ...value, ...meta, ResultsFilteredByACLs: isFiltered }, headers);
     } catch (error) {
       return fail('discovery', error);
     }
