@@ -15,10 +15,10 @@ const CONSUL_NAMES = {
     state_services state_service_instances state_billable_service_instances state_connect_instances state_config_entries
     state_kv_entries state_peerings members_servers members_clients version rpc_queries_blocking xds_server_streams
     memberlist_health_score memberlist_node_instances runtime_alloc_bytes runtime_sys_bytes runtime_num_goroutines
-    runtime_total_gc_pause_ns runtime_total_gc_runs`,
+    runtime_total_gc_pause_ns runtime_total_gc_runs raft_leader_oldestLogAge`,
   counter: `raft_apply raft_state_leader raft_state_candidate raft_state_follower raft_transition_heartbeat_timeout
     raft_verify_leader rpc_accept_conn rpc_request rpc_request_error acl_token_cache_hit acl_token_cache_miss
-    acl_blocked_service_registration acl_blocked_check_registration serf_member_join`,
+    acl_blocked_service_registration acl_blocked_check_registration serf_member_join client_rpc client_rpc_failed`,
   summary: `raft_commitTime raft_leader_dispatchLog raft_leader_lastContact raft_rpc_appendEntries raft_rpc_installSnapshot
     raft_fsm_apply raft_snapshot_create raft_snapshot_persist raft_thread_main_saturation raft_thread_fsm_saturation
     leader_reconcile leader_reconcileMember kvs_apply txn_apply session_apply catalog_register catalog_deregister
@@ -51,6 +51,15 @@ describe('alert rules and dashboard', () => {
       expect(used.filter((name) => !exposed.has(name))).toEqual([]);
     },
   );
+
+  it('has the standard process metrics, with plausible values', async () => {
+    const { text } = await agent.http.send('GET', '/metrics');
+    const valueOf = (name) => Number(new RegExp(`^process_${name} (.+)$`, 'm').exec(text)?.[1]);
+    for (const name of ['cpu_seconds_total', 'resident_memory_bytes', 'virtual_memory_bytes', 'open_fds'])
+      expect(valueOf(name)).toBeGreaterThan(0);
+    expect(valueOf('max_fds')).toBeGreaterThan(valueOf('open_fds'));
+    expect(Date.now() / 1000 - valueOf('start_time_seconds')).toBeLessThan(3600);
+  });
 
   it.each(Object.entries(CONSUL_NAMES))('a %s has the name that it has in Consul', (type, names) => {
     const missing = names.split(/\s+/).filter((name) => types.get(`consul_${name}`) !== type);

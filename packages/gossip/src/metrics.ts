@@ -19,6 +19,7 @@ export interface GossipMetrics {
   readonly malformed: Count<'pool' | 'transport'>;
   readonly ignored: Count<'pool' | 'reason'>;
   readonly probeRoundTrip: Latencies<'pool'>;
+  readonly rounds: Latencies<'pool'>;
   readonly probeFailures: Count<'pool'>;
   readonly suspicions: Count<'pool'>;
   readonly refutations: Count<'pool'>;
@@ -53,6 +54,7 @@ export function gossipMetrics(metrics: Metrics): GossipMetrics {
       'tribune_gossip_probe_round_trip_seconds',
       'Round trip of answered direct probes',
     ),
+    rounds: metrics.latencies('tribune_gossip_round_seconds', 'Duration of gossip rounds'),
     probeFailures: metrics.counter('tribune_gossip_probe_failures_total', 'Probes without any answer', ['pool']),
     suspicions: metrics.counter('tribune_gossip_suspicions_total', 'Members that became suspect', ['pool']),
     refutations: metrics.counter('tribune_gossip_refutations_total', 'Refutations of messages about this member', [

@@ -17,6 +17,8 @@ const CHECKSUM_PROTOCOL = 5;
  * separate rounds are memberlist's and make dissemination independent of the probe interval).
  */
 export class Disseminator {
+  /** Counts the rounds that had broadcasts to send. */
+  rounds = 0;
   /** The time of the last round, while there is nothing to tell. */
   private restingSinceMs: number | undefined;
 
@@ -93,6 +95,7 @@ export class Disseminator {
 
   private round(nowMs: number): void {
     if (!this.hasBroadcasts()) return;
+    this.rounds += 1;
     const { config, table, random } = this.context;
     const targets = table.randomMembers(config.gossipNodes, random, (record) => this.mayReceive(record, nowMs));
     for (const record of targets) {

@@ -163,6 +163,10 @@ export class Swim {
     return pushPullIntervalMs(this.config.pushPullIntervalMs, this.table.size);
   }
 
+  get gossipRounds(): number {
+    return this.disseminator.rounds;
+  }
+
   self(): MemberRecord {
     const self = this.table.get(this.config.name);
     assert(self, 'this member is in its own table');

@@ -304,9 +304,12 @@ export class PoolNode implements Startable {
   }
 
   private tick(): void {
-    this.swim?.tick(this.now());
+    const [startMs, rounds] = [this.now(), this.swim?.gossipRounds];
+    this.swim?.tick(startMs);
     this.serf.tick(this.now());
     this.pump();
+    if (this.swim?.gossipRounds !== rounds)
+      this.collaborators.metrics.rounds.of({ pool: this.options.pool }).observe((this.now() - startMs) / 1000);
   }
 
   // --- streams ----------------------------------------------------------------------------------------------------

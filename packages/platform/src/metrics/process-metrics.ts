@@ -2,9 +2,11 @@ import { performance, PerformanceObserver } from 'node:perf_hooks';
 import type { Startable } from '../lifecycle/startable';
 import { CONSUL_VERSION } from '../version/version';
 import type { Metrics } from './metrics';
+import { standardProcessMetrics } from './standard-process-metrics';
 
 /** Memory, garbage collection and the event loop of this process, as Node measures them. */
 export function processMetrics(metrics: Metrics): Startable {
+  standardProcessMetrics(metrics);
   metrics.computed(
     'tribune_process_heap_used_bytes',
     'Memory of JavaScript objects',

@@ -122,6 +122,7 @@ const GOSSIP: readonly ConsulMetric[] = [
     labels: { pool: 'network', status: 'node_state' },
     spelled: stateOf,
   }),
+  sample('memberlist.gossip', 'tribune_gossip_round_seconds', 'Time to send broadcasts to random members', NETWORK),
   sample('memberlist.probeNode', 'tribune_gossip_probe_round_trip_seconds', 'Round trip of a probe', NETWORK),
   counter('memberlist.degraded.probe', 'tribune_gossip_probe_failures_total', 'Probes without any answer', NETWORK),
   counter('memberlist.msg.suspect', 'tribune_gossip_suspicions_total', 'Members that became suspect', NETWORK),

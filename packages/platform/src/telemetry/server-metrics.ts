@@ -59,6 +59,12 @@ const RAFT: readonly ConsulMetric[] = [
   ),
   gauge('raft.peers', 'tribune_raft_core_peers', 'Servers in the Raft configuration'),
   gauge('raft.last_index', 'tribune_raft_last_index', 'Index of the last entry in the log'),
+  gauge(
+    'raft.leader.oldestLogAge',
+    'tribune_raft_oldest_log_age_seconds',
+    'Age of the oldest log entry, on the leader',
+    { scale: 1000 },
+  ),
   gauge('raft.applied_index', 'tribune_raft_applied_index', 'Index of the last entry that was applied'),
   gauge(
     'raft.fsm.lastRestoreDuration',
@@ -200,6 +206,13 @@ const ACCESS: readonly ConsulMetric[] = [
 ];
 
 const RPC: readonly ConsulMetric[] = [
+  counter('client.rpc', HTTP, 'API requests that this server has answered', { onServers: true }),
+  counter(
+    'client.rpc.failed',
+    HTTP,
+    'API requests that failed on this server',
+    of({ status: '500' }, { onServers: true }),
+  ),
   counter('rpc.accept_conn', 'tribune_raft_core_connections_total', 'Connections of other agents'),
   counter('rpc.request', 'tribune_raft_core_requests_total', 'Commands and read fences that other agents have sent'),
   counter(

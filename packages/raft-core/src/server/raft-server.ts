@@ -136,7 +136,7 @@ class Server implements RaftServer {
     this.state = new StateBinding(parts);
     this.service = this.stateService(parts);
     serverGauges(collaborators.metrics, {
-      ...{ replicated: this.replicated, authority: this.authority, core: () => this.core },
+      ...{ replicated: this.replicated, authority: this.authority, clock: collaborators.clock, core: () => this.core },
     });
     catalogMetrics(collaborators.metrics, this.view, this.members);
   }

@@ -6,6 +6,7 @@ import { FeedHub, feedHubDefaults } from './feed/feed-hub';
 import { historyDefaults, type HistoryLimits } from './feed/history';
 import { StateAudit } from './state-audit';
 import { feedSourceOf } from './feed/feed-source';
+import { LogTimes } from './log-times';
 
 /** Connects Raft to the state store: applies committed commands, passes deltas to the feed and outcomes to the proposer. */
 export class ReplicatedState implements RaftStateMachine {
@@ -14,6 +15,7 @@ export class ReplicatedState implements RaftStateMachine {
   readonly audit: StateAudit;
   /** Gets all changes. @default none */
   journal?: Pick<Journal, 'add' | 'reached' | 'skipTo' | 'synced'>;
+  readonly logTimes = new LogTimes();
 
   private appliedBytes = 0;
   private newestMs = 0;
@@ -39,6 +41,7 @@ export class ReplicatedState implements RaftStateMachine {
     const { tables } = this.machine.view;
     const { outcome, deltas, replaced, audit, stamp } = this.machine.apply(index, command);
     if (stamp) this.newestMs = stampTimeMs(stamp);
+    this.logTimes.record(index, stamp ? this.newestMs : this.clock.wallMs());
     if (audit?.report) this.audit.received(audit.report);
     else if (audit) this.audit.mark(index);
     if (replaced) this.replaced(index);

@@ -1,4 +1,4 @@
-import type { Metrics } from '@tribune/platform';
+import type { Clock, Metrics } from '@tribune/platform';
 import { protectedServices } from '@tribune/state-store';
 import type { CertificateAuthority } from '@tribune/authority';
 import type { NodeStatus } from '../node/outcomes';
@@ -9,12 +9,13 @@ import type { ServerCore } from './server-core';
 export interface Gauged {
   readonly replicated: ReplicatedState;
   readonly authority: CertificateAuthority;
+  readonly clock: Clock;
   /** Undefined until the server has started. */
   readonly core: () => ServerCore | undefined;
 }
 
 /** The state of a server; read when somebody asks. */
-export function serverGauges(metrics: Metrics, { replicated, authority, core }: Gauged): void {
+export function serverGauges(metrics: Metrics, { replicated, authority, clock, core }: Gauged): void {
   const status = (): NodeStatus | undefined => core()?.node.status();
   const voters = (): readonly string[] =>
     (status()?.peers ?? []).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? [id] : []));
@@ -46,6 +47,11 @@ export function serverGauges(metrics: Metrics, { replicated, authority, core }: 
     status()?.recovering ? 1 : 0,
   );
   metrics.computed('tribune_raft_last_index', 'Index of the last entry in the log', () => status()?.lastIndex ?? 0);
+  metrics.computed('tribune_raft_oldest_log_age_seconds', 'Age of the oldest log entry; 0 on followers', () => {
+    const node = status();
+    const timeMs = node && replicated.logTimes.timeMsOf(node.firstIndex);
+    return node?.role === 'leader' && timeMs !== undefined ? Math.max(0, clock.wallMs() - timeMs) / 1000 : 0;
+  });
   const onLeader = (read: (leading: ServerCore) => number) => () => {
     const leading = status()?.role === 'leader' ? core() : undefined;
     return leading && leading.health.isKnown ? [[{}, read(leading)] as const] : [];

@@ -1,0 +1,23 @@
+const MARKS_MAX = 1024;
+
+/** Remembers when some entries of the Raft log were written, to tell the age of the oldest one without reading the log. */
+export class LogTimes {
+  private marks: { readonly index: number; readonly timeMs: number }[] = [];
+  private spacingMs = 1000;
+
+  /** Entries must be recorded in the order of the log. */
+  record(index: number, timeMs: number): void {
+    if (timeMs - (this.marks.at(-1)?.timeMs ?? -Infinity) < this.spacingMs) return;
+    this.marks.push({ index, timeMs });
+    if (this.marks.length <= MARKS_MAX) return;
+    this.marks = this.marks.filter((_, at) => at % 2 === 0);
+    this.spacingMs = (timeMs - this.marks[0]!.timeMs) / MARKS_MAX;
+  }
+
+  /** Returns the approximate time of the entry at `index`, or that of the oldest known entry. Earlier entries are forgotten. */
+  timeMsOf(index: number): number | undefined {
+    const at = this.marks.findLastIndex((mark) => mark.index <= index);
+    if (at > 0) this.marks = this.marks.slice(at);
+    return this.marks[0]?.timeMs;
+  }
+}
