@@ -1,10 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { condaPackage, condaProgram, installed, run } from '../client-program';
-
-const VERSION = process.env['HASHICORP_VERSION'] ?? '2.0.3';
-const REPOSITORY = 'https://helm.releases.hashicorp.com';
+import { condaPackage, condaProgram, run } from '../client-program';
+import { consulChart } from './hashicorp-files';
 
 /** ACLs, TLS and encrypted gossip. */
 export const SECURE_VALUES: readonly string[] = [
@@ -38,22 +34,11 @@ export interface ServerRelease {
   filesOf(configMap: string): Readonly<Record<string, string>>;
 }
 
-/** The folder with HashiCorp's chart: that in `HASHICORP_CHART`, or it is downloaded once. */
-export async function consulChart(): Promise<string> {
-  const environment = await condaProgram('helm', 'kubernetes-helm');
-  const pull = ['pull', 'consul', '--repo', REPOSITORY, '--version', VERSION, '--untar', '--untardir'];
-  const download = (): Promise<string> =>
-    installed(`chart-consul-${VERSION}`, (folder) => run('helm', [...pull, folder], { environment }));
-  const chart = process.env['HASHICORP_CHART'] ?? join(await download(), 'consul');
-  if (!existsSync(join(chart, 'Chart.yaml'))) throw new Error(`${chart} is not a chart`);
-  return chart;
-}
-
 export async function renderServers(values: readonly string[]): Promise<ServerRelease> {
   const helm = await condaProgram('helm', 'kubernetes-helm');
   // Never the installed one: Debian and PyPI have another program of this name.
   const yq = await condaPackage('go-yq');
-  const chart = await consulChart();
+  const chart = consulChart();
   const settings = values.flatMap((value) => ['--set', value]);
   const rendered = ['template', 'consul', chart, '--namespace', 'consul', ...settings];
   const input = await run('helm', rendered, { environment: helm });

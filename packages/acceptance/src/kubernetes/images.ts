@@ -2,7 +2,8 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ROOT, TRIBUNE } from '../child';
-import { installed, run } from '../client-program';
+import { run } from '../client-program';
+import { hashicorpProgram } from './hashicorp-files';
 
 const CONSUL = process.env['CONSUL_BINARY'] ?? 'consul';
 const ENVOY = process.env['TRIBUNE_ENVOY'] ?? 'envoy';
@@ -25,8 +26,8 @@ export class Images {
   private readonly found = new Map<string, Promise<Image>>();
 
   of(image: string): Promise<Image> {
-    const [name, tag = ''] = image.split(':');
-    if (!this.found.has(image)) this.found.set(image, this.find(name!, tag));
+    const [name] = image.split(':');
+    if (!this.found.has(image)) this.found.set(image, this.find(name!));
     return this.found.get(image)!;
   }
 
@@ -34,8 +35,8 @@ export class Images {
     rmSync(this.folder, { recursive: true });
   }
 
-  /** Only the programs of consul-k8s are of the version that the tag names. */
-  private async find(name: string, tag: string): Promise<Image> {
+  /** Tags are ignored: an image has the programs that were given to the tests. */
+  private async find(name: string): Promise<Image> {
     switch (name) {
       case 'tribune/agent': {
         const scripts = readdirSync(SCRIPTS).map((script) => [`${BIN}/${script}`, join(SCRIPTS, script)]);
@@ -55,11 +56,11 @@ export class Images {
         return { programs, entrypoint: [ENTRYPOINT] };
       }
       case 'hashicorp/consul-k8s-control-plane': {
-        const program = await compiled('consul-k8s-control-plane', `consul-k8s@${tag}/control-plane`);
+        const program = hashicorpProgram('consul-k8s-control-plane');
         return { programs: { [`${BIN}/consul-k8s-control-plane`]: program }, entrypoint: [] };
       }
       case 'hashicorp/consul-dataplane': {
-        const program = await compiled('consul-dataplane', `consul-dataplane@${tag}/cmd/consul-dataplane`);
+        const program = hashicorpProgram('consul-dataplane');
         const path = `${BIN}/consul-dataplane`;
         return { programs: { [path]: program, [`${BIN}/envoy`]: ENVOY }, entrypoint: [path] };
       }
@@ -82,20 +83,4 @@ export class Images {
     chmodSync(path, 0o755);
     return path;
   }
-}
-
-/** A program of HashiCorp's (`repository@version/folder`): from `HASHICORP_PROGRAMS`, or compiled once, which takes a quarter of an hour. */
-async function compiled(name: string, source: string): Promise<string> {
-  const given = process.env['HASHICORP_PROGRAMS'];
-  if (given !== undefined) return join(given, name);
-  const [, repository, version, main] = /^(.+)@([\d.]+)\/(.+)$/.exec(source)!;
-  const folder = await installed(`${name}-${version}`, async (target) => {
-    const checkout = join(target, 'source');
-    const clone = ['clone', '--quiet', '--depth=1', `--branch=v${version}`];
-    await run('git', [...clone, `https://github.com/hashicorp/${repository}`, checkout]);
-    const environment = { CGO_ENABLED: '0' };
-    await run('go', ['build', '-o', join(target, name), '.'], { cwd: join(checkout, main!), environment });
-    rmSync(checkout, { recursive: true });
-  });
-  return join(folder, name);
 }

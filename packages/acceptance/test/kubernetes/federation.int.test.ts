@@ -1,4 +1,5 @@
-import { consulChart, SECURE_VALUES } from '../../src/kubernetes/chart';
+import { SECURE_VALUES } from '../../src/kubernetes/chart';
+import { consulChart } from '../../src/kubernetes/hashicorp-files';
 import { ConsulRelease } from '../../src/kubernetes/consul-release';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import { MeshServices } from '../../src/kubernetes/mesh-services';
@@ -36,7 +37,7 @@ beforeEach(async () => {
 afterEach(() => Promise.all([dc1.stop(), dc2.stop()]).finally(() => network.close()));
 
 async function federate(): Promise<void> {
-  const chart = await consulChart();
+  const chart = consulChart();
   await dc1.helm('install', 'consul', { chart, values: [...BOTH, ...PRIMARY] });
   await dc2.addSecret('consul', SECRET, await dc1.secret('consul', SECRET));
   const values = [...BOTH, ...SECONDARY, `global.federation.k8sAuthMethodHost=${dc2.apiUrl}`];

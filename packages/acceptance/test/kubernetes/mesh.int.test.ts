@@ -1,5 +1,6 @@
 import { describeClient } from '../../src/client-program';
-import { consulChart, SECURE_VALUES } from '../../src/kubernetes/chart';
+import { SECURE_VALUES } from '../../src/kubernetes/chart';
+import { consulChart } from '../../src/kubernetes/hashicorp-files';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import { MeshServices } from '../../src/kubernetes/mesh-services';
 import { Network } from '../../src/kubernetes/network';
@@ -21,7 +22,7 @@ afterEach(() => kubernetes.stop().finally(() => network.close()));
 
 async function helm(command: 'install' | 'upgrade', image: string, more: readonly string[] = []): Promise<void> {
   const values = [`global.image=${image}`, ...SECURE_VALUES, ...more];
-  await kubernetes.helm(command, 'consul', { chart: await consulChart(), values });
+  await kubernetes.helm(command, 'consul', { chart: consulChart(), values });
 }
 
 /** `web` may call `api`, and `other` may not. */
@@ -57,7 +58,7 @@ describe("the control plane of HashiCorp's chart with the servers of our own one
       'externalServers.httpsPort=8500',
       'connectInject.transparentProxy.defaultEnabled=false',
     ];
-    await kubernetes.helm('install', 'consul', { chart: await consulChart(), values });
+    await kubernetes.helm('install', 'consul', { chart: consulChart(), values });
     await addMesh();
   });
 

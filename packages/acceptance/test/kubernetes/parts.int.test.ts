@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { consulChart, SECURE_VALUES } from '../../src/kubernetes/chart';
+import { SECURE_VALUES } from '../../src/kubernetes/chart';
+import { consulChart } from '../../src/kubernetes/hashicorp-files';
 import { ConsulRelease } from '../../src/kubernetes/consul-release';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import type { Service } from '../../src/kubernetes/manifests';
@@ -24,7 +25,7 @@ beforeAll(async () => {
   release = new ConsulRelease(kubernetes);
   const config = JSON.stringify({ snapshot_agent: { local_storage: { path: '/tmp' } } });
   await kubernetes.addSecret('consul', 'snapshots', { config });
-  await kubernetes.helm('install', 'consul', { chart: await consulChart(), values: VALUES });
+  await kubernetes.helm('install', 'consul', { chart: consulChart(), values: VALUES });
   await mesh.add('api');
   await mesh.add('web', { service: 'legacy-default' });
   await mesh.addOutside('legacy');
