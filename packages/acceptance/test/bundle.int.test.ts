@@ -64,7 +64,7 @@ test.each(['joined', 'started'])('a copy of the bundle notifies systemd when it 
   const join = event === 'joined' ? [`-serf-lan-port=${port}`, `-retry-join=127.0.0.1:${port}`] : [];
   const { agent } = await startAgent(join, { TRIBUNE_NOTIFY: event });
   // The call reached libc, which reports ENOENT.
-  await agent.prints(/systemd notification failed: reason="cannot send to .*nobody \(errno 2\)"/);
+  await agent.prints(/systemd notification failed: reason="cannot send to .*nobody: ENOENT"/);
   agent.signal('SIGTERM');
   expect(await agent.ended).toEqual({ code: 0, signal: null });
 });
