@@ -1,12 +1,21 @@
 import { createSocket, type Socket as Datagrams } from 'node:dgram';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Links, Place } from './links';
+import { socketOwners } from './socket-owners';
 
 export interface ProxiedServer {
   readonly pid: () => number | undefined;
   readonly ports: { readonly serf_lan: number; readonly server: number };
+}
+
+/** New connections are identified together. One search for each would fall behind for good when agents retry on a busy machine. */
+const GATHER_MS = 10;
+
+interface Arrival {
+  readonly near: Socket;
+  readonly to: number;
+  readonly port: number;
 }
 
 interface Connection {
@@ -27,6 +36,7 @@ export class ProxiedLinks implements Links {
   private readonly connections = new Set<Connection>();
   private readonly listeners: Server[] = [];
   private readonly datagrams: Datagrams[] = [];
+  private readonly arrivals: Arrival[] = [];
   private servers: readonly ProxiedServer[] = [];
 
   place(i: number): Place {
@@ -52,6 +62,7 @@ export class ProxiedLinks implements Links {
   }
 
   async close(): Promise<void> {
+    for (const { near } of this.arrivals.splice(0)) near.destroy();
     for (const { near, far } of this.connections) {
       near.destroy();
       far.destroy();
@@ -68,12 +79,16 @@ export class ProxiedLinks implements Links {
 
   private accept(near: Socket, to: number, port: number): void {
     near.on('error', () => undefined);
-    const from = socketOwner(
-      this.servers.map(({ pid }) => pid()),
-      near.remotePort ?? 0,
-      port,
-    );
-    if (from === undefined) return void near.destroy();
+    if (this.arrivals.push({ near, to, port }) === 1) setTimeout(() => this.identify(), GATHER_MS);
+  }
+
+  private identify(): void {
+    const ownerOf = socketOwners(this.servers.map(({ pid }) => pid()));
+    for (const one of this.arrivals.splice(0)) this.relay(one, ownerOf(one.near.remotePort ?? 0, one.port));
+  }
+
+  private relay({ near, to, port }: Arrival, from: number | undefined): void {
+    if (from === undefined || near.destroyed) return void near.destroy();
     const far = connect({ host: this.place(to).bind, port, allowHalfOpen: true, noDelay: true });
     near.setNoDelay(true);
     const connection: Connection = { from, to, near, far };
@@ -151,38 +166,4 @@ function hold(source: Socket, isHeld: boolean): void {
     held.add(source);
     source.pause();
   } else if (held.delete(source)) source.resume();
-}
-
-/**
- * The process that owns the socket from `port` to `peerPort`, found by inode (proc(5), /proc/net/tcp). Undefined when the
- * socket is closed.
- */
-function socketOwner(pids: readonly (number | undefined)[], port: number, peerPort: number): number | undefined {
-  const inode = inodeOf(port, peerPort);
-  if (inode === undefined) return undefined;
-  const index = pids.findIndex((pid) => pid !== undefined && holds(pid, `socket:[${inode}]`));
-  return index < 0 ? undefined : index;
-}
-
-function inodeOf(port: number, peerPort: number): string | undefined {
-  const hex = (value: number): string => `:${value.toString(16).toUpperCase().padStart(4, '0')}`;
-  for (const line of readFileSync('/proc/net/tcp', 'utf8').split('\n')) {
-    const [, local, remote, , , , , , , inode] = line.trim().split(/\s+/);
-    if (local?.endsWith(hex(port)) && remote?.endsWith(hex(peerPort))) return inode;
-  }
-  return undefined;
-}
-
-function holds(pid: number, link: string): boolean {
-  try {
-    return readdirSync(`/proc/${pid}/fd`).some((fd) => {
-      try {
-        return readlinkSync(`/proc/${pid}/fd/${fd}`) === link;
-      } catch {
-        return false;
-      }
-    });
-  } catch {
-    return false;
-  }
 }
