@@ -72,6 +72,24 @@ test.each([
   expect(answer.headers['x-consul-results-filtered-by-acls']).toBe(isFiltered ? 'true' : undefined);
 });
 
+test('the topology denies a call that no intention allows', async () => {
+  for (const [name, Upstreams] of [
+    ['web', [{ DestinationName: 'db', LocalBindPort: 1 }]],
+    ['db', []],
+  ]) {
+    const Service = {
+      Kind: 'connect-proxy',
+      Service: `${name}-proxy`,
+      Port: 1,
+      Proxy: { DestinationServiceName: name, Upstreams },
+    };
+    for (const one of [Service, { Service: name }])
+      await as('management', 'PUT /v1/catalog/register', { Node: 'web-node', Address: '10.0.0.1', Service: one });
+  }
+  const { Upstreams } = jsonOf(await as('management', 'GET /v1/internal/ui/service-topology/web?kind='));
+  expect(Upstreams).toMatchObject([{ Name: 'db', Intention: { Allowed: false, DefaultAllow: false } }]);
+});
+
 test('no route changes anything for a token without permissions', async () => {
   const { view } = harness.state;
   const changing: string[] = [];

@@ -19,6 +19,8 @@ export interface TopologyRequest {
   readonly service: string;
   readonly kind: string;
   readonly datacenter: string;
+  /** This decides about a call that no intention matches. */
+  readonly isAllowedByDefault: boolean;
 }
 
 /** The services that a service connects to, and those that connect to it. */
@@ -38,29 +40,34 @@ export const topologyQuery =
     return { kind: 'members', members };
   };
 
-function upstreamsOf({ service, kind, datacenter }: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side {
+function upstreamsOf(request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side {
+  const { service, kind, datacenter } = request;
   const isRouted = (name: string): boolean => ROUTING_KINDS.some((one) => entries.get(one, name) !== undefined);
   const routed = ROUTING_KINDS.flatMap((one) => entries.ofKind(one)).map(({ Name }) => Name);
   return {
     service,
     registered: links.upstreams,
     candidates: kind === '' && links.unbound.has(service) ? [...links.services, ...routed] : [],
-    decisions: decisionsOf(service, 'destination', entries),
+    decisions: decisionsOf(request, 'destination', entries),
     routedTo: (name) => (isRouted(name) ? datacenter : undefined),
   };
 }
 
-const downstreamsOf = ({ service }: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side => ({
-  service,
+const downstreamsOf = (request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side => ({
+  service: request.service,
   registered: links.downstreams,
   candidates: [...links.services, ...links.ingressGateways].filter((name) => links.unbound.has(name)),
-  decisions: decisionsOf(service, 'source', entries),
+  decisions: decisionsOf(request, 'source', entries),
 });
 
-function decisionsOf(service: string, others: 'source' | 'destination', entries: StoredEntries): Decisions {
+function decisionsOf(
+  { service, isAllowedByDefault }: TopologyRequest,
+  others: 'source' | 'destination',
+  entries: StoredEntries,
+): Decisions {
   const own = others === 'source' ? 'destination' : 'source';
   const intentions = matchIntentions(entries.stored(serviceIntentions), own, service, externalIn(entries));
-  return new Decisions(intentions, others);
+  return new Decisions(intentions, others, isAllowedByDefault);
 }
 
 /** The UI warns when only some of the proxies are transparent. */

@@ -6,9 +6,11 @@ import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { CATALOG } from '../../http/answers/discovery';
 import { GATEWAY_TOPICS } from '../config-entry/gateways';
+import { isAllowedByDefault } from '../connect/default-intention';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import type { Answering, Reply } from '../../http/reply';
+import { RequestTokens } from '../../http/request-tokens';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { LOGGER, OPTIONS } from '../../http/tokens';
@@ -28,6 +30,7 @@ export class UiController {
 
   constructor(
     private readonly reads: Reads,
+    private readonly tokens: RequestTokens,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(LOGGER) logger: Logger,
   ) {
@@ -71,7 +74,14 @@ export class UiController {
     if (!call.query.has('kind')) throw badRequest('Missing service kind');
     const kind = call.query.get('kind');
     if (!TOPOLOGY_KINDS.includes(kind)) throw badRequest(`Unsupported service kind ${quoteGo(kind)}`);
-    return this.serveMesh(call, service, topologyQuery({ service, kind, datacenter: this.options.datacenter }));
+    const { options, tokens } = this;
+    const request = {
+      service,
+      kind,
+      datacenter: options.datacenter,
+      isAllowedByDefault: isAllowedByDefault(options, tokens.access),
+    };
+    return this.serveMesh(call, service, topologyQuery(request));
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
