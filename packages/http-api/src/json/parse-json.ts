@@ -4,6 +4,14 @@ import type { JsonValue } from './json-value';
 /** Invalid JSON, with the error text of Go's `json.Decoder`. */
 export class JsonSyntaxError extends Error {
   override readonly name = 'JsonSyntaxError';
+
+  /** `offset` is the position of the mistake in the text, if it is known. */
+  constructor(
+    message: string,
+    readonly offset?: number,
+  ) {
+    super(message);
+  }
 }
 
 /** A number as written, to keep 64-bit integers exact and to distinguish `1` from `1.0`. */
@@ -214,8 +222,8 @@ class Parser<T> {
   }
 
   private unexpected(where: string): JsonSyntaxError {
-    if (this.at >= this.text.length) return new JsonSyntaxError(this.endText);
-    return new JsonSyntaxError(`invalid character ${quoteByte(this.text, this.at)} ${where}`);
+    if (this.at >= this.text.length) return new JsonSyntaxError(this.endText, this.at);
+    return new JsonSyntaxError(`invalid character ${quoteByte(this.text, this.at)} ${where}`, this.at);
   }
 }
 

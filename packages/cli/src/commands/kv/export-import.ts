@@ -1,15 +1,17 @@
 import { exactText } from '@tribune/platform/file-text';
-import { CommandError, withContext, expectArguments } from '../../errors/command-error';
-import { text } from '../../flags/flag';
+import { CommandError, expectArguments } from '../../errors/command-error';
+import { text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import type { HttpClient } from '../../http/http-client';
-import { type Json, type JsonObject, parseJson, printJson } from '../../json/exact-json';
+import { type Json, type JsonObject, JsonSyntaxError, parseJson, printJson } from '../../json/exact-json';
 import { oneLine } from '../../output/printable';
 import { readArgument } from '../../terminal/read-argument';
+import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { queryKv } from './get';
-import { decodeBase64, refuseLeadingSlash, withoutSlash } from './key';
+import { decodeBase64, withoutSlash } from './key';
+import { writeKeys, type KeyEntry } from './key-writer';
 
 export const kvExport = command({
   usage: 'kv export [KEY_OR_PREFIX]',
@@ -46,6 +48,7 @@ export const kvImport = command({
   answers for ?recurse can be imported, too.`,
   api: 'server',
   flags: {
+    'dry-run': toggle('Only check the data, and list the keys that would be written.'),
     prefix: text('Key prefix for imported data. The default value is empty, meaning root.'),
     ...messageFlag,
     ...tenancyFlags,
@@ -54,45 +57,52 @@ export const kvImport = command({
     if (args.length > 1) throw new CommandError(`Error! Too many arguments (expected 1, got ${args.length})`);
     const [given = ''] = args;
     if (given === '') throw new CommandError('Error! Missing DATA argument');
-    const entries = readEntries(await readArgument(given, terminal.stdin));
-    for (const entry of entries) {
-      const key = joinPrefix(flags.prefix, entry.key);
-      await write(client(), { ...entry, key });
-      terminal.print(oneLine(`Imported: ${key}`));
-    }
+    const source = await readArgument(given, terminal.stdin);
+    const name = given.startsWith('@') ? given.slice(1) : given === '-' ? 'standard input' : '';
+    const entries = readEntries(source, name).map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) }));
+    if (flags['dry-run']) for (const { key } of entries) terminal.print(oneLine(`Would import: ${key}`));
+    else await importAll(client(), entries, terminal);
     return 0;
   },
 });
 
-interface Entry {
-  readonly key: string;
-  readonly flags: bigint;
-  readonly value: Buffer;
-  /** Of Consul Enterprise; undefined: that of the command. */
-  readonly namespace: string | undefined;
-  readonly partition: string | undefined;
+async function importAll(client: HttpClient, entries: readonly KeyEntry[], terminal: Terminal): Promise<void> {
+  let imported = 0;
+  try {
+    for await (const key of writeKeys(client, entries)) {
+      terminal.print(oneLine(`Imported: ${key}`));
+      imported += 1;
+    }
+  } catch (error) {
+    if (imported === 0) throw error;
+    const left = `${imported} of ${entries.length} keys are imported; the others, from this key on, are not confirmed.`;
+    throw new CommandError(`${(error as Error).message}\n${left}`);
+  }
 }
 
 /** All entries are checked before the first is written. */
-function readEntries(source: Buffer): readonly Entry[] {
-  const parsed = parse(source);
+function readEntries(source: Buffer, name: string): readonly KeyEntry[] {
+  const parsed = parse(source, name);
   if (!Array.isArray(parsed)) throw refusal('the top level must be an array');
   const entries = parsed.map((one: Json, at) => readEntry(one, at));
   // Servers without namespaces refuse these, and then nothing is to be written.
-  const isElsewhere = ({ namespace, partition }: Entry): boolean => (namespace ?? partition) !== undefined;
+  const isElsewhere = ({ namespace, partition }: KeyEntry): boolean => (namespace ?? partition) !== undefined;
   return [...entries.filter(isElsewhere), ...entries.filter((one) => !isElsewhere(one))];
 }
 
-function parse(source: Buffer): Json {
+function parse(source: Buffer, name: string): Json {
   try {
     return parseJson(exactText(source));
   } catch (error) {
-    throw refusal((error as Error).message);
+    if (!(error instanceof JsonSyntaxError) || name === '' || error.offset === undefined)
+      throw refusal((error as Error).message);
+    const line = exactText(source).slice(0, error.offset).split('\n').length;
+    throw refusal(`${error.message} (${name}, line ${line})`);
   }
 }
 
 /** Names of members are found in any letter case, and null is nothing, as Go does it. */
-function readEntry(entry: Json, at: number): Entry {
+function readEntry(entry: Json, at: number): KeyEntry {
   if (entry === null || typeof entry !== 'object' || Array.isArray(entry)) throw refusal(`[${at}] must be an object`);
   const given = new Map(Object.entries(entry as JsonObject).map(([name, value]) => [name.toLowerCase(), value]));
   const text = (name: string, what: string): string => {
@@ -121,15 +131,3 @@ const refusal = (reason: string): CommandError => new CommandError(`Cannot unmar
 /** Like Go's `path.Join`. */
 const joinPrefix = (prefix: string, key: string): string =>
   prefix === '' ? key : `${prefix.replace(/\/+$/, '')}/${key.replace(/^\/+/, '')}`;
-
-async function write(client: HttpClient, { key, flags, value, ...place }: Entry): Promise<void> {
-  refuseLeadingSlash(key);
-  const query = {
-    flags: flags === 0n ? undefined : String(flags),
-    ...(place.namespace !== undefined && { ns: place.namespace }),
-    ...(place.partition !== undefined && { partition: place.partition }),
-  };
-  await withContext(`Error! Failed writing data for key ${key}`, () =>
-    client.tell('PUT /v1/kv/{key}', { key, ...query }, { body: value }),
-  );
-}

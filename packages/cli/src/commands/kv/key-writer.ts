@@ -1,0 +1,95 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { withContext } from '../../errors/command-error';
+import { HttpFailure } from '../../http/failure';
+import type { HttpClient } from '../../http/http-client';
+import { printJson } from '../../json/exact-json';
+import { refuseLeadingSlash } from './key';
+
+export interface KeyEntry {
+  readonly key: string;
+  readonly flags: bigint;
+  readonly value: Buffer;
+  /** Only Consul Enterprise has these two. Undefined means those of the command. */
+  readonly namespace: string | undefined;
+  readonly partition: string | undefined;
+}
+
+/** Every version of Consul accepts transactions of this size. */
+const BATCH_KEYS_MAX = 64;
+/** The request has the values in base64, and may have 512 KiB. */
+const BATCH_BYTES_MAX = 256 * 1024;
+/** Smaller batches are written key by key, as Consul's command does. */
+const BATCH_KEYS_MIN = 8;
+const RATE_LIMIT_PAUSES_MS: readonly number[] = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 10_000, 10_000, 20_000];
+
+/** Writes the entries in their order, in transactions where possible, and yields each key once it is stored. */
+export async function* writeKeys(client: HttpClient, entries: readonly KeyEntry[]): AsyncGenerator<string> {
+  for (const batch of batchesOf(entries)) {
+    const isWritten = batch.length >= BATCH_KEYS_MIN && (await writeBatch(client, batch));
+    for (const entry of batch) {
+      if (!isWritten) await writeKey(client, entry);
+      yield entry.key;
+    }
+  }
+}
+
+function* batchesOf(entries: readonly KeyEntry[]): Generator<readonly KeyEntry[]> {
+  let [batch, bytes] = [[] as KeyEntry[], 0];
+  for (const entry of entries) {
+    // An entry that needs its own request counts as a full batch.
+    const size = needsOwnRequest(entry) ? Infinity : Buffer.byteLength(entry.key) + entry.value.length;
+    if (batch.length === BATCH_KEYS_MAX || bytes + size > BATCH_BYTES_MAX) {
+      yield batch;
+      [batch, bytes] = [[], 0];
+    }
+    batch.push(entry);
+    bytes += size;
+  }
+  yield batch;
+}
+
+/** A URL path is normalized or refused where a transaction would take the key as it is. */
+const needsOwnRequest = ({ key, namespace, partition }: KeyEntry): boolean =>
+  (namespace ?? partition) !== undefined || /(?:^|\/)(?:\.{0,2}\/|\.{1,2}$)/.test(key);
+
+/** Returns false if the agent refused the transaction. Single writes then find the key that caused it. */
+async function writeBatch(client: HttpClient, batch: readonly KeyEntry[]): Promise<boolean> {
+  const operations = batch.map(({ key, flags, value }) => ({
+    KV: { Verb: 'set', Key: key, Flags: flags, Value: value.toString('base64') },
+  }));
+  const body = printJson(operations);
+  return withContext(`Error! Failed writing data for key ${batch[0]!.key}`, async () => {
+    try {
+      await withinRateLimit(() => client.tell('PUT /v1/txn', {}, { body }));
+      return true;
+    } catch (error) {
+      if (error instanceof HttpFailure && !error.isTransient && error.status !== 429) return false;
+      throw error;
+    }
+  });
+}
+
+async function writeKey(client: HttpClient, { key, flags, value, ...place }: KeyEntry): Promise<void> {
+  refuseLeadingSlash(key);
+  const query = {
+    flags: flags === 0n ? undefined : String(flags),
+    ...(place.namespace !== undefined && { ns: place.namespace }),
+    ...(place.partition !== undefined && { partition: place.partition }),
+  };
+  await withContext(`Error! Failed writing data for key ${key}`, () =>
+    withinRateLimit(() => client.tell('PUT /v1/kv/{key}', { key, ...query }, { body: value })),
+  );
+}
+
+/** Retries a request for about a minute while the agent responds with 429. */
+async function withinRateLimit(send: () => Promise<void>): Promise<void> {
+  for (const pauseMs of RATE_LIMIT_PAUSES_MS) {
+    try {
+      return await send();
+    } catch (error) {
+      if (!(error instanceof HttpFailure) || error.status !== 429) throw error;
+      await delay(pauseMs);
+    }
+  }
+  return send();
+}
