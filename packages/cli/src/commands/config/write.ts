@@ -5,6 +5,9 @@ import { messageFlag } from '../../flags/message-flag';
 import { printJson, type JsonObject } from '../../json/exact-json';
 import { command } from '../command';
 import { readEntryFile } from './entry-file';
+import { keyRuleWarning } from './key-rule-warning';
+
+const KEY_RULES = 'key-rules';
 
 export const casFlags = {
   cas: toggle(
@@ -39,21 +42,24 @@ export const configWrite = command({
     const isWritten = await client()
       .ask('PUT /v1/config', query, { body: printJson(entry) })
       .catch((error: Error) => {
-        throw new CommandError(refusalText(`${kind}/${name}`, name, error.message));
+        throw new CommandError(`Error writing config entry ${kind}/${name}: ${error.message}${adviceFor(kind, name)}`);
       });
     if (!isWritten) throw new CommandError(`Config entry not updated: ${kind}/${name}`);
     terminal.print(`Config entry written: ${kind}/${name}`);
-    const warning = warningFor(kind, entry);
+    const keys = Object.entries(entry).find(([member]) => member.toLowerCase() === 'keys')?.[1];
+    const warning = kind === KEY_RULES ? await keyRuleWarning(client(), String(keys)) : warningFor(kind, entry);
     if (warning !== undefined) terminal.printError(`WARNING: ${warning}`);
     return 0;
   },
 });
 
-/** Consul gives this advice after every refusal. */
-const refusalText = (entry: string, name: string, reason: string): string =>
-  `Error writing config entry ${entry}: ${reason} — The target config entry is referenced by gateway/router and cannot ` +
-  `be modified or deleted until it is unreferenced. Check upstream configs (routers/gateways) referencing service ` +
-  `'${name}' with \`tribune config list\` and \`tribune config read\`.`;
+/** Consul gives this advice after every refusal, so it stays for Consul's kinds. */
+const adviceFor = (kind: string, name: string): string =>
+  kind === KEY_RULES
+    ? ''
+    : ` — The target config entry is referenced by gateway/router and cannot ` +
+      `be modified or deleted until it is unreferenced. Check upstream configs (routers/gateways) referencing service ` +
+      `'${name}' with \`tribune config list\` and \`tribune config read\`.`;
 
 const LIST_PERMISSIVE = `\`tribune config list -kind service-defaults -filter 'MutualTLSMode = "permissive"'\``;
 

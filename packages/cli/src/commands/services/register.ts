@@ -44,6 +44,7 @@ export const servicesRegister = command({
     if (args.length > 0 && (flags.name !== '' || flags.id !== ''))
       throw new CommandError('Service registration requires arguments or -id, not both.');
     const services = args.length > 0 ? readDefinitions(args) : [{ name: flags.name, body: fromFlags(flags) }];
+    if (services.length === 0) terminal.printError(`WARNING: No service is defined in ${args.join(', ')}`);
     for (const { name, body } of services) {
       await withContext(`Error registering service "${name}"`, () =>
         client().tell('PUT /v1/agent/service/register', {}, { body: printJson(body) }),

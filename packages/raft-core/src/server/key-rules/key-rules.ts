@@ -102,6 +102,8 @@ export class KeyRulesCheck {
   }
 
   private valueProblem(write: Write, key: string, value: Uint8Array, place: number): string | undefined {
+    // An empty key that ends with a slash only marks a folder.
+    if (value.length === 0 && key.endsWith('/')) return undefined;
     for (const { name, schema } of this.stored.for(key)) {
       const problem = schema && this.comparisonsOf(write).problemOf(schema, value, place);
       if (problem) return `the value of ${quoteGo(key)} breaks the rule ${quoteGo(name)}: ${problem}`;

@@ -14,6 +14,7 @@ test.each([
   [NESTED, ['a'], [1]],
   [{ $schema: draft(4), minimum: 1, exclusiveMinimum: true }, 2, 1],
   [{ $schema: draft(6), const: 1 }, 1, 2],
+  [{ $schema: 'https://json-schema.org/draft-07/schema', const: 1 }, 1, 2],
   [{ $schema: draft(7), items: [{ type: 'string' }] }, ['a'], [1]],
   [{ $schema: 'https://json-schema.org/draft/2019-09/schema', dependentRequired: { a: ['b'] } }, {}, { a: 1 }],
 ])('%j accepts %j and rejects %j', (schema, right, wrong) => {

@@ -25,7 +25,7 @@ type Compiler = Pick<Ajv, 'compile' | 'addKeyword' | 'removeKeyword'>;
 const draft06 = (): AnySchemaObject => require('ajv/dist/refs/json-schema-draft-06.json') as AnySchemaObject;
 
 const LATEST = 'https://json-schema.org/draft/2020-12/schema';
-const UNVERSIONED = 'http://json-schema.org/schema';
+const UNVERSIONED = 'json-schema.org/schema';
 const DRAFTS = new Map<string, () => Compiler>([
   [LATEST, () => new Ajv2020(OPTIONS)],
   ['https://json-schema.org/draft/2019-09/schema', () => new Ajv2019(OPTIONS)],
@@ -39,7 +39,8 @@ export function compileSchema(text: string): ValidateFunction {
   const schema = JSON.parse(text) as AnySchemaObject;
   // Ajv would return a promise for each value, which looks like success.
   if (schema.$async) throw new Error('$async is not a keyword of JSON Schema');
-  const compiler = compilerFor(schema.$schema ?? LATEST);
+  const draft = draftOf(schema.$schema ?? LATEST);
+  const compiler = DRAFTS.get(draft)!();
   compiler.removeKeyword('multipleOf').addKeyword({
     keyword: 'multipleOf',
     type: 'number',
@@ -48,13 +49,14 @@ export function compileSchema(text: string): ValidateFunction {
     error: { message: ({ schema: divisor }) => `must be multiple of ${String(divisor)}` },
     validate: (divisor: number, value: number) => isMultiple(value, divisor),
   });
-  return compiler.compile(schema as SchemaObject);
+  return compiler.compile({ ...schema, $schema: draft } as SchemaObject);
 }
 
-function compilerFor(draft: unknown): Compiler {
-  const name = String(draft).replace(/#$/, '');
-  const create = DRAFTS.get(name === UNVERSIONED ? LATEST : name);
-  if (create) return create();
+/** People write the names of drafts with either scheme, and with or without `#`. */
+function draftOf(draft: unknown): string {
+  const plain = (name: unknown): string => String(name).replace(/^https?:\/\/|#$/g, '');
+  const found = [...DRAFTS.keys()].find((name) => plain(name) === plain(draft));
+  if (found !== undefined || plain(draft) === UNVERSIONED) return found ?? LATEST;
   throw new Error(`$schema is ${JSON.stringify(draft)}; the supported drafts are ${[...DRAFTS.keys()].join(', ')}`);
 }
 

@@ -1,13 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { denied, enforce } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
-import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
+import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { Fence, StateError, Writes } from '@tribune/replica';
 import { frozenTables } from '@tribune/state-store';
 import type { Caller } from '../../../http/caller';
 import type { RowSubject } from '../../history/past-table';
 import { RestoreTarget, type RestoreAim } from '../../history/restore-target';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
 import { QUERY_RESOURCES } from '../../../http/tokens';
+import { KeyChanges } from '../changes/key-changes';
 import { KeyHistory } from '../history/key-history';
 import { restoreCommand } from './restore-command';
 import { RestorePlan, type KeptKey, type KeyChange } from './restore-plan';
@@ -38,6 +40,8 @@ type Attempt = 'conflict' | 'casMismatch' | Omit<Restored, 'restoredTo'>;
 
 /** An attempt fails only if one of the keys is written at the same time. */
 const ATTEMPTS_MAX = 20;
+const PROPOSALS_MAX = 128;
+const NEEDS_APPROVAL = / changes only with the approval of a second person: [^"]*$/;
 
 /** Brings keys back to what they were, in one transaction. */
 @Injectable()
@@ -46,6 +50,7 @@ export class KeyRestore {
     private readonly history: KeyHistory,
     private readonly fence: Fence,
     private readonly writes: Writes,
+    private readonly keyChanges: KeyChanges,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
   ) {}
 
@@ -56,9 +61,8 @@ export class KeyRestore {
     const target = await RestoreTarget.find(this.history, request, request.aim, reader);
     const { cas, isPrefix, name } = request;
     if (isPrefix && cas !== undefined && target.lastChange > cas) return undefined;
-    const by = target.by(caller);
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const result = await this.attempt(request, target, by, signal);
+      const result = await this.attempt(request, target, caller, signal);
       if (result === 'casMismatch') return undefined;
       if (result !== 'conflict') return { ...result, restoredTo: target.revision };
     }
@@ -68,7 +72,7 @@ export class KeyRestore {
   private async attempt(
     request: RestoreRequest,
     target: RestoreTarget<'kv'>,
-    by: Requester,
+    caller: Caller,
     signal: AbortSignal,
   ): Promise<Attempt> {
     const { fence, writes, resources } = this;
@@ -82,11 +86,32 @@ export class KeyRestore {
     const { changes, kept } = plan;
     const command = restoreCommand(name, plan);
     if (request.isDryRun || changes.length === 0) return { changes, kept, revision };
-    const written = await writes.commit(command, by);
+    const written = await writes.commit(command, target.by(caller));
     const { outcome } = written;
-    return outcome.kind === 'txn' && outcome.errors.length > 0
-      ? 'conflict'
-      : { changes, kept, revision: written.revision };
+    const errors = outcome.kind === 'txn' ? outcome.errors : [];
+    if (errors.length === 0) return { changes, kept, revision: written.revision };
+    if (errors.some(({ what }) => what.endsWith('index is stale'))) return 'conflict';
+    const refusal = errors.find(({ what }) => !NEEDS_APPROVAL.test(what));
+    if (refusal) throw badRequest(refusal.what);
+    return this.propose(
+      errors.map(({ opIndex }) => changes[opIndex]!),
+      caller,
+    );
+  }
+
+  /** The request fails nevertheless: nothing is restored until the proposals are approved. */
+  private async propose(changes: readonly KeyChange[], caller: Caller): Promise<never> {
+    if (changes.length > PROPOSALS_MAX)
+      throw badRequest(`${changes.length} keys need a second person: restore at most ${PROPOSALS_MAX} of them at once`);
+    for (const { key, now, then } of changes) {
+      const change = { value: then?.value, flags: then?.flags ?? 0n, cas: now?.modifyIndex ?? 0 };
+      await this.keyChanges.propose(key, { ...change, first: [], forMs: 0, service: '' }, caller);
+    }
+    const keys = changes.length === 1 ? quoteGo(changes[0]!.key) : `${changes.length} keys`;
+    throw new HttpError(
+      409,
+      `Nothing is restored yet: the change of ${keys} is proposed, and waits for a second person ('tribune kv approve')`,
+    );
   }
 }
 

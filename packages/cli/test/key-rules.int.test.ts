@@ -1,0 +1,79 @@
+import { writeFileSync } from 'node:fs';
+import { TestAgent } from './test-agent';
+
+const SECRET = '11111111-2222-3333-4444-555555555555';
+const SECOND = '22222222-2222-3333-4444-555555555555';
+const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${SECRET}" } }`;
+
+let agent;
+beforeAll(async () => {
+  agent = await TestAgent.start(ACCESS, SECRET);
+  await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
+});
+afterAll(() => agent.stop());
+
+function fileWith(content) {
+  const path = agent.path('input.json');
+  writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
+  return path;
+}
+const writeRule = (Name, rule) => agent.run('config', 'write', fileWith({ Kind: 'key-rules', Name, ...rule }));
+const valueOf = async (key) => (await agent.run('kv', 'get', key)).stdout.trim();
+
+test('an undo under an approval rule becomes a proposal', async () => {
+  for (const value of ['5', '6']) await agent.run('kv', 'put', 'shop/pool', value);
+  expect((await writeRule('shop', { Keys: 'shop/', NeedsApproval: true })).stderr).toBe('');
+  const { code, stderr } = await agent.run('kv', 'restore', '-undo', 'shop/pool');
+  expect([code, stderr]).toEqual([1, expect.stringContaining('proposed, and waits for a second person')]);
+  expect(await valueOf('shop/pool')).toBe('6');
+  expect((await agent.run('kv', 'approve', `-token=${SECOND}`, 'shop/pool')).stderr).toBe('');
+  expect(await valueOf('shop/pool')).toBe('5');
+});
+
+test('an undo that breaks a schema names the rule', async () => {
+  for (const value of ['text', '1']) await agent.run('kv', 'put', 'number/a', value);
+  await writeRule('number', { Keys: 'number/', Schema: { type: 'number' } });
+  expect((await agent.run('kv', 'restore', '-undo', 'number/a')).stderr).toContain('breaks the rule "number"');
+});
+
+test('a folder key needs no value below a schema', async () => {
+  expect((await agent.run('kv', 'put', 'number/sub/')).code).toBe(0);
+  expect((await agent.run('kv', 'put', 'number/sub/', 'text')).code).toBe(1);
+});
+
+test.each(['shop', '/shop/', 'shop/*'])('a rule for %s gets a warning', async (Keys) => {
+  const { code, stderr } = await writeRule('typo', { Keys, NeedsApproval: true });
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/applies to no key.*write "shop\/"/)]);
+});
+
+describe('kv import', () => {
+  const entriesIn = (folder, valueAt = String) =>
+    Array.from({ length: 200 }, (_, at) => ({ key: `${folder}/k${at}`, flags: at, value: btoa(valueAt(at)) }));
+
+  it('writes many keys in few transactions', async () => {
+    const { code, stdout } = await agent.run('kv', 'import', `@${fileWith(entriesIn('many'))}`);
+    expect([code, stdout.trim().split('\n').length]).toEqual([0, 200]);
+    const stored = JSON.parse(await agent.get('/v1/kv/many/?recurse'));
+    expect(
+      stored.filter(({ Key, Flags, Value }) => Key === `many/k${Flags}` && atob(Value) === `${Flags}`),
+    ).toHaveLength(200);
+    expect(new Set(stored.map(({ ModifyIndex }) => ModifyIndex)).size).toBe(4);
+  });
+
+  it('stops at a refused key, and tells what is left', async () => {
+    const entries = entriesIn('number', (at) => (at === 70 ? 'text' : '1'));
+    const { code, stderr } = await agent.run('kv', 'import', `@${fileWith(entries)}`);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/key number\/k70: .*breaks the rule[^]*70 of 200 keys/)]);
+    expect([await valueOf('number/k69'), await valueOf('number/k71')]).toEqual(['1', '']);
+  });
+
+  it('writes nothing in a dry run', async () => {
+    const { stdout } = await agent.run('kv', 'import', '-dry-run', `@${fileWith(entriesIn('dry'))}`);
+    expect([stdout.split('\n')[0], await valueOf('dry/k0')]).toEqual(['Would import: dry/k0', '']);
+  });
+
+  it('names the line of a syntax error', async () => {
+    const { stderr } = await agent.run('kv', 'import', `@${fileWith('[\n{"key": "a"},\n]\n')}`);
+    expect(stderr).toMatch(/input\.json, line 3/);
+  });
+});
