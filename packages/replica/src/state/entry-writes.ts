@@ -1,5 +1,6 @@
 import type { AccessControl, Grant } from '@tribune/acl';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import { Contention } from './contention';
 import { Fence } from './fence';
 import { StateError } from './state-error';
 import { Writes, type Requester } from './writes';
@@ -17,8 +18,12 @@ export interface EntryWrite {
   readonly cas?: number;
 }
 
+type Plan = (tables: ReadTables, grant: Grant) => EntryWrite | undefined;
+
 /** Writes entries with rules that involve other entries, such as unique names. */
 export class EntryWrites {
+  private readonly contentions = new Map<string, Contention>();
+
   constructor(
     private readonly writes: Writes,
     private readonly fence: Fence,
@@ -30,30 +35,34 @@ export class EntryWrites {
    * `related` kind has changed since. The servers check what the token may write; `plan` does, too, if it can fail for other reasons or
    * find nothing to write, as that would tell something about the entries.
    */
-  async write(
-    kind: string,
-    plan: (tables: ReadTables, grant: Grant) => EntryWrite | undefined,
-    by: Requester,
-    related: readonly string[] = [kind],
-  ): Promise<void> {
+  async write(kind: string, plan: Plan, by: Requester, related: readonly string[] = [kind]): Promise<void> {
+    let contention = this.contentions.get(kind);
+    if (!contention) this.contentions.set(kind, (contention = new Contention()));
+    const attempt = (): Promise<boolean> => this.attempt(kind, plan, by, related);
+    if (!contention.isContended && (await attempt())) return;
+    await contention.inTurn(async () => {
+      for (let count = 0; count < ATTEMPTS_MAX; count++) if (await attempt()) return;
+      throw new StateError({ code: 'OVERLOADED' }, `too many writes of ${kind} entries at the same time`);
+    });
+  }
+
+  /** Returns false if a related entry changed between the plan and the write. */
+  private async attempt(kind: string, plan: Plan, by: Requester, related: readonly string[]): Promise<boolean> {
     const topics = related.map((of) => ({ kind: 'entries', of }) as const);
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const { value: planning } = await this.fence.read(topics, false, async (tables) => {
-        // The token is resolved after the fence, which brings every acknowledged change of it.
-        const resolved = this.access.resolve(by.token);
-        const grant = resolved instanceof Promise ? await resolved : resolved;
-        const since = latestEntryIndex(tables, related);
-        const planned = plan(tables, grant);
-        if (!planned) return undefined;
-        const { name, value, session, cas } = planned;
-        const condition = { kind, name, cas, unchanged: { kinds: related, since } };
-        return value === undefined
-          ? ({ type: 'entry-delete', ...condition } as const)
-          : ({ type: 'entry-set', ...condition, value, session } as const);
-      });
-      const command = await planning;
-      if (!command || (await this.writes.ask(command, by))) return;
-    }
-    throw new StateError({ code: 'OVERLOADED' }, `too many writes of ${kind} entries at the same time`);
+    const { value: planning } = await this.fence.read(topics, false, async (tables) => {
+      // The token is resolved after the fence, which brings every acknowledged change of it.
+      const resolved = this.access.resolve(by.token);
+      const grant = resolved instanceof Promise ? await resolved : resolved;
+      const since = latestEntryIndex(tables, related);
+      const planned = plan(tables, grant);
+      if (!planned) return undefined;
+      const { name, value, session, cas } = planned;
+      const condition = { kind, name, cas, unchanged: { kinds: related, since } };
+      return value === undefined
+        ? ({ type: 'entry-delete', ...condition } as const)
+        : ({ type: 'entry-set', ...condition, value, session } as const);
+    });
+    const command = await planning;
+    return !command || this.writes.ask(command, by);
   }
 }
