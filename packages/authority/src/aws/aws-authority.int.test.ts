@@ -20,6 +20,7 @@ class PrivateCa {
   private issued = '';
   private polls = 0;
   template = '';
+  readonly failures: [number, object][] = [];
 
   async exist({ pathLength, UsageMode }: Members = {}): Promise<void> {
     this.root = await selfSign({ ...VALID, commonName: 'theirs', isAuthority: true, pathLength }, this.key);
@@ -33,6 +34,7 @@ class PrivateCa {
 
   async answer(operation: string, given: Members): Promise<[number, object]> {
     this.seen.push(operation);
+    if (this.failures.length > 0) return this.failures.shift()!;
     switch (operation) {
       case 'ListCertificateAuthorities':
         return [200, { CertificateAuthorities: this.authority ? [this.authority] : [] }];
@@ -126,6 +128,13 @@ describe('a private authority of AWS', () => {
     await aws.exist({ pathLength });
     await awsAuthority({ ExistingARN: ARN }, names);
     expect(aws.template).toContain(`SubordinateCACertificate_PathLen${below}/`);
+  });
+
+  it('is asked again after throttling and server errors', async () => {
+    await aws.exist();
+    aws.failures.push([400, { __type: 'ThrottlingException' }], [503, {}]);
+    await checkAws({ ExistingARN: ARN });
+    expect(aws.seen.filter((one) => one === 'DescribeCertificateAuthority')).toHaveLength(3);
   });
 
   it('is created once', async () => {

@@ -7,6 +7,7 @@ import {
   regionalEndpoint,
   signedHeaders,
   textOf,
+  withRetries,
 } from '@tribune/platform/aws';
 import { messageOf, sleep, systemClock } from '@tribune/platform';
 
@@ -19,7 +20,11 @@ const PAUSES_MS: readonly number[] = [200, 500, 1_000, 3_000, ...Array.from({ le
 export class PcaClient {
   constructor(private readonly region: string) {}
 
-  async ask(operation: string, members: Members): Promise<Members> {
+  ask(operation: string, members: Members): Promise<Members> {
+    return withRetries(() => this.askOnce(operation, members));
+  }
+
+  private async askOnce(operation: string, members: Members): Promise<Members> {
     const { env } = process;
     const url = new URL(endpointFrom(env, 'ACM_PCA') || regionalEndpoint('acm-pca', this.region));
     const body = JSON.stringify(members);

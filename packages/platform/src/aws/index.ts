@@ -4,6 +4,8 @@
  */
 export { iamEndpoint, isAwsHost, regionalEndpoint } from './partitions';
 export { endpointFrom, environmentOf, findCredentials, type AwsRole, type AwsSettings } from './credentials';
+export { withRetries } from './retries';
+export { decodedXml } from './xml-text';
 export { askAws, elementIn, textOf, type AwsRequest } from './request';
 export {
   EMPTY_HASH,

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
-import { setTimeout as delay } from 'node:timers/promises';
 import {
   askAws,
+  decodedXml,
   elementIn,
   EMPTY_HASH,
   encodedQuery,
@@ -13,6 +13,7 @@ import {
   findCredentials,
   signedHeaders,
   textOf,
+  withRetries,
   type AwsCredentials,
   type AwsRole,
 } from '@tribune/platform/aws';
@@ -45,8 +46,6 @@ interface Sent {
   readonly body?: string;
 }
 
-const ATTEMPTS_MAX = 4;
-const FIRST_PAUSE_MS = 250;
 /** A page has up to a thousand keys. */
 const PAGES_MAX = 1_000;
 
@@ -82,9 +81,10 @@ export class S3Store implements SnapshotStore {
         ...(next !== '' && { 'continuation-token': next }),
       };
       const xml = await textOf(await this.send('GET', '', { query }));
-      for (const [, key] of xml.matchAll(/<Key>([^<]*)<\/Key>/g)) keys.push(decoded(key!).slice(this.keyOf('').length));
+      for (const [, key] of xml.matchAll(/<Key>([^<]*)<\/Key>/g))
+        keys.push(decodedXml(key!).slice(this.keyOf('').length));
       const token = elementIn(xml, 'NextContinuationToken');
-      next = elementIn(xml, 'IsTruncated') === 'false' || !token ? undefined : decoded(token);
+      next = elementIn(xml, 'IsTruncated') === 'false' || !token ? undefined : decodedXml(token);
     }
     return snapshotNames(keys);
   }
@@ -102,16 +102,8 @@ export class S3Store implements SnapshotStore {
     return prefix === '' ? name : `${prefix}/${name}`;
   }
 
-  /** S3 answers 500 and 503 in normal use, so these and lost connections are tried again. */
-  private async send(method: string, key: string, sent: Sent = {}): Promise<IncomingMessage> {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return await this.sendOnce(method, key, sent);
-      } catch (error) {
-        if (attempt === ATTEMPTS_MAX || !isTransient(error)) throw error;
-        await delay(FIRST_PAUSE_MS * 2 ** (attempt - 1));
-      }
-    }
+  private send(method: string, key: string, sent: Sent = {}): Promise<IncomingMessage> {
+    return withRetries(() => this.sendOnce(method, key, sent));
   }
 
   private async sendOnce(
@@ -138,19 +130,6 @@ export class S3Store implements SnapshotStore {
     });
   }
 }
-
-function isTransient(error: unknown): boolean {
-  const { status, code = '' } = error as { readonly status?: number; readonly code?: string };
-  if (status !== undefined) return status >= 500 || status === 429 || status === 408;
-  return ['ECONNRESET', 'ECONNREFUSED', 'EPIPE', 'ETIMEDOUT', 'EAI_AGAIN'].includes(code);
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
-
-const decoded = (xml: string): string =>
-  xml.replace(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, code?: string, name = '') =>
-    code ? String.fromCodePoint(Number(`0${code}`)) : (ENTITIES[name] ?? whole),
-  );
 
 async function fileHashes(path: string): Promise<{ readonly sha256: string; readonly md5: string }> {
   const [sha256, md5] = [createHash('sha256'), createHash('md5')];

@@ -1,3 +1,5 @@
+import { decodedXml } from '@tribune/platform/aws';
+
 /** A role or user of Amazon's IAM, as its answers name it. */
 export interface AwsEntity {
   readonly arn: string;
@@ -8,7 +10,7 @@ export interface AwsEntity {
 
 /** The texts of all elements with this name that contain nothing else. Texts cannot contain `<`. */
 export const textsIn = (xml: string, name: string): readonly string[] =>
-  [...xml.matchAll(new RegExp(`<${name}>([^<]*)</${name}>`, 'g'))].map(([, text]) => decoded(text!));
+  [...xml.matchAll(new RegExp(`<${name}>([^<]*)</${name}>`, 'g'))].map(([, text]) => decodedXml(text!));
 
 /** Throws unless there is exactly one. */
 export function textIn(xml: string, name: string): string {
@@ -16,14 +18,6 @@ export function textIn(xml: string, name: string): string {
   if (texts.length !== 1) throw new Error(`the answer of Amazon has ${texts.length} elements ${name}, expected 1`);
   return texts[0]!;
 }
-
-const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
-
-const decoded = (text: string): string =>
-  text.replace(/&(?:#(\d{1,7})|#x([\da-f]{1,6})|(\w+));/gi, (whole, decimal?: string, hex?: string, name?: string) => {
-    if (name !== undefined) return ENTITIES[name] ?? whole;
-    return String.fromCodePoint(decimal === undefined ? parseInt(hex!, 16) : Number(decimal));
-  });
 
 const ARN = /^arn:([\w-]+):(?:iam|sts)::(\d+):(user|role|assumed-role)\/(.+)$/;
 
