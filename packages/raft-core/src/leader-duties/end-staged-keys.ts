@@ -65,6 +65,7 @@ export class EndStagedKeys implements Duty {
     const { clock, view } = this.collaborators;
     if (UntilMs <= clock.wallMs()) return 'nobody has released it in time';
     const failing = Service ? failingInstances(view.tables, Service) : 0;
-    return failing > Failing ? `${failing} instances of ${Service} fail, ${Failing} did at the beginning` : undefined;
+    const now = failing === 1 ? `1 instance of ${Service} fails` : `${failing} instances of ${Service} fail`;
+    return failing > Failing ? `${now}, ${Failing} did at the beginning` : undefined;
   }
 }

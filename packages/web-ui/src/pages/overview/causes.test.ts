@@ -62,6 +62,13 @@ test('a failed service explains those whose checks name its instance, and those 
   ]);
 });
 
+test('a service with the same error does not explain its caller', () => {
+  const services = ['mail', 'shop'].map((name) =>
+    service(name, 'Critical', { output: 'dial tcp 10.9.0.5:5432: refused' }),
+  );
+  expect(told({ services, upstreams: new Map([['shop', ['mail']]]) })).toEqual(['mail', 'shop']);
+});
+
 test('services that call each other stay visible', () => {
   const services = [service('a', 'Critical'), service('b', 'Critical')];
   const upstreams = new Map([

@@ -1,5 +1,5 @@
 import type { Pulses } from '../../live/last-hour';
-import { serviceState, WORST_FIRST } from '../../live/row-state';
+import { failureOf, serviceState, WORST_FIRST } from '../../live/row-state';
 import type { NodeRow, ServiceRow } from '../../live/rows';
 import type { HealthState } from '../../parts/health';
 import { MINUTES, minutesSinceChange } from '../../parts/pulse-bars';
@@ -129,10 +129,16 @@ class Failures {
     return (this.now.upstreams.get(row.Name) ?? []).flatMap((name) => {
       const of = this.services.get(name);
       const later = of ? minutesOf(of) - minutesOf(row) : -1;
-      return of && later >= 0 && later <= MINUTES_LATER_MAX ? [{ of, probably: `it calls ${name}` }] : [];
+      return of && !saysTheSame(row, of) && later >= 0 && later <= MINUTES_LATER_MAX
+        ? [{ of, probably: `it calls ${name}` }]
+        : [];
     });
   }
 }
+
+/** Two services with the same error have a common cause, so neither explains the other. */
+const saysTheSame = (one: ServiceRow, other: ServiceRow): boolean =>
+  Boolean(one.Reason?.Output) && failureOf(one).kind === failureOf(other).kind;
 
 /** Words that can be addresses, without their ports. */
 const addressesIn = (text: string): readonly string[] =>

@@ -50,7 +50,7 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
             <a href={href('services')}>
               {count(healthy)} of {counted(services.length, 'service')}
             </a>{' '}
-            {healthy === 1 ? 'is' : 'are'} healthy
+            {healthy === 1 || services.length === 1 ? 'is' : 'are'} healthy
             {nodes.length > 0 ? ', ' : '. '}
           </>
         )}

@@ -1,6 +1,7 @@
 import { useAutopilot, type Autopilot } from '../../live/autopilot';
 import { missing } from '../../live/permissions';
 import { Button } from '../../parts/button';
+import { counted } from '../../parts/number';
 import { PageHead } from '../../parts/page-head';
 import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
@@ -49,5 +50,5 @@ function toleranceText({ Servers, FailureTolerance, Leader }: Autopilot): string
   const fails = FailureTolerance === 1 ? 'one of them fails' : `${FailureTolerance} of them fail`;
   const next = FailureTolerance === 0 ? 'Writes stop if one more fails.' : `Writes continue if ${fails}.`;
   if (servers.length === 1) return healthy === 1 ? 'The only server is healthy.' : 'The only server is not healthy.';
-  return `${healthy} of ${servers.length} servers are healthy. ${next}`;
+  return `${healthy} of ${counted(servers.length, 'server')} ${healthy === 1 || servers.length === 1 ? 'is' : 'are'} healthy. ${next}`;
 }

@@ -6,7 +6,7 @@ import { Answered } from '../../../parts/state-view';
 import { address } from '../../../shell/router';
 import { stateOf, worstState } from '../instance';
 import { InstanceList } from '../instances/instance-list';
-import { useDefault, useRules } from '../intentions/use-rules';
+import { useDefault, useKnownRules } from '../intentions/use-rules';
 import { statText, type Stat } from '../../../traffic/provider';
 import { useTraffic } from '../../../traffic/use-traffic';
 import type { SectionProps } from '../service-page';
@@ -21,15 +21,15 @@ export function Topology({ service, instances }: SectionProps) {
   // The server insists on the parameter, also for services without a kind.
   const kind = instances[0]?.Service.Kind ?? '';
   const answer = useAnswer('GET /v1/internal/ui/service-topology/{service}', { service, kind });
-  const [toRules, fromRules] = [useRules(service, 'destination'), useRules(service, 'source')];
+  const [toRules, fromRules] = [useKnownRules(service, 'destination').value, useKnownRules(service, 'source').value];
   const others = useDefault(service).value.data?.Allowed;
   const pulses = useInstancePulses(service);
   const traffic = useTraffic(service, answer.value.data?.Protocol ?? '');
   return (
     <Answered answer={answer.value}>
       {({ Upstreams, Downstreams }) => {
-        const callers = toRules.filter(({ DestinationName }) => DestinationName === service);
-        const called = fromRules.filter(({ SourceName }) => SourceName === service);
+        const callers = (toRules ?? []).filter(({ DestinationName }) => DestinationName === service);
+        const called = (fromRules ?? []).filter(({ SourceName }) => SourceName === service);
         const from = neighboursOf(Downstreams ?? [], callers, 'SourceName');
         const to = neighboursOf(Upstreams ?? [], called, 'DestinationName');
         const chosen = chosenCall(address.value.query.get('call'), from, to);
@@ -38,13 +38,13 @@ export function Topology({ service, instances }: SectionProps) {
             <Map {...{ from, to, others, traffic }} chosen={chosen && `${chosen.side}:${chosen.other.name}`}>
               <Self service={service} instances={instances} stats={traffic.own} />
             </Map>
-            {chosen?.side === 'from' && (
+            {chosen?.side === 'from' && toRules && (
               <Call
                 {...{ source: chosen.other.name, destination: service, other: chosen.other, rules: toRules }}
                 stats={traffic.from[chosen.other.name]}
               />
             )}
-            {chosen?.side === 'to' && (
+            {chosen?.side === 'to' && fromRules && (
               <Call
                 {...{ source: service, destination: chosen.other.name, other: chosen.other, rules: fromRules }}
                 stats={traffic.to[chosen.other.name]}
