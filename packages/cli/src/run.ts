@@ -8,6 +8,7 @@ import { parseFlags } from './flags/parse-flags';
 import type { Terminal } from './terminal/terminal';
 
 const UNKNOWN_COMMAND = 127;
+const COMPLETION = 'To install completion for bash, zsh and fish, run: tribune -autocomplete-install';
 
 /** Runs one command line and gives its exit code. */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {
@@ -66,8 +67,10 @@ function rejectMisplacedFlags(leaf: Leaf, terminal: Terminal): number {
 
 async function runCommand(command: Command, argv: readonly string[], terminal: Terminal) {
   const help = helpOf(command);
+  let misplaced: string | undefined;
   try {
     const { values, args } = parseFlags(flagsOf(command), argv);
+    misplaced = args.find((one) => Object.hasOwn(values, /^--?([^=]+)/.exec(one)?.[1] ?? ''));
     const client = once(() => connect(values, terminal, command.isAnonymous));
     return await command.run({ flags: values, args, terminal, help, client });
   } catch (error) {
@@ -75,6 +78,8 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
     const message =
       error instanceof CommandError || error instanceof FlagError ? error.message : `Error: ${messageOf(error)}`;
     terminal.printError(showsHelp ? `${message}\n\n${help.trimEnd()}` : message);
+    if (misplaced !== undefined && message.includes('Too many arguments'))
+      terminal.printError(`The flag ${misplaced.split('=')[0]} must come before the arguments.`);
     if (error instanceof FlagError) return command.invalidFlagCode ?? 1;
     return error instanceof CommandError ? error.exitCode : 1;
   }
@@ -98,7 +103,7 @@ function once<T>(make: () => T): () => T {
 
 /** `tribune` without a command. */
 function mainHelp(): string {
-  return `Usage: tribune [--version] [--help] <command> [<args>]\n\nAvailable commands are:\n${list(commands)}\n`;
+  return `Usage: tribune [--version] [--help] <command> [<args>]\n\nAvailable commands are:\n${list(commands)}\n${COMPLETION}\n`;
 }
 
 function groupHelp({ usage, about, commands: own }: Group): string {

@@ -106,8 +106,8 @@ export const snapshotRestore = command({
 
     $ tribune snapshot restore backup.snap
 
-  To restore the newest one that "tribune snapshot agent" has saved (snapshots of a
-  rebuilt cluster that is still empty are passed over):
+  To restore the newest one that "tribune snapshot agent" has saved (snapshots
+  of a rebuilt cluster that is still empty are skipped):
 
     $ tribune snapshot restore /backups
     $ tribune snapshot restore s3://bucket/consul-snapshot
