@@ -3,6 +3,8 @@ import { sleep, systemClock } from '@tribune/platform';
 import type { ProfileName } from '../config/profiles';
 import { RelayedPool } from './relayed-pool';
 
+const ATTEMPTS_MAX = 100;
+
 const newKey = (): string => randomBytes(32).toString('base64');
 
 /**
@@ -26,7 +28,11 @@ export async function rotateKeysUnderLoad(
   });
   /** An answer may get lost under the load of events: then the operation is repeated. */
   const everywhere = async (agent: number, operation: 'install' | 'use' | 'remove', key: string): Promise<void> => {
-    while ((await pool.agents[agent]!.keyring(operation, key, 2))[0]!.error !== undefined) failedOperations += 1;
+    for (let attempt = 1; ; attempt++, failedOperations++) {
+      const { error } = (await pool.agents[agent]!.keyring(operation, key, 2))[0]!;
+      if (error === undefined) return;
+      if (attempt === ATTEMPTS_MAX) throw new Error(`the keyring operation ${operation} keeps failing: ${error}`);
+    }
   };
   try {
     for (let round = 0; round < changes; round++) {
