@@ -84,6 +84,17 @@ function textOf(change: Change): string {
   return `${change.table}:${change.op}`;
 }
 
+test('changes that are applied while the journal opens are recorded', async () => {
+  const world = await World.start();
+  world.set('color', 'red');
+  await world.journal.stop();
+  const opened = world.open();
+  world.set('color', 'green');
+  world.set('color', 'blue');
+  expect(await world.values()).toEqual(['color=blue', 'color=green', 'color=red']);
+  await opened;
+});
+
 test('the history of a key has its versions, the newest first', async () => {
   const world = await World.start();
   world.set('color', 'red');

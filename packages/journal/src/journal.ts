@@ -5,6 +5,7 @@ import type { Database } from './database/database';
 import { journalMetrics } from './metrics';
 import { assertJournalOptions, type JournalOptions } from './options';
 import type { AppliedChanges } from './recording/change-queue';
+import { Backlog } from './recording/backlog';
 import { GapFiller, type OtherServer } from './recording/gap-filler';
 import { Recorder } from './recording/recorder';
 import { Purger, type Purge } from './retention/purges';
@@ -40,6 +41,8 @@ interface Parts {
 /** The changes of the replicated state as this server has applied them. */
 export class Journal implements JournalApi, Startable {
   private parts: Parts | undefined;
+  private backlog: Backlog | undefined;
+  private opening: Promise<void> | undefined;
 
   constructor(
     private readonly options: JournalOptions,
@@ -48,10 +51,17 @@ export class Journal implements JournalApi, Startable {
     assertJournalOptions(options);
   }
 
-  /** Before the first change. A journal that cannot be opened does not stop the server: it begins anew, or there is none. */
+  /**
+   * Call it before the first change. The server need not wait for it: after a crash it can take seconds, and changes are
+   * held meanwhile. It never rejects: a journal that cannot be opened begins anew, or there is none.
+   */
   async start(): Promise<void> {
-    if (!this.options.isEnabled) return;
+    if (this.options.isEnabled) await (this.opening = this.begin());
+  }
+
+  private async begin(): Promise<void> {
     const { logger } = this.collaborators;
+    const backlog = (this.backlog = new Backlog());
     try {
       this.parts = await this.open(false);
     } catch (error) {
@@ -61,11 +71,14 @@ export class Journal implements JournalApi, Startable {
         return undefined;
       });
     }
+    this.backlog = undefined;
+    if (this.parts) backlog.passTo(this.parts.recorder);
     this.parts?.retention.start();
     this.parts?.filler.start();
   }
 
   async stop(): Promise<void> {
+    if (this.backlog) await this.opening;
     const { parts } = this;
     if (!parts) return;
     await parts.recorder.stop();
@@ -76,25 +89,27 @@ export class Journal implements JournalApi, Startable {
 
   /** Keeps the changes of an applied command. They are written later. */
   add(changes: AppliedChanges): void {
-    this.parts?.recorder.add(changes);
+    (this.backlog ?? this.parts?.recorder)?.add(changes);
   }
 
   /** Everything up to `revision` was applied, maybe without changes. */
   reached(revision: number): void {
-    this.parts?.recorder.reached(revision);
+    (this.backlog ?? this.parts?.recorder)?.reached(revision);
   }
 
   /** The state was replaced by the one at `revision`. */
   skipTo(revision: number): void {
-    this.parts?.recorder.skipTo(revision);
+    (this.backlog ?? this.parts?.recorder)?.skipTo(revision);
   }
 
   /** Everything until now survives a power failure when this resolves. Never rejects. */
   async synced(): Promise<void> {
+    if (this.backlog) await this.opening;
     await this.parts?.recorder.synced();
   }
 
   async read(query: JournalQuery, token = '', signal?: AbortSignal): Promise<JournalPage> {
+    if (this.backlog) await this.opening;
     const { parts } = this;
     if (!parts)
       throw unavailable(`the journal of this server is ${this.options.isEnabled ? 'not open' : 'switched off'}`);

@@ -241,7 +241,8 @@ class Server implements RaftServer {
     await collaborators.predecessor?.setAside();
     await privateFolder(dataDir);
     this.dataDir = dataDir;
-    await this.changes.start();
+    // Raft answers its peers while the journal recovers from a crash.
+    void this.changes.start();
     const address = advertised(options.advertiseAddress, grpc.port);
     const core = new ServerCore({
       ...{ options, collaborators, replicated, members, transport, metrics, access },
