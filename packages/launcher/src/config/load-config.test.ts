@@ -373,6 +373,16 @@ describe('loading the configuration', () => {
     );
   });
 
+  test('an omitted weight is 1, and a weight of 0 stays', () => {
+    const [{ service, sidecar }] = loadHcl(`
+      service {
+        name = "web"  weights { Warning = 0 }
+        connect { sidecar_service { weights { passing = 2 } } }
+      }`).services;
+    expect(service.weights).toEqual({ passing: 1, warning: 0 });
+    expect(sidecar.service.weights).toEqual({ passing: 2, warning: 1 });
+  });
+
   test('services and checks of files are decoded with Consul names, in HCL blocks', () => {
     const config = loadHcl(`
       service {
@@ -386,7 +396,7 @@ describe('loading the configuration', () => {
       id: 'web',
       port: 80,
       meta: { v: '1' },
-      weights: { passing: 5 },
+      weights: { passing: 5, warning: 1 },
     });
     expect(config.services[0]!.checks.map(({ http, tcp, ttlNs }) => ({ http, tcp, ttlNs }))).toEqual([
       { http: 'http://127.0.0.1/', tcp: '', ttlNs: 0 },

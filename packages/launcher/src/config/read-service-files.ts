@@ -1,5 +1,5 @@
 import type { PlainObject } from '@tribune/platform';
-import { readDefinitions, unwrapped } from './build/definitions';
+import { readDefinitions, serviceBody } from './build/definitions';
 import { findFiles } from './load/find-files';
 import { withLines } from './load/line-numbers';
 import { readSource, type Source } from './load/read-source';
@@ -40,7 +40,7 @@ function servicesOf(source: Source, problems: Problem[]): readonly ServiceInFile
   const decoded = decode(reading.tree, agentFields);
   for (const { key, message } of decoded.problems) report(key, message);
   const given = complete(decoded.given, agentFields);
-  const bodies = [...given.service, ...given.services].map(unwrapped);
+  const bodies = [...given.service, ...given.services].map(serviceBody);
   return readDefinitions(given, report).services.map(({ service }, at) => ({
     id: service.id,
     name: service.service,

@@ -10,6 +10,7 @@ import type { PlainObject } from '@tribune/platform';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { ENTERPRISE } from '../schema/unsupported-fields';
 import type { Report } from './addresses';
+import { withDefaultWeights } from './default-weights';
 
 export interface Definitions {
   readonly services: readonly ServiceDefinition[];
@@ -44,7 +45,7 @@ const membersOf = (value: PlainObject, block: string): readonly string[] =>
     .flatMap((given) => Object.keys((given as PlainObject | null) ?? {}));
 
 function readService(value: PlainObject): DecodedDefinition<ServiceDefinition> {
-  const { definition, problems } = serviceDefinitionFromJson(unwrapped(value), 'file');
+  const { definition, problems } = serviceDefinitionFromJson(serviceBody(value), 'file');
   const { service, socketPath, port, address } = definition.service;
   if (!socketPath || (port === 0 && address === '')) return { definition, problems };
   const text = `service ${service} cannot have both socket path ${socketPath} and address/port`;
@@ -68,8 +69,11 @@ function readAll<T>(
   });
 }
 
+/** Returns a service of a file in the form that the HTTP API reads with the same meaning. */
+export const serviceBody = (value: PlainObject): PlainObject => withDefaultWeights(unwrapped(value));
+
 /** In HCL, `checks { … }` may have been written for `check { … }` and the other way round: both readings are a list. */
-export function unwrapped(value: PlainObject): PlainObject {
+function unwrapped(value: PlainObject): PlainObject {
   return Array.isArray(value.check)
     ? { ...value, check: null, checks: [...value.check, ...((value.checks ?? []) as [])] }
     : value;
