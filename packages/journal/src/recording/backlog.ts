@@ -1,10 +1,7 @@
-import type { AppliedChanges } from './change-queue';
+import { BYTES_MAX, type AppliedChanges } from './change-queue';
 import type { Recorder } from './recorder';
 
-/** Further changes become a gap, which the other servers fill. */
-const BYTES_MAX = 96 << 20;
-
-/** Holds what the server applies while the journal's database is being opened. */
+/** Holds what the server applies while the journal's database is being opened. Changes beyond the queue's limit become a gap. */
 export class Backlog {
   private readonly steps: ((recorder: Recorder) => void)[] = [];
   private bytes = 0;

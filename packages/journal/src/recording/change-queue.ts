@@ -15,7 +15,7 @@ export interface AppliedChanges {
 }
 
 /** The part of the Raft log that a start applies again needs less. */
-const BYTES_MAX = 96 << 20;
+export const BYTES_MAX = 96 << 20;
 
 /** Changes that wait to be written, in their order. What does not fit leaves a gap. */
 export class ChangeQueue {

@@ -1,6 +1,5 @@
-import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../http/http-client';
-import { parseJson } from '../../json/exact-json';
+import { queryKv } from '../kv/get';
 
 /** Returns a warning if a rule with these `Keys` applies to no existing key, which usually is a typo. */
 export async function keyRuleWarning(client: HttpClient, keys: string): Promise<string | undefined> {
@@ -12,8 +11,9 @@ export async function keyRuleWarning(client: HttpClient, keys: string): Promise<
 }
 
 /** Returns undefined if the keys cannot be listed: the rule is written nevertheless. */
-async function keysStartingWith(client: HttpClient, key: string): Promise<readonly string[] | undefined> {
-  const address = addressOf('GET /v1/kv/{key}', { key, keys: true, separator: '/' });
-  const response = await client.request({ ...address, accepts: [404] }).catch(() => undefined);
-  return response && (response.status === 404 ? [] : (parseJson(response.body.toString()) as string[]));
+function keysStartingWith(client: HttpClient, key: string): Promise<readonly string[] | undefined> {
+  return queryKv(client, { key, keys: true, separator: '/' }).then(
+    (keys) => keys ?? [],
+    () => undefined,
+  );
 }
