@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { addNetworkArea } from '@tribune/consul-data/testing';
@@ -62,6 +62,27 @@ describe('a server with the data_dir of a Consul server', () => {
       expect.arrayContaining([expect.objectContaining({ Name: 'global-management' })]),
     );
     expect(existsSync(join(folder, 'raft.consul.1'))).toBe(true);
+  });
+
+  it('keeps Consul from creating a log beside its own, and refuses a directory with both', async () => {
+    unpack('consul-acl-log.tgz');
+    server = serverOn();
+    await server.agent.start();
+    await until(() => server.put('/v1/kv/color', 'blue'), Boolean);
+    await server.stop();
+    // Consul's two log stores begin like this.
+    expect(() => mkdirSync(join(folder, 'raft/wal'), { recursive: true })).toThrow();
+    expect(() => writeFileSync(join(folder, 'raft/raft.db'), '')).toThrow();
+
+    rmSync(join(folder, 'raft/wal'));
+    cpSync(join(folder, 'raft.consul/wal'), join(folder, 'raft/wal'), { recursive: true });
+    server = serverOn();
+    await expect(server.agent.start()).rejects.toThrow("move Consul's files out of it: wal,");
+    await server.stop();
+    rmSync(join(folder, 'raft/wal'), { recursive: true });
+    server = serverOn();
+    await server.agent.start();
+    expect(await until(() => server.get('/v1/kv/color'), Array.isArray)).toMatchObject([{ Key: 'color' }]);
   });
 
   it('leaves it alone and does not start if it may not import it', async () => {

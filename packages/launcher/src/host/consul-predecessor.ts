@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { mkdir, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CodedError } from '@tribune/platform';
 import type { Predecessor, PredecessorState } from '@tribune/raft-core';
@@ -12,6 +12,13 @@ const refused = (reason: string): ConsulStateError => new ConsulStateError({ cod
 /** What Consul keeps in `raft/`, with either of its log stores. */
 const CONSUL_FILES = ['raft.db', 'wal', 'peers.info'];
 const hasState = (raft: string): boolean => CONSUL_FILES.some((name) => existsSync(join(raft, name)));
+
+/** Tribune keeps its own log in the same directory. */
+const hasOwnLog = (raft: string): boolean => existsSync(join(raft, 'log'));
+
+/** Consul's two log stores. As links to nowhere they keep Consul from starting, and Tribune does not take them for its state. */
+const BARRIERS = ['raft.db', 'wal'];
+const BARRIER_TARGET = 'this-directory-belongs-to-tribune/consul-must-not-start-here';
 
 /** Consul holds a lock on one of them while it runs. */
 const LOCKED = ['raft.db', 'wal/wal-meta.db'];
@@ -46,17 +53,38 @@ export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Pred
   const kept = join(dataPath, 'raft.consul');
   return {
     async setAside() {
-      if (!hasState(raft)) return;
-      refuseRunning(raft);
-      // Consul has run again since.
-      for (const older of [kept, aside]) if (existsSync(older)) await rename(older, firstFree(kept));
-      // Of a server that was here before Consul returned: it would be missed as lost.
-      await rm(join(dataPath, 'raft-head'), { force: true });
-      await rename(raft, aside);
+      if (hasState(raft)) {
+        refuseRunning(raft);
+        refuseTwoStates(raft, kept);
+        // Consul has run again since.
+        for (const older of [kept, aside]) if (existsSync(older)) await rename(older, firstFree(kept));
+        // Of a server that was here before Consul returned: it would be missed as lost.
+        await rm(join(dataPath, 'raft-head'), { force: true });
+        await rename(raft, aside);
+      }
+      if (existsSync(aside) || existsSync(kept)) await barConsul(raft);
     },
     read: async () => (existsSync(aside) ? stateIn(aside, keys.import_partial) : undefined),
     takenOver: () => rename(aside, kept),
   };
+}
+
+/** Consul would find no log of its own here, and would start an empty cluster. */
+async function barConsul(raft: string): Promise<void> {
+  await mkdir(raft, { recursive: true, mode: 0o700 });
+  // The links exist after the first start. Where the file system has no links, `refuseTwoStates` remains.
+  for (const name of BARRIERS) await symlink(BARRIER_TARGET, join(raft, name)).catch(() => undefined);
+}
+
+function refuseTwoStates(raft: string, kept: string): void {
+  if (!hasOwnLog(raft)) return;
+  const files = CONSUL_FILES.filter((name) => existsSync(join(raft, name))).join(', ');
+  const original = existsSync(kept) ? ` Consul's state from before the migration is in ${kept}.` : '';
+  throw refused(
+    `${raft} holds two states: Consul was started after Tribune had used it.${original} ` +
+      `To continue with Tribune's state, move Consul's files out of it: ${files}, and the directories in snapshots. ` +
+      `To continue with Consul's, move Tribune's out: log, and the files in snapshots`,
+  );
 }
 
 function firstFree(path: string): string {
