@@ -13,6 +13,7 @@ import { LocalState, type LocalStateParts } from './methods/local-state';
 import type { Methods } from './methods/method';
 import { serveSnapshot } from './snapshots';
 import { Subscriptions } from './streaming/subscriptions';
+import { refusingToBlock } from './transport/blocking-queries';
 import { serveCalls, type Answerer, type CallLimits } from './transport/calls';
 import { SharedLimit, type Client } from './transport/shared-limit';
 import { YamuxSession } from './transport/yamux-session';
@@ -21,9 +22,12 @@ import { YamuxSession } from './transport/yamux-session';
 const PROTOCOL = { calls: 0x00, streams: 0x04, snapshot: 0x05, grpc: 0x08, enrolment: 0x82 } as const;
 
 /** What all agents may use together: one stream is a call, such as a blocking query. */
-const STREAMS_MAX = 65_536;
+const STREAMS_MAX = 81_920;
 const REQUEST_BYTES_MAX = 128 << 20;
 const ANSWER_BYTES_MAX = 512 << 20;
+
+/** Above this many streams, blocking queries are refused. That leaves room for all other calls. */
+const BLOCKING_STREAMS_MAX = 65_536;
 
 /** Agents send a ping every 30 seconds. Milliseconds. */
 const SILENCE_MS = 120_000;
@@ -99,10 +103,11 @@ export class ConsulRpc {
     const answer = this.answerer(methods, agent);
     const client: Client = { close: refuse };
     if (protocol !== PROTOCOL.streams) return serveCalls(connection, answer, this.limits, client);
+    const limited = refusingToBlock(answer, () => this.streams.exceedsShare(client, BLOCKING_STREAMS_MAX));
     const accept = (stream: Duplex): void => {
       this.streams.take(client, 1);
       stream.once('close', () => this.streams.give(client, 1));
-      void serveCalls(stream, answer, this.limits, client).catch((error: unknown) => {
+      void serveCalls(stream, limited, this.limits, client).catch((error: unknown) => {
         if (!stream.destroyed) refuse(messageOf(error));
       });
     };

@@ -5,7 +5,10 @@ import { RefusedCall } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
 
 /** What the metadata of a call says about it. */
-export type CallOptions = Pick<ReadOptions, 'Token' | 'AllowStale' | 'MinQueryIndex' | 'MaxQueryTime'>;
+export type CallOptions = Pick<
+  ReadOptions,
+  'Token' | 'AllowStale' | 'RequireConsistent' | 'MinQueryIndex' | 'MaxQueryTime'
+>;
 
 type Answer = (options: CallOptions, signal: AbortSignal, address: string) => Promise<readonly [object, Meta?]>;
 
@@ -27,17 +30,20 @@ export const answeredCall =
 function optionsOf({ metadata }: ServerUnaryCall<unknown, object>): CallOptions {
   const given = (name: string): string => String(metadata.get(name)[0] ?? '');
   return {
-    Token: given('token'),
-    AllowStale: given('allowstale') === 'true',
-    MinQueryIndex: Number(given('minqueryindex')),
-    MaxQueryTime: parseGoDuration(given('maxquerytime')) ?? 0,
+    Token: given('x-consul-token'),
+    AllowStale: given('allow-stale') === 'true',
+    RequireConsistent: given('require-consistent') === 'true',
+    MinQueryIndex: Number(given('min-query-index')),
+    MaxQueryTime: parseGoDuration(given('max-query-time')) ?? 0,
   };
 }
 
-function metadataOf({ Index = 1, LastContact = 0 }: Meta): Metadata {
+/** Consul spells the names of a response's metadata without hyphens, unlike those of a request. */
+function metadataOf({ Index = 1, LastContact = 0, KnownLeader = true, ResultsFilteredByACLs = false }: Meta): Metadata {
   const metadata = new Metadata();
   metadata.set('index', String(Index));
-  metadata.set('knownleader', 'true');
+  metadata.set('knownleader', String(KnownLeader));
+  metadata.set('resultsfilteredbyacls', String(ResultsFilteredByACLs));
   metadata.set('lastcontact', `${LastContact}ns`);
   return metadata;
 }

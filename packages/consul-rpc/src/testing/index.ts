@@ -3,3 +3,5 @@
  * @packageDocumentation
  */
 export { ConsulClient, type Answer } from './consul-client';
+export { grpcBridge } from './grpc-bridge';
+export { Metadata } from '@grpc/grpc-js';

@@ -23,6 +23,11 @@ export class SharedLimit {
     this.change(client, -Math.min(amount, this.byClient.get(client) ?? 0));
   }
 
+  /** Whether all connections together use more than `threshold`, and this one uses at least its share of that. */
+  exceedsShare(client: Client, threshold: number): boolean {
+    return this.used > threshold && (this.byClient.get(client) ?? 0) >= threshold / this.byClient.size;
+  }
+
   private change(client: Client, by: number): void {
     const now = (this.byClient.get(client) ?? 0) + by;
     if (now === 0) this.byClient.delete(client);

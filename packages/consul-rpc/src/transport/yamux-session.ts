@@ -2,8 +2,8 @@ import type { Duplex } from 'node:stream';
 import { encodeHeader, FLAG, FrameReader, ProtocolError, TYPE, type FrameHeader } from './yamux-frame';
 import { YamuxStream } from './yamux-stream';
 
-/** An agent has one stream for each call that runs at the same time, such as a blocking query. */
-export const STREAMS_MAX = 4_096;
+/** This side opens at most this many streams. The caller of `accept` limits those that the other side opens. */
+const DIALED_STREAMS_MAX = 4_096;
 
 /** Nothing is read from a client that leaves this much of what it was sent. Bytes. */
 const UNSENT_BYTES_MAX = 4 << 20;
@@ -38,7 +38,8 @@ export class YamuxSession {
 
   /** Opens a stream. Servers open none. */
   dial(): Duplex {
-    if (this.streams.size >= STREAMS_MAX) throw new Error(`more than ${STREAMS_MAX} calls at the same time`);
+    if (this.streams.size >= DIALED_STREAMS_MAX)
+      throw new Error(`more than ${DIALED_STREAMS_MAX} calls at the same time`);
     this.lastId += 2;
     const stream = this.add(this.lastId);
     this.send({ type: TYPE.window, flags: FLAG.syn, stream: this.lastId, length: 0 });
@@ -100,7 +101,6 @@ export class YamuxSession {
 
   private open(id: number): void {
     if (id % 2 === 0 || this.streams.has(id)) throw new ProtocolError(`yamux: stream ${id} cannot be opened`);
-    if (this.streams.size >= STREAMS_MAX) throw new ProtocolError(`yamux: more than ${STREAMS_MAX} streams`);
     const stream = this.add(id);
     // At once: an answer can take minutes, and the client waits for this for a little more than one.
     this.send({ type: TYPE.window, flags: FLAG.ack, stream: id, length: 0 });

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { X509Certificate } from 'node:crypto';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
 import { callUnary, openClient } from '@tribune/protocol';
-import { ConsulClient } from '@tribune/consul-rpc/testing';
+import { ConsulClient, grpcBridge } from '@tribune/consul-rpc/testing';
 import { TestAgent, until } from '../testing/test-agent';
 
 describe('an agent of Consul', () => {
@@ -104,15 +104,7 @@ describe('an agent of Consul', () => {
   });
 
   it('follows a service by gRPC, behind a byte that names the protocol, and administers peerings', async () => {
-    const sockets = new Set<{ destroy(): void }>();
-    const proxy = createServer((near) => {
-      const far = connect(port, '127.0.0.1');
-      far.write(Buffer.from([0x08]));
-      near.pipe(far).pipe(near);
-      for (const one of [near, far]) sockets.add(one.on('error', () => undefined));
-    }).listen(0, '127.0.0.1');
-    await once(proxy, 'listening');
-    const address = `127.0.0.1:${(proxy.address() as { port: number }).port}`;
+    const { address, close } = await grpcBridge(port);
     const client = openClient<any>('subscribe.StateChangeSubscription', { security: 'plain', address });
     const events: any[] = [];
     const stream = client.subscribe({ Topic: 'ServiceHealth', Key: 'db' });
@@ -138,8 +130,16 @@ describe('an agent of Consul', () => {
     // It has no gRPC port of its own.
     const refusal = callUnary(peerings, 'generateToken', { PeerName: 'west' }).finally(() => peerings.close());
     await expect(refusal).rejects.toThrow('a grpc bind port must be specified');
-    for (const one of sockets) one.destroy();
-    proxy.close();
+    close();
+  });
+
+  it('keeps its connection with more than 4,096 open calls', async () => {
+    const busy = await ConsulClient.connect(port);
+    const { Index } = await call('Health.NodeChecks', { Node: 'old-1' });
+    const query = { Node: 'old-1', AllowStale: true, MinQueryIndex: Index + 1000 };
+    for (let i = 0; i < 4_200; i++) void busy.call('Health.NodeChecks', query);
+    expect(await busy.call('KVS.Apply', { Op: 'set', DirEnt: { Key: 'busy' } })).toMatchObject({ error: '' });
+    busy.close();
   });
 
   it('is cut off when it sends anything else', async () => {
