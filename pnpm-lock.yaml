@@ -433,6 +433,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/consul-data':
+        specifier: workspace:*
+        version: link:../consul-data
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api

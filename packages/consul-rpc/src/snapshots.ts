@@ -4,7 +4,7 @@ import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { firstEvent, messageOf } from '@tribune/platform';
 import type { ConsulAgent } from './consul-agent';
 import type { ServerApi } from './http/server-api';
-import { flag, integer, structure, text, texts } from './structures/form';
+import { flag, integer, structure, text, texts } from '@tribune/consul-data/forms';
 import { META } from './structures/read-options';
 import { MessageEnd } from './transport/message-end';
 import { ProtocolError } from './transport/yamux-frame';

@@ -59,6 +59,13 @@ describeClient("Consul's client agent with ACLs and a sidecar", [CONSUL], () => 
     expect(await fetches()).toBeLessThan(20);
   });
 
+  test('resolves a token with a templated policy', async () => {
+    const TemplatedPolicies = [{ TemplateName: 'builtin/service', TemplateVariables: { Name: 'db' } }];
+    const created = await client.http.put(`/v1/acl/token?token=${ROOT}`, { TemplatedPolicies });
+    const { SecretID } = JSON.parse(created) as { SecretID: string };
+    expect(await client.http.put(`/v1/agent/service/register?token=${SecretID}`, { Name: 'db' })).toBe('');
+  });
+
   test.each(['token', 'policy', 'role', 'binding-rule', 'auth-method'])('cannot delete a missing %s', async (kind) => {
     expect((await request(`/v1/acl/${kind}/${MISSING}`, 'DELETE')).status).toBe(404);
   });

@@ -1,4 +1,5 @@
 import { builtinPolicy } from '@tribune/acl';
+import { flag, list, text } from '@tribune/consul-data/forms';
 import type { Question } from '../http/server-api';
 import {
   aclAuthMethod,
@@ -42,7 +43,6 @@ import {
   remoteACLAuthorizationRequest,
 } from '../structures/access';
 import { dcSpecificRequest } from '../structures/catalog';
-import { flag, list, text } from '../structures/form';
 import { read, write, type Methods } from './method';
 
 type Kind = 'auth-method' | 'binding-rule' | 'policy' | 'role' | 'token';

@@ -1,7 +1,7 @@
+import { list, structure, text } from '@tribune/consul-data/forms';
 import type { MembershipApi } from '@tribune/protocol';
 import { coordinateUpdateRequest, eventFireRequest, eventFireResponse, indexedCoordinates } from '../structures/agents';
 import { dcSpecificRequest, nodeSpecificRequest } from '../structures/catalog';
-import { list, structure, text } from '../structures/form';
 import { unpackEvent } from './user-event';
 import { askerOf, method, read, write, type Methods } from './method';
 

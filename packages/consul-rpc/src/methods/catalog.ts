@@ -1,4 +1,14 @@
 import { entriesIn, mutualTlsMode, type Entries } from '@tribune/config-entry';
+import {
+  list,
+  structure,
+  text,
+  type Read,
+  checkRecord,
+  instanceRecord,
+  nodeRecord,
+  serviceNodeRecord,
+} from '@tribune/consul-data/forms';
 import { PEER_ADDRESS, peerAddressName, VIRTUAL_ADDRESS, type ServiceInstance } from '@tribune/model';
 import { nodeServices, registeredCheck, nodeChecks } from '@tribune/state-store';
 import {
@@ -17,8 +27,6 @@ import {
   registerRequest,
   serviceSpecificRequest,
 } from '../structures/catalog';
-import { list, structure, text, type Read } from '../structures/form';
-import { checkRecord, instanceRecord, nodeRecord, serviceNodeRecord } from '../structures/record-forms';
 import { method, read, write, type Method, type Methods } from './method';
 
 const NOTHING = structure({});

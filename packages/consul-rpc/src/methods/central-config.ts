@@ -6,9 +6,8 @@ import {
   withCentralConfig,
   type Proxy,
 } from '@tribune/config-entry';
+import { type Read, sealed } from '@tribune/consul-data/forms';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
-import type { Read } from '../structures/form';
-import { sealed } from '../structures/form';
 import { serviceConfigRequest, serviceConfigResponse } from '../structures/mesh';
 import { method, type Methods } from './method';
 

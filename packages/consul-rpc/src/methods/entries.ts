@@ -1,10 +1,19 @@
+import {
+  entryForm,
+  bytes,
+  flag,
+  integer,
+  list,
+  sealed,
+  structure,
+  text,
+  type Form,
+  freeEntry,
+} from '@tribune/consul-data/forms';
 import type { Question } from '../http/server-api';
 import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
-import { entryForm } from '../structures/entries';
-import { bytes, flag, integer, list, sealed, structure, text, type Form } from '../structures/form';
 import { configEntryDeleteResponse, configEntryListAllRequest, configEntryQuery } from '../structures/mesh';
 import { META } from '../structures/read-options';
-import { freeEntry } from './free-edition';
 import { read, write, type Methods } from './method';
 
 interface Entry {

@@ -1,6 +1,6 @@
+import { flag, text, type Read } from '@tribune/consul-data/forms';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { Parameters, Question } from '../http/server-api';
-import { flag, text, type Read } from '../structures/form';
 import {
   indexedDirEntries,
   indexedKeyList,

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { freeChain } from '@tribune/consul-data/forms';
 import type { AuthorityApi } from '@tribune/protocol';
 import {
   caSignRequest,
@@ -10,7 +11,6 @@ import {
   issuedCert,
 } from '../structures/mesh';
 import { dcSpecificRequest } from '../structures/catalog';
-import { freeChain } from './free-edition';
 import { method, read, type Methods } from './method';
 
 /** Where the identity in a certificate names what it belongs to. */

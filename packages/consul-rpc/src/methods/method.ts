@@ -1,7 +1,7 @@
+import type { Form } from '@tribune/consul-data/forms';
 import type { ConsulAgent } from '../consul-agent';
 import type { ApiAnswer, Asker, Parameters, Question, ServerApi } from '../http/server-api';
 import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
-import type { Form } from '../structures/form';
 import type { Meta, ReadOptions } from '../structures/read-options';
 import type { LocalState } from './local-state';
 

@@ -1,6 +1,6 @@
+import type { Read } from '@tribune/consul-data/forms';
 import type { Question, ServerApi } from '../http/server-api';
 import { indexedGatewayDump, serviceSpecificRequest } from '../structures/catalog';
-import type { Read } from '../structures/form';
 import { indexedServiceTopology } from '../structures/operator';
 import { instancesOf } from './instances';
 import { askerOf, method, metaOf, readParameters, type Call, type Methods } from './method';

@@ -1,6 +1,6 @@
+import { flag, structure, text, type Read } from '@tribune/consul-data/forms';
 import type { Question } from '../http/server-api';
 import { dcSpecificRequest } from '../structures/catalog';
-import { flag, structure, text, type Read } from '../structures/form';
 import {
   caConfiguration,
   caRequest,

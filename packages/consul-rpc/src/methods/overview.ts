@@ -1,5 +1,5 @@
+import { list } from '@tribune/consul-data/forms';
 import { dcSpecificRequest, nodeSpecificRequest } from '../structures/catalog';
-import { list } from '../structures/form';
 import { datacenterIndexedCheckServiceNodes, indexedIntentions, intentionQueryRequest } from '../structures/mesh';
 import {
   assignServiceManualVIPsRequest,

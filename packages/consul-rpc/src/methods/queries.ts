@@ -1,6 +1,6 @@
+import { text, type Read, healthRecord } from '@tribune/consul-data/forms';
 import type { CatalogApi } from '@tribune/protocol';
 import type { Question } from '../http/server-api';
-import { text, type Read } from '../structures/form';
 import {
   indexedPreparedQueries,
   preparedQueryExecuteRemoteRequest,
@@ -11,7 +11,6 @@ import {
   preparedQuerySpecificRequest,
 } from '../structures/queries';
 import { dcSpecificRequest } from '../structures/catalog';
-import { healthRecord } from '../structures/record-forms';
 import { method, read, write, type Methods } from './method';
 
 function queryWrite({ Op, Query: query }: Read<typeof preparedQueryRequest>): Question {

@@ -10,6 +10,7 @@ import {
   write as writing,
   type Requirement,
 } from '@tribune/acl';
+import { flag, text, type Form } from '@tribune/consul-data/forms';
 import { decodeJson, importedHealthRecord, list } from '@tribune/http-api';
 import { FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { AuthorityApi } from '@tribune/protocol';
@@ -23,7 +24,6 @@ import {
   aclTokenBatchGetRequest,
   aclTokenBatchResponse,
 } from '../structures/access';
-import { flag, text, type Form } from '../structures/form';
 import { caSignRequest } from '../structures/mesh';
 import { federationStateRequest } from '../structures/operator';
 import type { ReadOptions } from '../structures/read-options';

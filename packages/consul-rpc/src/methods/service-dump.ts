@@ -1,9 +1,8 @@
 import { apiGateway, ingressGateway, terminatingGateway } from '@tribune/config-entry';
+import { type Read, healthRecord, nodeRecord } from '@tribune/consul-data/forms';
 import { PEERING } from '@tribune/model';
 import { instanceHealth } from '@tribune/state-store';
-import type { Read } from '../structures/form';
 import { indexedNodesWithGateways, serviceDumpRequest } from '../structures/mesh';
-import { healthRecord, nodeRecord } from '../structures/record-forms';
 import { instancesOf } from './instances';
 import { askerOf, method, type Call } from './method';
 

@@ -11,10 +11,10 @@ import {
   type ServiceIntentions,
   type TerminatingGateway,
 } from '@tribune/config-entry';
+import { healthRecord } from '@tribune/consul-data/forms';
 import { VIRTUAL_ADDRESS, type CheckServiceNode } from '@tribune/model';
 import { latestEntryIndex, serviceHealth, type Indexed, type ReadTables } from '@tribune/state-store';
 import { indexedCheckServiceNodes, indexedServiceList, serviceSpecificRequest } from '../structures/catalog';
-import { healthRecord } from '../structures/record-forms';
 import { method, type Method, type Methods } from './method';
 
 const KINDS = [...KIND_NAMES, VIRTUAL_ADDRESS];

@@ -1,5 +1,5 @@
+import type { Read } from '@tribune/consul-data/forms';
 import type { Question } from '../http/server-api';
-import type { Read } from '../structures/form';
 import { txnReadRequest, txnReadResponse, txnRequest, txnResponse } from '../structures/keys';
 import { read, write, type Methods } from './method';
 

@@ -1,6 +1,6 @@
+import { bytes, structure, text, texts } from '@tribune/consul-data/forms';
 import type { MembershipApi } from '@tribune/protocol';
 import { unpackFirst } from '@tribune/platform/msgpack';
-import { bytes, structure, text, texts } from '../structures/form';
 
 type Event = Parameters<MembershipApi['fireEvent']>[0];
 

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { checkServerIdentity, connect as connectSecurely } from 'node:tls';
+import { structure } from '@tribune/consul-data/forms';
 import { splitHostPort, type Security, type TransportSecurity } from '@tribune/platform';
-import { structure } from '../structures/form';
 import { RemoteCalls } from './remote-calls';
 
 /** The first bytes of a connection: what follows. */

@@ -1,3 +1,4 @@
+import type { Form } from '@tribune/consul-data/forms';
 import {
   checkRecord,
   decodeJson,
@@ -31,7 +32,6 @@ import {
   nodeSpecificRequest,
   serviceSpecificRequest,
 } from '../structures/catalog';
-import type { Form } from '../structures/form';
 import { indexedDirEntries, indexedKeyList, keyListRequest, keyRequest } from '../structures/keys';
 import { indexedNodesWithGateways, serviceDumpRequest } from '../structures/mesh';
 import {

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
+import type { Form } from '@tribune/consul-data/forms';
 import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
-import type { Form } from '../structures/form';
 import { MessageEnd } from '../transport/message-end';
 import { YamuxSession } from '../transport/yamux-session';
 

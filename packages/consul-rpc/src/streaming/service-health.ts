@@ -1,9 +1,9 @@
 import { VisibleTables, type Grant } from '@tribune/acl';
+import { healthRecord } from '@tribune/consul-data/forms';
 import type { CheckServiceNode } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
 import type { Asker, ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
-import { healthRecord } from '../structures/record-forms';
 import type { InstanceRecord } from './subscription-events';
 
 export interface Subject {

@@ -1,7 +1,19 @@
+import {
+  formOf,
+  membersOf,
+  duration,
+  flag,
+  flags,
+  integers,
+  list,
+  optional,
+  structure,
+  text,
+  texts,
+  time,
+} from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
-import { duration, flag, flags, integers, list, optional, structure, text, texts, time } from './form';
 
 /** Consul's structures for access control. Records have the members that the HTTP API describes. */
 

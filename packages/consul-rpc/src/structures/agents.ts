@@ -1,7 +1,6 @@
+import { formOf, membersOf, bytes, list, optional, structure, texts } from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
-import { bytes, list, optional, structure, texts } from './form';
 
 /** Consul's structures for events and distances. Records have the members that the HTTP API describes. */
 

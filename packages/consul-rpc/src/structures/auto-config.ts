@@ -1,6 +1,6 @@
+import { bytes, type Form } from '@tribune/consul-data/forms';
 import { loadService, type AutoConfigProto, type Received } from '@tribune/protocol';
 import { timestampOf } from '../grpc/timestamp';
-import { bytes, type Form } from './form';
 
 type Json = Readonly<Record<string, unknown>>;
 

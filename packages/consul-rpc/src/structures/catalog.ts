@@ -1,8 +1,19 @@
 import * as entries from '@tribune/config-entry';
+import {
+  formOf,
+  membersOf,
+  flag,
+  flags,
+  integer,
+  list,
+  map,
+  optional,
+  structure,
+  text,
+  texts,
+} from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
-import { flag, flags, integer, list, map, optional, structure, text, texts } from './form';
 
 /** Consul's structures for the catalog and its health. Records have the members that the HTTP API describes. */
 

@@ -1,6 +1,17 @@
+import {
+  anything,
+  bytes,
+  duration,
+  exactText,
+  list,
+  map,
+  sealed,
+  structure,
+  text,
+  time,
+} from '@tribune/consul-data/forms';
 import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { registerRequest } from './catalog';
-import { anything, bytes, duration, exactText, list, map, sealed, structure, text, time } from './form';
 
 const packed = (form, value) => {
   const out = new MsgpackWriter();

@@ -1,7 +1,16 @@
+import {
+  formOf,
+  membersOf,
+  integer,
+  list,
+  optional,
+  structure,
+  text,
+  texts,
+  exactText,
+} from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
-import { integer, list, optional, structure, text, texts, exactText } from './form';
 import { healthCheck, node, nodeService } from './catalog';
 
 /** Consul's structures for keys, sessions and transactions. Records have the members that the HTTP API describes. */

@@ -1,20 +1,6 @@
 import * as entries from '@tribune/config-entry';
-import * as api from '@tribune/http-api';
-import { formOf } from './described';
-import { INDEXES, META, READ } from './read-options';
 import {
-  accessLogsConfig,
-  checkServiceNode,
-  envoyExtension,
-  exposeConfig,
-  gatewayService,
-  locality,
-  meshGatewayConfig,
-  querySource,
-  serviceName,
-  transparentProxyConfig,
-} from './catalog';
-import {
+  formOf,
   anything,
   duration,
   durations,
@@ -30,7 +16,21 @@ import {
   text,
   texts,
   time,
-} from './form';
+} from '@tribune/consul-data/forms';
+import * as api from '@tribune/http-api';
+import { INDEXES, META, READ } from './read-options';
+import {
+  accessLogsConfig,
+  checkServiceNode,
+  envoyExtension,
+  exposeConfig,
+  gatewayService,
+  locality,
+  meshGatewayConfig,
+  querySource,
+  serviceName,
+  transparentProxyConfig,
+} from './catalog';
 
 /** Consul's structures for the service mesh. Records have the members that the HTTP API describes. */
 

@@ -1,9 +1,23 @@
+import {
+  formOf,
+  membersOf,
+  duration,
+  flag,
+  flags,
+  integer,
+  integers,
+  list,
+  map,
+  optional,
+  structure,
+  text,
+  texts,
+  time,
+} from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { INDEXES, META, READ } from './read-options';
 import { checkServiceNode, querySource } from './catalog';
 import { coordinate } from './agents';
-import { duration, flag, flags, integer, integers, list, map, optional, structure, text, texts, time } from './form';
 import { peeredServiceName } from './mesh';
 
 /** Consul's structures for operators. Records have the members that the HTTP API describes. */

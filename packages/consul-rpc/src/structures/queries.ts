@@ -1,8 +1,7 @@
+import { formOf, membersOf, flag, integer, list, optional, structure, text, texts } from '@tribune/consul-data/forms';
 import * as api from '@tribune/http-api';
-import { formOf, membersOf } from './described';
 import { META, READ } from './read-options';
 import { checkServiceNode, querySource } from './catalog';
-import { flag, integer, list, optional, structure, text, texts } from './form';
 
 /** Consul's structures for prepared queries. Records have the members that the HTTP API describes. */
 

@@ -1,4 +1,14 @@
-import { durations, nanoseconds, flags, integer, integers, text, texts, type Read, type Structure } from './form';
+import {
+  durations,
+  nanoseconds,
+  flags,
+  integer,
+  integers,
+  text,
+  texts,
+  type Read,
+  type Structure,
+} from '@tribune/consul-data/forms';
 
 /** Members of structures that many others contain. */
 export const READ = {

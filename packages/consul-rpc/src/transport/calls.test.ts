@@ -1,7 +1,7 @@
 import { duplexPair } from 'node:stream';
+import { flag } from '@tribune/consul-data/forms';
 import { unpackFirst } from '@tribune/platform/msgpack';
 import { method } from '../methods/method';
-import { flag } from '../structures/form';
 import { indexedDirEntries, keyRequest, kvsRequest } from '../structures/keys';
 import { serveCalls } from './calls';
 import { SharedLimit } from './shared-limit';

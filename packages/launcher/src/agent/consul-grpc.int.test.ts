@@ -47,6 +47,14 @@ describe('an agent of Consul, with ACLs', () => {
     expect(performance.now() - startedMs).toBeGreaterThan(280);
   });
 
+  it('gets the variables of templated policies', async () => {
+    const agent = await ConsulClient.connect(port);
+    const TemplatedPolicies = [{ TemplateName: 'builtin/service', TemplateVariables: { Name: 'db' } }];
+    const answer = await agent.call('ACL.TokenSet', { Token: ROOT, Create: true, ACLToken: { TemplatedPolicies } });
+    agent.close();
+    expect(answer).toMatchObject({ error: '', body: { TemplatedPolicies } });
+  });
+
   it.each(['Token', 'Policy', 'Role', 'BindingRule', 'AuthMethod'])('cannot delete a missing %s', async (kind) => {
     const agent = await ConsulClient.connect(port);
     const id = { [kind === 'AuthMethod' ? 'AuthMethodName' : `${kind}ID`]: '99999999-2222-3333-4444-555555555555' };

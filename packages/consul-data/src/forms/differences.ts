@@ -16,7 +16,6 @@ export const DIFFERENCES: Readonly<Record<string, Readonly<Record<string, Form<u
   'structs.ACLPolicy': { Hash: bytes },
   'structs.ACLRole': { Hash: bytes },
   'structs.ACLToken': { Hash: bytes, ExpirationTime: optional(time) },
-  'structs.ACLTemplatedPolicyVariables': { name: null, Name: text },
   'structs.Intention': { Hash: bytes, CreatedAt: time, UpdatedAt: time, DefaultAddr: text, DefaultPort: integer },
   'structs.JWKSTLSCertTrustedCA': { InlineBytes: bytes },
 
@@ -45,4 +44,14 @@ export const DIFFERENCES: Readonly<Record<string, Readonly<Record<string, Form<u
   // Their members are those of Consul Enterprise.
   'structs.APIGatewayPolicy': { JWT: optional(structure({})) },
   'structs.HTTPFilters': { JWT: optional(structure({})), ExtAuthz: null, ExtProc: null },
+};
+
+const variables = structure({ Name: text });
+
+/** These types have a form of their own, because their members have other names in JSON. */
+export const RENAMED: Readonly<Record<string, Form<unknown>>> = {
+  'structs.ACLTemplatedPolicyVariables': {
+    read: (value) => ({ name: variables.read(value).Name }),
+    write: (value, to) => variables.write({ Name: (value as { readonly name?: string } | null)?.name }, to),
+  },
 };

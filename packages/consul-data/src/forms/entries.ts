@@ -1,8 +1,6 @@
 import { boundApiGateway, kindNamed, proxyDefaults, reference, type Kind } from '@tribune/config-entry';
-import { serviceName } from './catalog';
 import { formOf, membersOf } from './described';
-import { integer, list, map, sealed, structure, type Form } from './form';
-import { INDEXES } from './read-options';
+import { integers, list, map, sealed, structure, text, type Form } from './form';
 
 /** Agents of Consul do not ask for them. */
 const NOT_SENT: ReadonlySet<string> = new Set(['control-plane-request-limit', 'key-rules']);
@@ -20,8 +18,8 @@ export function entryForm(name: string): Form<unknown> {
 function formOfKind({ kind, type }: Kind): Form<unknown> {
   const stored = structure({
     ...membersOf(type),
-    ...(kind === boundApiGateway.kind && { Services: map(list(formOf(reference)), serviceName) }),
-    ...{ Hash: integer, ...INDEXES },
+    ...(kind === boundApiGateway.kind && { Services: map(list(formOf(reference)), structure({ Name: text })) }),
+    ...integers('Hash', 'CreateIndex', 'ModifyIndex'),
   });
   return kind === proxyDefaults.kind ? withOwnCodec(stored) : stored;
 }

@@ -1,5 +1,5 @@
 import type { Type } from '@tribune/http-api';
-import { DIFFERENCES } from './differences';
+import { DIFFERENCES, RENAMED } from './differences';
 import {
   anything,
   bytes,
@@ -44,6 +44,7 @@ export function membersOf<Given>({ goName = '', members = [] }: Described<Given>
 function derived(type: Type<unknown>): Form<unknown> {
   const { container, members } = type;
   if (container) return CONTAINERS[container.kind](derived(container.of));
+  if (Object.hasOwn(RENAMED, type.goName)) return RENAMED[type.goName]!;
   return members ? structure(membersOf(type)) : scalarOf(type);
 }
 
