@@ -45,7 +45,8 @@ test('a snapshot has the archive format of Consul', async () => {
   );
   expect(files.get('SHA256SUMS')!.toString()).toBe(sums.join(''));
   expect(JSON.parse(files.get('meta.json')!.toString())).toMatchObject({
-    Version: 1,
+    // Consul refuses this version before it reads the state.
+    Version: 1000,
     Index: indexOf(answer),
     Size: files.get('state.bin')!.length,
   });

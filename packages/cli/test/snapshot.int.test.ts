@@ -15,7 +15,7 @@ test('save, inspect and restore', async () => {
   const index = /^Saved and verified snapshot to index (\d+)\n$/.exec(saved.stdout)![1]!;
   expect((await agent.run('snapshot', 'inspect', file)).stdout).toMatch(
     new RegExp(
-      `^ ID           \\d+-${index}-\\d+\n Size         \\d+\n Index        ${index}\n Term         \\d+\n Version      1\n\n Type +Count +Size\n`,
+      `^ ID           \\d+-${index}-\\d+\n Size         \\d+\n Index        ${index}\n Term         \\d+\n Version      1000\n\n Type +Count +Size\n`,
     ),
   );
   await agent.run('kv', 'put', 'a', 'new');

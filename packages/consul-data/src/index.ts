@@ -1,7 +1,9 @@
 /**
- * What Consul has stored, as the state of a datacenter here.
+ * What Consul has stored, as the state of a datacenter here, and the reverse.
  * @packageDocumentation
  */
+import type * as CompareModule from './compare/compare-states';
+import type * as ExportModule from './export/consul-export';
 import type * as ConsulStateModule from './folder/consul-state';
 
 export { ArchiveError } from './archive/archive-error';
@@ -26,3 +28,14 @@ export function readConsulServer(path: string): Promise<ConsulStateModule.Consul
 export function readConsulState(path: string): Promise<ConsulStateModule.ConsulState> {
   return (require('./folder/consul-state') as typeof ConsulStateModule).readConsulState(path);
 }
+
+export type { Difference } from './compare/compare-states';
+export type { ConsulExport } from './export/consul-export';
+export type { Omission } from './export/snapshot-record';
+
+/** Only `tribune migrate` loads the export and the comparison. */
+export const exportToConsul: typeof ExportModule.exportToConsul = (...given) =>
+  (require('./export/consul-export') as typeof ExportModule).exportToConsul(...given);
+
+export const compareStates: typeof CompareModule.compareStates = (...given) =>
+  (require('./compare/compare-states') as typeof CompareModule).compareStates(...given);

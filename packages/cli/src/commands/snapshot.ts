@@ -4,6 +4,7 @@ import { access, rename, rm } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, parse } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import type { ArchiveMeta } from '@tribune/consul-data';
 import { addressOf } from '@tribune/http-api/address';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError, withContext } from '../errors/command-error';
@@ -145,6 +146,8 @@ export interface SnapshotSummary {
   readonly Index: number;
   readonly Term: number;
   readonly Version: number;
+  /** A server's own file does not name the servers. */
+  readonly Configuration?: ArchiveMeta['Configuration'];
 }
 
 /** The only argument of these commands. */

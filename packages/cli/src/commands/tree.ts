@@ -3,6 +3,7 @@ import { config } from './config/group';
 import { connect } from './connect/group';
 import { intention } from './intention/group';
 import { lease } from './lease/group';
+import { migrate } from './migrate/group';
 import { leaf, type Group } from './node';
 import { operator } from './operator/group';
 import { peering } from './peering/group';
@@ -289,6 +290,7 @@ export const commands: Group['commands'] = {
   ),
   mcp: leaf('Answers questions of AI assistants', () => (require('./mcp') as typeof import('./mcp')).mcp),
   members: leaf('Lists the members of a cluster', () => (require('./members') as typeof import('./members')).members),
+  migrate,
   monitor: leaf(
     'Stream logs from an agent',
     () => (require('./local-agent') as typeof import('./local-agent')).monitor,

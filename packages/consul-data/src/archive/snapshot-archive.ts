@@ -32,9 +32,44 @@ export interface ArchiveState {
 const META_BYTES_MAX = 1 << 20;
 const NAMES = ['meta.json', 'state.bin', 'SHA256SUMS'] as const;
 
+/**
+ * Consul restores only the versions 0 and 1, and checks that before it reads the state. With version 1 it would panic on Tribune's state.
+ * Every release of Tribune accepts any version.
+ */
+const OWN_VERSION = 1000;
+const CONSUL_VERSION = 1;
+
+type Meta = Omit<ArchiveMeta, 'Version'>;
+
 /** A snapshot file: a sealed gzip tar of `meta.json`, `state.bin` and `SHA256SUMS`, laid out as Consul's. */
-export function writeArchive(meta: ArchiveMeta, state: ArchiveState, modifiedS: number): AsyncIterable<Uint8Array> {
-  return sealed(gzipped(tarOf(Buffer.from(`${JSON.stringify(meta)}\n`), state, modifiedS)));
+export function writeArchive(meta: Meta, state: ArchiveState, modifiedS: number): AsyncIterable<Uint8Array> {
+  return sealed(gzipped(tarOf(metaFile(meta, OWN_VERSION), state, modifiedS)));
+}
+
+/** The same for a state in Consul's format. */
+export function writeConsulArchive(meta: Meta, state: ArchiveState, modifiedS: number): AsyncIterable<Uint8Array> {
+  return gzipped(tarOf(metaFile(meta, CONSUL_VERSION), state, modifiedS));
+}
+
+const metaFile = (meta: Meta, Version: number): Buffer => Buffer.from(`${JSON.stringify({ ...meta, Version })}\n`);
+
+/** Describes a state that was converted, and so belongs to no group of servers. */
+export const metaWithoutServers = (ID: string, Index: number, Size: number): Meta => ({
+  ID,
+  Index,
+  Term: 1,
+  Peers: '',
+  Configuration: { Servers: [] },
+  ConfigurationIndex: 0,
+  Size,
+});
+
+/** Reads a state once, for its size and checksum. */
+export async function measured(bytes: AsyncIterable<Uint8Array>): Promise<Omit<ArchiveState, 'bytes'>> {
+  const hash = createHash('sha256');
+  let size = 0;
+  for await (const piece of hashed(bytes, hash)) size += piece.length;
+  return { size, sha256: hash.digest('hex') };
 }
 
 async function* tarOf(meta: Buffer, state: ArchiveState, modifiedS: number): AsyncGenerator<Uint8Array> {

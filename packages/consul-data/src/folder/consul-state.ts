@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { ACL_KINDS } from '@tribune/acl';
@@ -8,7 +7,13 @@ import { ConsulReplay } from '../state/consul-log';
 import { ConsulRows } from '../state/consul-rows';
 import { consulRecords } from '../archive/consul-records';
 import { framed } from '../archive/state-frames';
-import { isConsulArchive, readConsulArchive, writeArchive, type ArchiveMeta } from '../archive/snapshot-archive';
+import {
+  isConsulArchive,
+  measured,
+  metaWithoutServers,
+  readConsulArchive,
+  writeArchive,
+} from '../archive/snapshot-archive';
 import { ConsulFolderError } from './consul-folder-error';
 import { RaftFolder, type LogEnd } from './raft-folder';
 
@@ -109,24 +114,9 @@ function nameOf(delta: Delta): string | undefined {
 /** Written twice: the size and checksum come before the content. */
 async function* archiveOf(machine: StateMachine): AsyncGenerator<Uint8Array> {
   const state = (): AsyncIterable<Uint8Array> => framed(chunksOf(machine));
-  const hash = createHash('sha256');
-  let size = 0;
-  for await (const piece of state()) {
-    hash.update(piece);
-    size += piece.length;
-  }
-  const { revision: index } = machine;
-  const meta: ArchiveMeta = {
-    Version: 1,
-    ID: `consul-${index}`,
-    Index: index,
-    Term: 1,
-    Peers: '',
-    Configuration: { Servers: [] },
-    ConfigurationIndex: 0,
-    Size: size,
-  };
-  yield* writeArchive(meta, { size, sha256: hash.digest('hex'), bytes: state() }, Math.floor(Date.now() / 1000));
+  const { size, sha256 } = await measured(state());
+  const meta = metaWithoutServers(`consul-${machine.revision}`, machine.revision, size);
+  yield* writeArchive(meta, { size, sha256, bytes: state() }, Math.floor(Date.now() / 1000));
 }
 
 async function* chunksOf(machine: StateMachine): AsyncGenerator<Uint8Array> {

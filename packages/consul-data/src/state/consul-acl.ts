@@ -63,19 +63,23 @@ const authMethod: ReadObject = (members) => {
   return { kind: ACL_KINDS.authMethod, name: method.Name, value: JSON.stringify({ ...method, Config }) };
 };
 
-/** By the type of the record, which is also that of the request that writes such objects. */
-export const ACL_OBJECTS: ReadonlyMap<number, ReadObject> = new Map([
-  [17, token],
-  [19, policy],
-  [23, role],
-  [25, bindingRule],
-  [27, authMethod],
+/** The type of a record is also that of the request that writes such objects. */
+export const ACL_RECORD = { token: 17, policy: 19, role: 23, bindingRule: 25, authMethod: 27 } as const;
+
+export const ACL_OBJECTS: ReadonlyMap<number, ReadObject> = new Map<number, ReadObject>([
+  [ACL_RECORD.token, token],
+  [ACL_RECORD.policy, policy],
+  [ACL_RECORD.role, role],
+  [ACL_RECORD.bindingRule, bindingRule],
+  [ACL_RECORD.authMethod, authMethod],
 ]);
 
 /** Consul keeps the index of the last bootstrap among those of its tables. */
+export const BOOTSTRAP_INDEX = 'acl-token-bootstrap';
+
 export function bootstrapOf(value: PackedValue): SettingRow | undefined {
   const members = membersOf(value, 'Index');
-  if (textOf(members, 'Key') !== 'acl-token-bootstrap') return undefined;
+  if (textOf(members, 'Key') !== BOOTSTRAP_INDEX) return undefined;
   const index = indexOf(members, 'Value');
   // Which token it was is not known.
   return { name: BOOTSTRAP_SETTING, value: '""', createIndex: index, modifyIndex: index };

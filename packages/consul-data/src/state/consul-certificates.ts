@@ -20,11 +20,13 @@ const NEVER = '0001-01-01T00:00:00Z';
 
 type Entry = Pick<Extract<Command, { type: 'entry-set' }>, 'kind' | 'name' | 'value'>;
 
+export const CERTIFICATE_RECORD = { root: 13, provider: 14, configuration: 15 } as const;
+
 /** Records of the certificate authority, by type: Consul's `CARoot`, `CAConsulProviderState` and `CAConfiguration`. */
 export const CERTIFICATE_OBJECTS = new Map<number, (members: PackedMap) => Entry | string | undefined>([
-  [13, rootOf],
-  [14, authorityOf],
-  [15, configurationOf],
+  [CERTIFICATE_RECORD.root, rootOf],
+  [CERTIFICATE_RECORD.provider, authorityOf],
+  [CERTIFICATE_RECORD.configuration, configurationOf],
 ]);
 
 function rootOf(members: PackedMap): Entry {

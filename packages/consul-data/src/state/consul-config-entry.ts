@@ -5,6 +5,7 @@ import { ArchiveError } from '../archive/archive-error';
 import { unpackFirst } from '../archive/unpack';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { bytesOf, indexOf, membersOf, textOf } from './consul-json';
+import { isOfOtherTenant, OTHER_TENANTS } from './consul-tenants';
 import { textOrTime } from './consul-time';
 
 /** A request that writes or deletes a configuration entry; snapshots hold them without an operation. */
@@ -23,6 +24,7 @@ export function configEntryRequestOf(value: PackedValue): ConfigEntryRequest | s
   const request = membersOf(packedRequest, 'ConfigEntry');
   const given = request.get('Entry') ?? null;
   const members = membersOf(Buffer.isBuffer(given) ? unpackFirst(given, 1)[0] : given, 'ConfigEntry.Entry');
+  if (isOfOtherTenant(members)) return OTHER_TENANTS;
   const row = rowOf(name, members);
   return row ? { operation: textOf(request, 'Op'), row } : `configuration entries of kind ${name}`;
 }

@@ -21,6 +21,7 @@ import { autopilotOf, coordinatesOf, FROM_PEERS, kvEntryOf, queryOf, sessionOf }
 import { isPeeringRequest, peeringCommands } from './consul-peerings';
 import { registrationCommand } from './consul-registration';
 import { BINARY_KEYS, countUnsupported, RECORD, unsupportedName } from './consul-rows';
+import { isOfOtherTenant, OTHER_TENANTS } from './consul-tenants';
 import { isVirtualRequest, virtualCommands } from './consul-virtual-log';
 
 /** A request in Consul's log. */
@@ -57,7 +58,9 @@ export class ConsulReplay {
 
   private commandsOf(type: number, content: Buffer): readonly (Command | string | undefined)[] {
     const { tables } = this.machine.view;
-    const value = (): PackedValue => unpackFirst(content, 1)[0]!;
+    let unpacked: PackedValue | undefined;
+    const value = (): PackedValue => (unpacked ??= unpackFirst(content, 1)[0]!);
+    if ((READABLE.has(type) || isAclRequest(type)) && isOfOtherTenant(value())) return [OTHER_TENANTS];
     if (isAclRequest(type)) return aclCommands(type, value(), tables);
     if (isPeeringRequest(type)) return peeringCommands(type, content, tables);
     if (isVirtualRequest(type)) return virtualCommands(type, value(), tables);

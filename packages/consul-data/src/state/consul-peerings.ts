@@ -9,6 +9,7 @@ const WRITE = 35;
 const DELETE = 36;
 const TERMINATE = 37;
 const SECRETS = 40;
+export const PEERING_RECORD = { peering: WRITE, secrets: SECRETS } as const;
 
 interface StoredPeering {
   readonly ID: string;
@@ -54,9 +55,10 @@ interface OwnPeering extends Partial<Secrets> {
   readonly ID: string;
 }
 
-const methods = () => loadService('hashicorp.consul.internal.peering.StoredPeerings').definition;
+export const storedPeerings = (): ReturnType<typeof loadService>['definition'] =>
+  loadService('hashicorp.consul.internal.peering.StoredPeerings').definition;
 const read = <T>(method: 'Snapshot' | 'Write' | 'Delete', side: 'request' | 'response', content: Buffer): T =>
-  methods()[method]![`${side}Deserialize`](content) as T;
+  storedPeerings()[method]![`${side}Deserialize`](content) as T;
 
 /** Peerings in a snapshot. Their secrets stand behind them. */
 export class ConsulPeerings {

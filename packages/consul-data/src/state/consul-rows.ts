@@ -18,6 +18,7 @@ import {
 } from './consul-objects';
 import { ConsulPeerings } from './consul-peerings';
 import { registrationRows } from './consul-registration';
+import { isOfOtherTenant, OTHER_TENANTS } from './consul-tenants';
 
 /** Types of records and of entries in the log: Consul's `structs.MessageType`. */
 export const RECORD = {
@@ -38,7 +39,7 @@ export const RECORD = {
   featureGates: 45,
 } as const;
 
-const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress: 33 } as const;
+export const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress: 33 } as const;
 
 /** What Consul's servers work out from the rest: nothing is lost without it. */
 const DERIVED: ReadonlySet<number> = new Set([
@@ -73,6 +74,7 @@ export function unsupportedName(type: number): string | undefined {
 
 /** The rows of a record; a text names an object that has no place here. */
 function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta[] | string {
+  if (isOfOtherTenant(value)) return OTHER_TENANTS;
   switch (type) {
     case RECORD.register:
       return registrationRows(value, lastIndex) ?? FROM_PEERS;

@@ -188,14 +188,13 @@ async function validate(readRows: ReadRows): Promise<ArchiveMeta> {
 function metaOf(
   { index, term, size, wallMs }: { index: number; term: number; size: number; wallMs: number },
   configuration: RaftConfigurationInfo,
-): ArchiveMeta {
+): Omit<ArchiveMeta, 'Version'> {
   const servers = configuration.servers.map(({ id, address, voter }) => ({
     Suffrage: voter ? 0 : 1,
     ID: id,
     Address: address,
   }));
   return {
-    Version: 1,
     ID: `${term}-${index}-${wallMs}`,
     Index: index,
     Term: term,

@@ -1,0 +1,27 @@
+import { leaf, type Group } from '../node';
+
+export const migrate: Group = {
+  kind: 'group',
+  synopsis: 'Migrates a datacenter from Consul, or back',
+  usage: 'migrate <subcommand> [options] [args]',
+  about: `  This command has subcommands for a migration from Consul and its rollback.
+
+  Compare a snapshot from before the migration with the running cluster:
+
+      $ tribune migrate verify before.snap
+
+  Roll back with everything that was written since:
+
+      $ tribune migrate export rollback.snap
+      $ consul snapshot restore rollback.snap`,
+  commands: {
+    export: leaf(
+      'Saves the state as a snapshot that Consul restores',
+      () => (require('./export') as typeof import('./export')).migrateExport,
+    ),
+    verify: leaf(
+      'Compares two clusters or snapshots, record by record',
+      () => (require('./verify') as typeof import('./verify')).migrateVerify,
+    ),
+  },
+};

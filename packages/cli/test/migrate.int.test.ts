@@ -1,0 +1,76 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { TestAgent } from './test-agent';
+
+const vector = (name: string): string => join(__dirname, '../../catalog-api/test/vectors', name);
+const versionOf = (path: string): number =>
+  Number(/"Version":(\d+)/.exec(gunzipSync(readFileSync(path)).toString('latin1'))![1]);
+
+let agent: TestAgent;
+beforeAll(async () => {
+  agent = await TestAgent.start();
+});
+afterAll(() => agent.stop());
+
+test.each(['consul.archive', 'consul-acl.archive'])(
+  'the export of %s has all its records and indexes',
+  async (name) => {
+    const file = agent.path(name);
+    expect(await agent.run('migrate', 'export', `-snapshot=${vector(name)}`, file)).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+    const { code, stdout } = await agent.run('migrate', 'verify', '-indexes', vector(name), file);
+    expect([stdout, code]).toEqual([expect.stringMatching(/^Compared \d\d+ records .*: no differences\n$/), 0]);
+  },
+);
+
+test('the export of a cluster is private, has the version that Consul restores, and names what it lacks', async () => {
+  await agent.run('kv', 'put', '-flags=18446744073709551615', 'app/color', 'red');
+  await agent.put('/v1/config', '{"Kind":"control-plane-request-limit","Name":"limits","Mode":"permissive"}');
+  await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"web","ProtectionThreshold":0.5}');
+  const [own, exported] = [agent.path('own.snap'), agent.path('export.snap')];
+  const { stdout } = await agent.run('migrate', 'export', exported);
+  expect(stdout).toContain('  configuration entries of kind control-plane-request-limit: limits\n');
+  expect(stdout).toContain('  fields of configuration entries: service-defaults/web: ProtectionThreshold\n');
+  await agent.run('snapshot', 'save', own);
+  expect([versionOf(exported), versionOf(own), statSync(exported).mode & 0o777]).toEqual([1, 1000, 0o600]);
+  expect((await agent.run('migrate', 'verify', own, exported)).stdout.split('\n').slice(0, -2)).toEqual([
+    'service-defaults web: differs in ProtectionThreshold',
+    `control-plane-request-limit limits: only in ${own}`,
+  ]);
+});
+
+test("-raft-dir creates a directory in the layout of Consul's, and overwrites none", async () => {
+  const directory = agent.path('raft');
+  expect(await agent.run('migrate', 'export', '-raft-dir', directory)).toMatchObject({ code: 0, stderr: '' });
+  const snapshot = join(directory, 'snapshots', readdirSync(join(directory, 'snapshots'))[0]!);
+  expect(JSON.parse(readFileSync(join(snapshot, 'meta.json'), 'utf8')).Configuration.Servers).toHaveLength(1);
+  const compared = await agent.run('migrate', 'verify', join(snapshot, 'state.bin'), agent.path('export.snap'));
+  expect(compared.code).toBe(0);
+  expect((await agent.run('migrate', 'export', '-raft-dir', directory)).stderr).toBe(`${directory} already exists\n`);
+});
+
+test('verify names what has changed in the cluster, and shows no values', async () => {
+  const file = agent.path('before.snap');
+  await agent.run('snapshot', 'save', file);
+  expect((await agent.run('migrate', 'verify', file, `http://${agent.address}`)).code).toBe(0);
+  await agent.run('kv', 'put', 'app/color', 'secret');
+  await agent.run('kv', 'put', 'load/1', 'x');
+  await agent.run('kv', 'put', 'new', 'x');
+  const { code, stdout } = await agent.run('migrate', 'verify', '-ignore-prefix=load/', file);
+  expect([code, ...stdout.split('\n').slice(0, -2)]).toEqual([
+    2,
+    'key app/color: differs in value, flags',
+    'key new: only in the cluster',
+  ]);
+});
+
+test('a file that is no snapshot is an error, and nothing is written', async () => {
+  const file = agent.path('none.snap');
+  const failed = { code: 1, stderr: expect.stringContaining(`Error reading ${__filename}`) };
+  expect(await agent.run('migrate', 'export', `-snapshot=${__filename}`, file)).toMatchObject(failed);
+  expect(await agent.run('migrate', 'verify', __filename)).toMatchObject(failed);
+  expect(existsSync(file)).toBe(false);
+});

@@ -1,0 +1,39 @@
+import type { ReadTables } from '@tribune/state-store';
+import { comparedRecords, type ComparedRecord } from './compared-records';
+import { differingFields } from './differing-fields';
+
+export interface Difference {
+  readonly kind: string;
+  readonly name: string;
+  /** The only state that has the record. It is absent if both have it. */
+  readonly onlyIn?: 'first' | 'second';
+  readonly fields: readonly string[];
+}
+
+export interface Comparison {
+  readonly records: number;
+  readonly differences: readonly Difference[];
+}
+
+const idOf = ({ kind, name }: ComparedRecord): string => `${kind}\0${name}`;
+
+/** Compares two states record by record. With `withIndexes`, `CreateIndex` and `ModifyIndex` count, too. */
+export function compareStates(first: ReadTables, second: ReadTables, withIndexes: boolean): Comparison {
+  const unmatched = new Map<string, ComparedRecord>();
+  for (const record of comparedRecords(second)) unmatched.set(idOf(record), record);
+  const fieldsOf = ({ fields, createIndex, modifyIndex }: ComparedRecord): object =>
+    withIndexes ? { ...fields, createIndex, modifyIndex } : fields;
+  const differences: Difference[] = [];
+  let records = 0;
+  for (const record of comparedRecords(first)) {
+    const { kind, name } = record;
+    const other = unmatched.get(idOf(record));
+    unmatched.delete(idOf(record));
+    records++;
+    const fields = other ? differingFields(fieldsOf(record), fieldsOf(other)) : [];
+    if (!other) differences.push({ kind, name, onlyIn: 'first', fields });
+    else if (fields.length > 0) differences.push({ kind, name, fields });
+  }
+  for (const { kind, name } of unmatched.values()) differences.push({ kind, name, onlyIn: 'second', fields: [] });
+  return { records: records + unmatched.size, differences };
+}

@@ -1,0 +1,112 @@
+import { ACL_KINDS, ANONYMOUS_ACCESSOR, builtinPolicy, policyJson, roleJson, tokenJson } from '@tribune/acl';
+import { AUTOPILOT_SETTING } from '@tribune/http-api';
+import {
+  AUTHORITY_CONFIGURATION,
+  CERTIFICATE_ROOT,
+  CHOSEN_ADDRESSES,
+  CONFIG_ENTRY_KINDS,
+  FEATURE_GATE_SETTING,
+  PEERING,
+  PREPARED_QUERY,
+  SIGNING_AUTHORITY,
+  VIRTUAL_ADDRESS,
+} from '@tribune/model';
+import type { EntryRow, ReadTables } from '@tribune/state-store';
+
+/** A record as users know it, without what each server derives on its own. */
+export interface ComparedRecord {
+  readonly kind: string;
+  /** It is unique within the kind, and never a secret. */
+  readonly name: string;
+  readonly fields: object;
+  readonly createIndex: number;
+  readonly modifyIndex: number;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+type Indexed = Pick<EntryRow, 'createIndex' | 'modifyIndex'>;
+
+const INDEX_FIELDS = ['createIndex', 'modifyIndex', 'CreateIndex', 'ModifyIndex'];
+
+function compared(kind: string, name: string, row: Indexed, fields: object, ...ignored: string[]): ComparedRecord {
+  const kept = Object.entries(fields).filter(([field]) => !ignored.includes(field) && !INDEX_FIELDS.includes(field));
+  return { kind, name, fields: Object.fromEntries(kept), createIndex: row.createIndex, modifyIndex: row.modifyIndex };
+}
+
+const parsed = ({ value }: Pick<EntryRow, 'value'>): Fields => JSON.parse(value) as Fields;
+
+/** Agents describe their own program with these keys of a node's metadata. */
+const AGENT_META = /^(consul-version|consul-network-segment|tribune-.*)$/;
+const SERVER_SERVICE = 'consul';
+
+function* catalogRecords({ nodes, services, checks }: ReadTables): Generator<ComparedRecord> {
+  for (const row of nodes.rows()) {
+    const meta = Object.fromEntries(Object.entries(row.meta ?? {}).filter(([key]) => !AGENT_META.test(key)));
+    yield compared('node', row.node, row, { ...row, meta });
+  }
+  for (const row of services.rows())
+    if (row.service !== SERVER_SERVICE) yield compared('service', `${row.node}/${row.id}`, row, row, 'isProtected');
+  for (const row of checks.rows()) yield compared('check', `${row.node}/${row.checkId}`, row, row, 'output');
+}
+
+function* aclRecords(tables: ReadTables): Generator<ComparedRecord> {
+  const { entries } = tables;
+  for (const row of entries.ofKind(ACL_KINDS.token)) {
+    const token = tokenJson(tables, row, true) as Fields;
+    const accessor = String(token['AccessorID']);
+    const times = accessor === ANONYMOUS_ACCESSOR ? {} : { CreateTime: Date.parse(String(token['CreateTime'])) };
+    const ExpirationTime = Date.parse(String(token['ExpirationTime'])) || 0;
+    yield compared('ACL token', accessor, row, { ...token, CreateTime: 0, ...times, ExpirationTime }, 'Hash');
+  }
+  for (const row of entries.ofKind(ACL_KINDS.policy))
+    if (!builtinPolicy(row.name)) yield compared('ACL policy', row.name, row, policyJson(row) as Fields, 'Hash');
+  for (const row of entries.ofKind(ACL_KINDS.role))
+    yield compared('ACL role', row.name, row, roleJson(tables, row) as Fields, 'Hash');
+}
+
+/** These kinds of entries are compared as they are stored, apart from the fields that follow the name. */
+const ENTRY_KINDS: readonly (readonly [kind: string, shown: string, ...ignored: string[]])[] = [
+  ...CONFIG_ENTRY_KINDS.map((kind) => [kind, kind] as const),
+  [ACL_KINDS.bindingRule, 'ACL binding rule'],
+  [ACL_KINDS.authMethod, 'ACL auth method'],
+  [PREPARED_QUERY, 'prepared query'],
+  [CERTIFICATE_ROOT, 'CA root', 'formerSince'],
+  [CHOSEN_ADDRESSES, 'manual virtual address', 'since'],
+];
+
+function* otherRecords({ entries, settings }: ReadTables): Generator<ComparedRecord> {
+  for (const [kind, shown, ...ignored] of ENTRY_KINDS)
+    for (const row of entries.ofKind(kind)) yield compared(shown, row.name, row, parsed(row), ...ignored);
+  for (const row of entries.ofKind(VIRTUAL_ADDRESS))
+    yield compared('virtual address', row.name, row, { address: row.value });
+  for (const row of entries.ofKind(PEERING)) {
+    const { stream, ...peering } = parsed(row);
+    const fields = { ...peering, stream: { ...(stream as Fields | undefined), server: '' } };
+    yield compared('peering', row.name, row, fields, 'isFailing');
+  }
+  for (const name of [AUTOPILOT_SETTING, FEATURE_GATE_SETTING]) {
+    const row = settings.get(name);
+    if (row && row.value !== '{}') yield compared('setting', name, row, parsed(row));
+  }
+}
+
+/** The key of an external provider's intermediate CA is no part of Consul's state. */
+function* authorityRecords({ entries }: ReadTables): Generator<ComparedRecord> {
+  const signer = entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
+  if (!signer) return;
+  const stored = entries.get(AUTHORITY_CONFIGURATION.kind, AUTHORITY_CONFIGURATION.name);
+  const { provider, privateKey, certificate } = parsed(signer);
+  if (provider === undefined) yield compared('CA', 'signing key', signer, { privateKey, certificate });
+  if (stored)
+    yield compared('CA', 'configuration', stored, parsed(stored), 'generation', 'isCrossSigned', 'issuedUntilMs');
+}
+
+/** Coordinates, tombstones, imported services and the bookkeeping of either program are not compared. */
+export function* comparedRecords(tables: ReadTables): Generator<ComparedRecord> {
+  for (const row of tables.kv.rows()) yield compared('key', row.key, row, row);
+  for (const row of tables.sessions.rows()) yield compared('session', row.id, row, row);
+  yield* catalogRecords(tables);
+  yield* aclRecords(tables);
+  yield* authorityRecords(tables);
+  yield* otherRecords(tables);
+}
