@@ -66,5 +66,7 @@ export function visibleDeltas(authorizer: Authorizer, deltas: readonly Delta[]):
 }
 
 /** The same for encoded rows of a snapshot. */
-export const visibleRows = (authorizer: Authorizer, rows: Uint8Array): Uint8Array =>
-  encodeDeltas(visibleDeltas(authorizer, decodeDeltas(rows)));
+export function visibleRows(authorizer: Authorizer, rows: Uint8Array): Uint8Array {
+  const deltas = decodeDeltas(rows);
+  return deltas.every((delta) => canRead(authorizer, delta)) ? rows : encodeDeltas(visibleDeltas(authorizer, deltas));
+}

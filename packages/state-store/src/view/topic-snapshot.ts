@@ -4,7 +4,7 @@ import { allRows } from '../snapshot/chunks';
 import { serviceIndexName } from '../tables/indexes';
 import type { ReadTables, Tables } from '../tables/tables';
 import type { Delta, Rows, TableName } from './delta';
-import { indexNamesOf, isIndexOf } from './topics';
+import { indexNamesOf, isCheckNamed, isIndexOf } from './topics';
 
 /** All rows of a topic, as puts. Lazy: needs a clone of tables that change meanwhile. */
 export function topicSnapshot(tables: ReadTables, topic: Topic): Iterable<Delta> {
@@ -60,7 +60,7 @@ function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {
   yield* puts('checks', tables.checks.onNode(name));
 }
 
-/** A row may be included twice: a native instance, and a check by its name. A replica stores it once. */
+/** A native instance is included twice. A replica stores it once. */
 function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
   const gateways = possibleGateways(tables, service);
   const names = gateways.map(({ name }) => name);
@@ -75,7 +75,8 @@ function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
   }
   for (const instance of instances) {
     yield put('services', instance);
-    yield* puts('checks', tables.checks.ofInstance(instance.node, instance.id));
+    for (const check of tables.checks.ofInstance(instance.node, instance.id))
+      if (!isCheckNamed(service.toLowerCase(), check)) yield put('checks', check);
   }
   yield* puts('checks', tables.checks.ofService(service));
 }

@@ -114,6 +114,20 @@ describe('the feed', () => {
     expect(await reader.untilProgress()).toEqual(['1@4 c,d', 'progress 4']);
   });
 
+  it('encodes a service once for a crowd of new subscribers, and again after a change of it', async () => {
+    const world = new World();
+    world.write('a1');
+    const first = async () => (await world.open().subscribe(1, topic('a')).untilProgress())[0];
+    for (let count = 0; count < 10; count++) await first();
+    const encoded = jest.spyOn(world.source, 'snapshot');
+    world.write('b1');
+    expect([await first(), await first()]).toEqual(['1 snapshot@2 a1 firstlast', '1 snapshot@2 a1 firstlast']);
+    expect(encoded).not.toHaveBeenCalled();
+    world.write('a2');
+    expect([await first(), await first()]).toEqual(['1 snapshot@3 a1,a2 firstlast', '1 snapshot@3 a1,a2 firstlast']);
+    expect(encoded).toHaveBeenCalledTimes(1);
+  });
+
   it('sends an empty snapshot for an empty state', async () => {
     const reader = new World().open().subscribe(1, ALL);
     expect(await reader.untilProgress()).toEqual(['1 snapshot@0  firstlast', 'progress 0']);

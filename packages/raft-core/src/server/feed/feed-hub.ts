@@ -17,8 +17,6 @@ export interface FeedSource extends TopicSource {
   readonly revision: number;
   /** Identifies the cluster and its last restore: revisions can be compared only within it. */
   readonly lineage?: string | undefined;
-  /** The current rows of a topic, in encoded chunks that can be read later. */
-  snapshot(topic: Topic): Iterable<Uint8Array>;
 }
 
 export interface FeedHubOptions {
@@ -106,7 +104,7 @@ export class FeedHub {
   /** The rows for a new subscription, and their revision. */
   cut(topic: Topic): { readonly revision: number; readonly chunks: Iterable<Uint8Array> } {
     this.commit(this.source.revision);
-    return { revision: this.committed, chunks: this.source.snapshot(topic) };
+    return { revision: this.committed, chunks: this.topics.snapshot(topic) };
   }
 
   /** Whether the topic certainly has the same rows as at `position`. */
@@ -150,6 +148,7 @@ export class FeedHub {
     this.heartbeat = this.clock.setTimer(this.options.heartbeatMs, () => {
       // After a delay, as the last subscriber may reconnect.
       this.history.hasSubscribers = this.subscribers.size > 0;
+      this.topics.forgetSnapshots();
       for (const subscriber of this.subscribers) subscriber.expectHeartbeat();
       this.wake(this.subscribers);
       this.sendHeartbeats();

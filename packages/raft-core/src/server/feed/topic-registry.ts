@@ -1,5 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type Delta } from '@tribune/state-store';
+import { SharedChunks } from './shared-chunks';
 import { EVERY_SERVICE } from './topic-candidates';
 
 /** Selects the deltas of a topic. Called at most once per command, while the tables have exactly that revision. */
@@ -10,6 +11,8 @@ export interface TopicSelector {
 /** What the registry needs from the state machine. */
 export interface TopicSource {
   selector(topic: Topic): TopicSelector;
+  /** The current rows of a topic, in encoded chunks that can be read later. */
+  snapshot(topic: Topic): Iterable<Uint8Array>;
   /** Keys of all topics that the deltas may concern, except KV prefixes. {@link EVERY_SERVICE} can be among them. */
   candidates(deltas: readonly Delta[]): Iterable<string>;
 }
@@ -25,10 +28,14 @@ interface TrackedTopic<Subscriber> {
   /** Revisions with changes of this topic, ascending: all of them after `forgotten`. */
   changes: number[];
   forgotten: number;
+  /** The rows that the last new subscriber got, as long as they are current. */
+  snapshot?: SharedChunks | undefined;
 }
 
 /** Revisions stored per topic. For subscribers that are further behind, every batch is checked. */
 const CHANGES_MAX = 1_024;
+/** With fewer subscribers, the next one is unlikely to come soon. */
+const SHARING_USERS_MIN = 8;
 
 /**
  * The topics that have subscribers. A command is evaluated only for the topics that it may concern, and once per topic
@@ -69,6 +76,7 @@ export class TopicRegistry<Subscriber> {
       const chosen = tracked.selector!.select(deltas);
       if (chosen.length === 0) continue;
       remember(tracked, revision);
+      tracked.snapshot = undefined;
       selected.set(key, chosen);
     }
     return selected;
@@ -84,6 +92,18 @@ export class TopicRegistry<Subscriber> {
     return changes[at];
   }
 
+  /** Thousands of agents can subscribe to one service at the same time, so its rows are encoded once for all of them. */
+  snapshot(topic: Topic): Iterable<Uint8Array> {
+    const tracked = topic.kind === 'service' ? this.tracked.get(topicKey(topic)) : undefined;
+    if (!tracked || tracked.users.size < SHARING_USERS_MIN) return this.source.snapshot(topic);
+    return (tracked.snapshot ??= new SharedChunks(this.source.snapshot(topic)));
+  }
+
+  /** Frees their memory. */
+  forgetSnapshots(): void {
+    for (const tracked of this.tracked.values()) tracked.snapshot = undefined;
+  }
+
   subscribersOf(key: string): Iterable<Subscriber> {
     return this.tracked.get(key)?.users.keys() ?? [];
   }
@@ -95,6 +115,7 @@ export class TopicRegistry<Subscriber> {
       tracked.changes = [];
       tracked.forgotten = revision;
     }
+    this.forgetSnapshots();
   }
 
   private selectorOf(topic: Topic): TopicSelector | undefined {
