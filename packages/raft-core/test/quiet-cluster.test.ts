@@ -8,7 +8,12 @@ import { JournalMachine } from '../src/testing/journal-machine';
 import { MemoryLogStore, MemorySnapshotStore } from '../src/testing/memory-stores';
 import type { PeerReceiver } from '../src/transport/peer-transport';
 
-async function cluster({ delayMs = 1, ids = ['a', 'b', 'c'], ofLast = {} as Partial<RaftNodeOptions> } = {}) {
+async function cluster({
+  delayMs = 1,
+  ids = ['a', 'b', 'c'],
+  ofLast = {} as Partial<RaftNodeOptions>,
+  patience = 1,
+} = {}) {
   const clock = new SimClock();
   const receivers = new Map<string, PeerReceiver>();
   const silent = new Set<string>();
@@ -30,6 +35,7 @@ async function cluster({ delayMs = 1, ids = ['a', 'b', 'c'], ofLast = {} as Part
         ...{ logStore: new MemoryLogStore(), snapshotStore: new MemorySnapshotStore() },
         ...{ transport, clock, stateMachine: new JournalMachine(), random: seededRandom(i), logger: silentLogger },
         nextTurn: queueMicrotask,
+        patience: () => patience,
       },
     );
   });
@@ -263,4 +269,28 @@ it('a message that breaks an invariant stops the server (R23)', async () => {
   expect(events).toEqual(['failed']);
   expect(leader.status().failure?.message).toBe('broken invariant: at most one leader per term');
   expect((await pass(1_000)).filter(({ from }) => from === id)).toEqual([]);
+});
+
+describe('servers with a large state (R29)', () => {
+  it('keep a leader that is silent for three seconds', async () => {
+    const { nodes, leader, silent, pass } = await cluster({ patience: 10 });
+    const { id, term } = leader.status();
+    silent.add(id);
+    await pass(3_000);
+    silent.clear();
+    await pass(1_000);
+    expect(nodes.map((node) => node.status())).toMatchObject(nodes.map(() => ({ leaderId: id, term })));
+  });
+
+  it('replace a leader that stays silent', async () => {
+    const { failOver } = await cluster({ patience: 10 });
+    expect(await failOver()).toBeLessThan(9_000);
+  });
+
+  it('replace a leader whose connections have closed as quickly as others do', async () => {
+    const { leader, receivers, failOver } = await cluster({ patience: 10 });
+    const { id } = leader.status();
+    for (const [other, receiver] of receivers) if (other !== id) receiver.peerClosed(id);
+    expect(await failOver()).toBeLessThan(400);
+  });
 });

@@ -149,6 +149,11 @@ export class Raft {
     this.state.nowMs = nowMs;
   }
 
+  /** A silent leader, or a leader with silent followers, keeps its role for this many election timeouts (R29). */
+  patienceIs(factor: number): void {
+    this.state.patience = factor;
+  }
+
   /** This server leads, and near followers are enough to commit (R18). */
   get isQuorumNear(): boolean {
     return isQuorumNear(this.state);

@@ -35,6 +35,8 @@ export class RaftState {
   /** Ticks since a message of the leader, a granted vote or the start of an election. */
   electionElapsed = 0;
   electionTimeout = 0;
+  /** While there is a leader, the election timeout is multiplied by at least this (R29). */
+  patience = 1;
   private readonly backoff: ElectionBackoff;
   /** Ticks since a message of a leader or the start of this server, which may have confirmed a lease before (R8). */
   leaderSilentTicks = 0;
@@ -140,7 +142,7 @@ export class RaftState {
 
   /** The current lower limit of the election timeout. */
   get electionTicks(): number {
-    return this.config.electionTicks * this.backoff.factor;
+    return this.config.electionTicks * Math.max(this.backoff.factor, this.leaderId === undefined ? 1 : this.patience);
   }
 
   /** The only member. */

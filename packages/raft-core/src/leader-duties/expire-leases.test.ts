@@ -1,7 +1,7 @@
 import { leasedNode, type Lease } from '@tribune/model';
 import type { Command } from '@tribune/state-store';
 import { aService } from '@tribune/state-store/testing';
-import { DutyWorld } from '../testing/duty-world';
+import { addAgents, DutyWorld } from '../testing/duty-world';
 import { ExpireLeases } from './expire-leases';
 
 const TTL_MS = 15_000;
@@ -32,6 +32,16 @@ describe('an instance with a lease', () => {
   const renew = async (instance = 'a', lease = 'a-lease', confirm: () => Promise<number | undefined> = confirmed) =>
     (await duty.renew([{ instance, lease }], confirm))?.[0];
   const isThere = (id = 'a'): boolean => world.machine.view.tables.services.get('leased', id) !== undefined;
+
+  it('gets a second more from a new leader for each hundred agents', async () => {
+    addAgents(world, 350);
+    duty.end();
+    duty.begin();
+    await world.settle(TTL_MS + 3_000);
+    expect(isThere()).toBe(true);
+    await world.settle(LATE_MS);
+    expect(isThere()).toBe(false);
+  });
 
   it('is removed after its TTL, and not before', async () => {
     await world.settle(TTL_MS);

@@ -4,6 +4,7 @@ import { LEASED_NODE, type HealthCheck, type LeaseKey, type LeaseRenewal, type S
 import { hasExpiredLease, type Delta } from '@tribune/state-store';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
+import { reconnectGraceMs } from './reconnect-grace';
 
 const TICK_MS = 200;
 /** A longer time between two ticks does not count: this process did not run, and heard no renewal. */
@@ -44,7 +45,8 @@ export class ExpireLeases implements Duty {
     this.term++;
     this.tickedAtMs = clock.monotonicMs();
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
-    for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance);
+    const graceMs = reconnectGraceMs(view.tables);
+    for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance, graceMs);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services']);
     this.wake();
   }
@@ -110,14 +112,14 @@ export class ExpireLeases implements Duty {
     if (row) this.arm(row);
   }
 
-  private arm(instance: ServiceInstance): void {
+  private arm(instance: ServiceInstance, graceMs = 0): void {
     if (!instance.lease) return;
     const key = keyOf(instance);
     // The end of this lease is in the log already, or of an earlier one, which changes nothing.
     if (this.ending.get(key) === instance.lease.id) return;
     this.ending.delete(key);
     this.overdue.delete(key);
-    this.deadlines.set(key, this.nowMs() + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs));
+    this.deadlines.set(key, this.nowMs() + graceMs + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs));
     this.wake();
   }
 

@@ -1,4 +1,4 @@
-import { DutyWorld, nodeCommand, sessionCommand } from '../testing/duty-world';
+import { addAgents, DutyWorld, nodeCommand, sessionCommand } from '../testing/duty-world';
 import { ExpireSessions } from './expire-sessions';
 
 const A = 'aaaaaaaa-0000-0000-0000-000000000000';
@@ -24,6 +24,17 @@ describe('sessions with a TTL', () => {
     expect(ended()).toEqual([A]);
     expect(world.machine.view.tables.sessions.get(A)).toBeUndefined();
     expect(duty.active).toBe(0);
+  });
+
+  it('get a second more from a new leader for each hundred agents, until they are renewed', async () => {
+    addAgents(world, 350);
+    for (const id of [A, B]) world.apply(sessionCommand(id, { ttl: '10s' }));
+    duty.begin();
+    await duty.renew(B, confirmed);
+    await world.settle(22_999);
+    expect(ended()).toEqual([B]);
+    await world.settle(1);
+    expect(ended()).toEqual([B, A]);
   });
 
   const confirmed = async (): Promise<number> => world.machine.revision;

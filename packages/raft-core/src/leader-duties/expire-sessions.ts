@@ -3,6 +3,7 @@ import type { Timer } from '@tribune/platform';
 import type { Session } from '@tribune/model';
 import type { Delta } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';
+import { reconnectGraceMs } from './reconnect-grace';
 
 /** The TTL is a lower bound: like Consul's, the leader waits twice as long. */
 const TTL_MULTIPLIER = 2;
@@ -23,7 +24,8 @@ export class ExpireSessions implements Duty {
 
   begin(): void {
     const { view } = this.collaborators;
-    for (const session of view.tables.sessions.rows()) this.arm(session);
+    const graceMs = reconnectGraceMs(view.tables);
+    for (const session of view.tables.sessions.rows()) this.arm(session, graceMs);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['sessions']);
   }
 
@@ -67,9 +69,9 @@ export class ExpireSessions implements Duty {
     }
   }
 
-  private arm(session: Session): void {
+  private arm(session: Session, graceMs = 0): void {
     const delayMs = expiryMs(session);
-    if (delayMs !== undefined) this.schedule(session, delayMs);
+    if (delayMs !== undefined) this.schedule(session, delayMs + graceMs);
   }
 
   private schedule(session: Session, delayMs: number): void {

@@ -57,6 +57,8 @@ export interface RaftNodeCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics?: Metrics;
+  /** The current factor of the election timeout while there is a leader (R29). @default 1 */
+  readonly patience?: () => number;
   /** Runs a function in the next turn of the event loop, after pending I/O. @default setImmediate */
   readonly nextTurn?: (run: () => void) => void;
 }
@@ -361,6 +363,7 @@ export class RaftNode implements Startable {
       this.metrics.stalls.inc();
       this.logger.warn('event loop was blocked', { stalledMs: Math.round(stalledMs) });
     }
+    this.raft?.patienceIs(this.collaborators.patience?.() ?? 1);
     this.input((raft) => raft.tick());
   }
 

@@ -24,6 +24,7 @@ import { logLeadership } from './leadership-log';
 import { Proposer } from './proposer';
 import { Stamps } from './stamps';
 import { refuseQuarantined } from './quarantine';
+import { patienceFor } from './patience';
 import { ReadFence } from './read-fence';
 import { continuePredecessor } from './predecessor';
 import { recoverQuorum } from './recover-quorum';
@@ -218,6 +219,7 @@ function raftNode(parts: ServerParts): RaftNode {
       ballast: keepsReserve ? new BallastFile(join(parts.dataDir, 'ballast'), BALLAST_BYTES) : undefined,
       transport,
       stateMachine: replicated,
+      patience: () => patienceFor(replicated.machine.view.tables),
       clock,
       random,
       logger,

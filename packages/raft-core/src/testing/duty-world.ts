@@ -1,6 +1,7 @@
 import { silentLogger } from '@tribune/platform';
-import type { Member, Session } from '@tribune/model';
+import { SERF_HEALTH_CHECK_ID, type Member, type Session } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { aCheck } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import type { DutyCollaborators, DutyProposal } from '../leader-duties/duty';
 import { LanMembers } from '../server/lan-members';
@@ -67,4 +68,13 @@ export function nodeCommand(node: string): Command {
 export function sessionCommand(id: string, given: Partial<Session> = {}): Command {
   const session = { id, name: '', node: 'n', lockDelayNs: 0, behavior: 'release' as const, ttl: '' };
   return { type: 'session-create', session: { ...session, nodeChecks: [], serviceChecks: null, ...given } };
+}
+
+/** Registers this many nodes that have an agent. */
+export function addAgents(world: DutyWorld, count: number): void {
+  for (let place = 0; place < count; place++) {
+    const node = `agent-${place}`;
+    const checks = [aCheck({ node, checkId: SERF_HEALTH_CHECK_ID })];
+    world.apply({ ...nodeCommand(node), checks } as Command);
+  }
 }
