@@ -6,6 +6,7 @@ export interface FeedReaderCollaborators {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly agentCount?: () => number;
 }
 
 export interface FeedReaderEvents {
@@ -18,6 +19,9 @@ export interface FeedReaderEvents {
 
 const BACKOFF_MIN_MS = 20;
 const BACKOFF_MAX_MS = 1_000;
+/** Reconnections are spread over this time for each agent of the datacenter: at first, and after repeated failures. */
+const SPREAD_MIN_MS = 1;
+const SPREAD_MAX_MS = 4;
 /** Maximum time for processing events before other work gets a turn. */
 const TURN_BUDGET_MS = 5;
 
@@ -27,6 +31,9 @@ export class FeedReader {
   private stream: FeedStream | undefined;
   private reading: Promise<void> | undefined;
   private backoffMs = BACKOFF_MIN_MS;
+  /** A reader has needed the stream since it was lost. */
+  private isAwaited = false;
+  private hurry: (() => void) | undefined;
 
   constructor(
     private readonly collaborators: FeedReaderCollaborators,
@@ -45,7 +52,9 @@ export class FeedReader {
 
   /** Ignored without an open stream: a new one starts with the result of {@link FeedReaderEvents.opened}. */
   send(request: FeedRequest): void {
-    this.stream?.send(request);
+    if (this.stream) return this.stream.send(request);
+    this.isAwaited ||= request.kind !== 'unsubscribe';
+    if (this.isAwaited) this.hurry?.();
   }
 
   private async read(): Promise<void> {
@@ -60,8 +69,21 @@ export class FeedReader {
       this.stream = undefined;
       this.events.lost();
       await sleep(clock, this.backoffMs * (0.5 + random.next()), signal);
+      if (!this.isAwaited) await this.letOthersGoFirst(signal);
+      this.isAwaited = false;
       this.backoffMs = Math.min(BACKOFF_MAX_MS, this.backoffMs * 2);
     }
+  }
+
+  /** Servers accept only so many connections per second. Agents with a waiting request get theirs before the others. */
+  private async letOthersGoFirst(signal: AbortSignal): Promise<void> {
+    const { clock, random, agentCount } = this.collaborators;
+    if (!agentCount) return;
+    const spreadMs = Math.min(SPREAD_MAX_MS, (SPREAD_MIN_MS * this.backoffMs) / BACKOFF_MIN_MS) * agentCount();
+    await sleep(clock, spreadMs * random.next(), signal, (wake) => {
+      this.hurry = wake;
+      return () => (this.hurry = undefined);
+    });
   }
 
   private async readOnce(signal: AbortSignal): Promise<void> {

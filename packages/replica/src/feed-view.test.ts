@@ -48,6 +48,8 @@ class World {
   readonly wire = new Wire(this.state);
   readonly view: FeedView;
 
+  agents = 0;
+
   constructor(options: ReplicaOptions) {
     const metrics = new Metrics();
     this.view = createReplica(options, {
@@ -56,6 +58,7 @@ class World {
       random: seededRandom(1),
       logger: silentLogger,
       metrics,
+      agentCount: () => this.agents,
     });
   }
 
@@ -267,6 +270,17 @@ describe('a partial view', () => {
     const required = expect(world.view.require([prefix('a/')])).rejects.toMatchObject({ code: 'REPLICA_UNREACHABLE' });
     await world.settle(10_000);
     await required;
+  });
+
+  it('lets other agents of a large datacenter reconnect first, until a request needs the feed', async () => {
+    await open();
+    world.agents = 100_000;
+    world.wire.breakIt();
+    await world.settle(200);
+    expect(world.view.disconnectedMs).toBe(200);
+    void world.view.require([prefix('a/')]);
+    await world.settle();
+    expect(world.view.disconnectedMs).toBe(0);
   });
 
   it('subscribes to all its topics again after a reconnect', async () => {

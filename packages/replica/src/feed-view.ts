@@ -22,6 +22,8 @@ export interface ReplicaCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** The number of agents in the datacenter. The more there are, the more they spread their reconnections. @default 0 */
+  readonly agentCount?: () => number;
 }
 
 /** A view that is kept current by a feed. It keeps its rows while no server can be reached. */

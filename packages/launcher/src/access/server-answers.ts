@@ -30,7 +30,15 @@ export function serverAnswers(
   const holdMs = config.keys.performance.rpc_hold_timeout;
   const logger = ports.logger.child('tunnel');
   const servers = (): readonly string[] => list.addresses();
-  const { agent, publicApi, close } = connectAnsweringServers({ ...ports, logger, servers, security, holdMs });
+  const agentCount = (): number => list.agentCount;
+  const { agent, publicApi, close } = connectAnsweringServers({
+    ...ports,
+    logger,
+    servers,
+    security,
+    holdMs,
+    agentCount,
+  });
   if (!accessControl.isEnabled) {
     const remote = throughServers(publicApi.catalogFor, datacenter);
     // As in Consul, such an agent passes tokens on to servers that check them.

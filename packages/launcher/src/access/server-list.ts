@@ -14,6 +14,7 @@ export class ServerList {
   private readonly order: ServerOrder;
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
+  private readonly agents = new Set<string>();
   private readonly listeners = new Set<() => void>();
   private readonly stopping = new AbortController();
 
@@ -32,6 +33,11 @@ export class ServerList {
   /** Empty while none is known. */
   addresses(): readonly string[] {
     return this.order.addresses;
+  }
+
+  /** The number of live agents in the datacenter, servers included. */
+  get agentCount(): number {
+    return this.agents.size;
   }
 
   /** The servers check tokens (`acl.enabled`), whatever this agent's configuration says. */
@@ -85,12 +91,17 @@ export class ServerList {
     if (event.kind === 'snapshot') {
       this.order.clear();
       this.controlled.clear();
+      this.agents.clear();
       for (const member of event.members) this.put(member);
-    } else if (event.kind === 'reap' || event.kind === 'leave') this.remove(event.member.name);
-    else this.put(event.member);
+    } else if (event.kind === 'reap' || event.kind === 'leave') {
+      this.agents.delete(event.member.name);
+      this.remove(event.member.name);
+    } else this.put(event.member);
   }
 
   private put(member: Member): void {
+    if (member.status === 'alive') this.agents.add(member.name);
+    else this.agents.delete(member.name);
     const server = isOfConsul(member) ? undefined : serverOf(member);
     const isOurs = server !== undefined && server.datacenter === this.datacenter && member.status !== 'left';
     if (!isOurs) return this.remove(member.name);

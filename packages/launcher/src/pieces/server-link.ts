@@ -19,7 +19,8 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const { config, ports, security, tokens } = input;
   const servers = new ServerList(config.datacenter, { ...ports, membership });
   const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
-  const state = connectState({ ...toServers, holdMs: config.keys.performance.rpc_hold_timeout });
+  const agentCount = (): number => servers.agentCount;
+  const state = connectState({ ...toServers, agentCount, holdMs: config.keys.performance.rpc_hold_timeout });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
   const { answers, close } = serverAnswers(input, servers, security.internalRpc);
@@ -28,7 +29,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };
   const view = createReplica(
     { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined },
-    { ...ports, state: feed },
+    { ...ports, state: feed, agentCount },
   );
   const link: Startable = {
     async start() {

@@ -2,7 +2,7 @@ import type { Clock } from '../clock/clock';
 import { HandshakeQueue } from './handshake-queue';
 
 /** Each handshake takes 5 ms of a clock on which timers take no real time. */
-function listener(waitMaxMs: number) {
+function listener(isStarting = () => false) {
   let nowMs = 0;
   const clock: Clock = {
     monotonicMs: () => nowMs,
@@ -15,7 +15,7 @@ function listener(waitMaxMs: number) {
       return { cancel: () => undefined };
     },
   };
-  const queue = new HandshakeQueue(() => waitMaxMs, clock);
+  const queue = new HandshakeQueue(clock, isStarting);
   const begun: number[] = [];
   const connect = (count: number) =>
     Promise.all(
@@ -38,28 +38,38 @@ function listener(waitMaxMs: number) {
 }
 
 test('a few clients do not wait', async () => {
-  const { connect, elapsedMs } = listener(5_000);
+  const { connect, elapsedMs } = listener();
   await connect(20);
   expect(elapsedMs()).toBe(100);
 });
 
 test('thousands of clients get a third of the time, the newest first', async () => {
-  const { connect, begun, elapsedMs } = listener(60_000);
-  await connect(2_000);
-  expect((2_000 * 5) / elapsedMs()).toBeCloseTo(1 / 3, 1);
-  expect(begun.slice(0, 3)).toEqual([0, 1_999, 1_998]);
+  const { connect, begun, elapsedMs } = listener();
+  await connect(1_000);
+  expect((1_000 * 5) / elapsedMs()).toBeCloseTo(1 / 3, 1);
+  expect(begun.slice(0, 3)).toEqual([0, 999, 998]);
+});
+
+test('while the process starts they get almost none of it, and keep their places', async () => {
+  let begunWhileStarting = 0;
+  const { connect, begun, elapsedMs } = listener(() => {
+    if (elapsedMs() < 5_000) begunWhileStarting = begun.length;
+    return elapsedMs() < 5_000;
+  });
+  expect(await connect(500)).not.toContain('dropped');
+  expect(begunWhileStarting).toBeLessThan(45);
 });
 
 test('those that have waited too long are dropped without a handshake', async () => {
-  const { connect, begun, elapsedMs } = listener(1_000);
+  const { connect, begun, elapsedMs } = listener();
   const outcomes = await connect(2_000);
-  expect(begun.length).toBeLessThan(100);
+  expect(begun.length).toBeLessThan(1_400);
   expect(outcomes.filter((one) => one === 'dropped')).toHaveLength(2_000 - begun.length);
-  expect(elapsedMs()).toBeLessThan(1_100);
+  expect(elapsedMs()).toBeLessThan(20_100);
 });
 
 test('closing drops those that wait', async () => {
-  const { queue, connect } = listener(5_000);
+  const { queue, connect } = listener();
   const outcomes = connect(3);
   queue.close();
   expect(await outcomes).toEqual(['begun', 'dropped', 'dropped']);

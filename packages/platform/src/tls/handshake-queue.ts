@@ -9,11 +9,17 @@ export interface Handshake {
 
 /** The first half of a handshake may take this share of the time, and the second half takes about as long. */
 const SHARE = 1 / 3;
+/** A process that is starting needs its time for that, and would refuse most requests anyway. */
+const STARTING_SHARE = 1 / 50;
 /** After a calm period, this much time may be used at once. */
 const BURST_MS = 100;
 /** After this time, other work gets a turn of the event loop. */
 const TURN_MS = 8;
 const WAITING_MAX = 16_384;
+/** Clients of gRPC give up after this time. One that is refused earlier only adds another connection to the load. */
+const WAIT_MS_MAX = 20_000;
+/** The share is checked again after this time. */
+const PAUSE_MS_MAX = 250;
 
 /**
  * Paces the TLS handshakes of a listener. Each takes milliseconds of CPU time, so thousands of clients that reconnect would leave
@@ -28,8 +34,8 @@ export class HandshakeQueue {
   private isBusy = false;
 
   constructor(
-    private readonly waitMaxMs: () => number,
     private readonly clock: Clock,
+    private readonly isStarting: () => boolean = () => false,
   ) {
     this.budgetAtMs = clock.monotonicMs();
   }
@@ -46,12 +52,14 @@ export class HandshakeQueue {
 
   private next(): void {
     const nowMs = this.clock.monotonicMs();
-    this.budgetMs = Math.min(BURST_MS, this.budgetMs + (nowMs - this.budgetAtMs) * SHARE);
+    const share = this.isStarting() ? STARTING_SHARE : SHARE;
+    this.budgetMs = Math.min(BURST_MS, this.budgetMs + (nowMs - this.budgetAtMs) * share);
     this.budgetAtMs = nowMs;
-    this.dropOlderThan(nowMs - this.waitMaxMs());
+    this.dropOlderThan(nowMs - WAIT_MS_MAX);
     this.isBusy = this.waiting.length > 0;
     if (!this.isBusy) return;
-    if (this.budgetMs <= 0) return void this.clock.setTimer(1 - this.budgetMs / SHARE, () => this.next());
+    if (this.budgetMs <= 0)
+      return void this.clock.setTimer(Math.min(1 - this.budgetMs / share, PAUSE_MS_MAX), () => this.next());
     this.waiting.pop()!.handshake.begin();
     // Node answers the client's first message in a tick that `begin` has queued.
     process.nextTick(() => this.spent(this.clock.monotonicMs() - nowMs));

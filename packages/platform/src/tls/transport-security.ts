@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { DetailedPeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
+import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
 import { cipherList } from './cipher-suites';
 import { readTlsFiles, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
@@ -163,9 +163,8 @@ export class TransportSecurity {
    */
   isServer(socket: TLSSocket, datacenters: 'own' | 'any' = 'own'): boolean {
     const { serverName } = this.current;
-    const shown = socket.getPeerCertificate(true);
-    if (!mayName(shown, serverName)) return false;
-    const chain = chainOf(shown);
+    if (!mayName(socket.getPeerCertificate(), serverName)) return false;
+    const chain = chainOf(socket.getPeerCertificate(true));
     const [leaf] = chain;
     if (!leaf || !(datacenters === 'own' ? hasName(leaf, serverName) : hasNameLike(leaf, serverName))) return false;
     const own = this.files.authorities.flatMap(certificatesOf);
@@ -182,7 +181,7 @@ export class TransportSecurity {
 }
 
 /** This rules out most certificates of client agents without parsing them, which takes a third as long as their handshake. */
-function mayName({ subjectaltname = '' }: DetailedPeerCertificate, name: string): boolean {
+function mayName({ subjectaltname = '' }: PeerCertificate, name: string): boolean {
   const names = subjectaltname.toLowerCase();
   return names.includes('*') || names.includes(name.toLowerCase().split('.')[0]!);
 }

@@ -18,6 +18,12 @@ export interface ChosenServer<Stub extends Client = StateStub> {
 export const CLIENT_KEEPALIVE: Keepalive = { timeMs: 3_000, timeoutMs: 3_000 };
 const SERVER_KEEPALIVE: Keepalive = { timeMs: 1_000, timeoutMs: 2_000 };
 
+/** The servers of a large datacenter pause for longer, and it takes them longer to accept all agents again. */
+const keepaliveAmong = (agents: number): Keepalive => ({
+  timeMs: CLIENT_KEEPALIVE.timeMs + Math.min(agents, 5_000),
+  timeoutMs: CLIENT_KEEPALIVE.timeoutMs + Math.min(2 * agents, 10_000),
+});
+
 /** Uses one server while it works and is listed. After a failure, chooses the one whose last failure is the oldest. */
 export class ServerChoice<Stub extends Client = StateStub> {
   private current: ChosenServer<Stub> | undefined;
@@ -35,6 +41,8 @@ export class ServerChoice<Stub extends Client = StateStub> {
       readonly service?: ServiceName;
       /** @default by `forwarded` */
       readonly keepalive?: Keepalive;
+      /** The number of agents in the datacenter. @default 0 */
+      readonly agentCount?: (() => number) | undefined;
     },
     private readonly clock: Clock,
   ) {}
@@ -98,7 +106,7 @@ export class ServerChoice<Stub extends Client = StateStub> {
     const metadata = new Metadata();
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
     const { security, forwarded, service = 'tribune.state.v1.State' } = this.options;
-    const { keepalive = forwarded ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE } = this.options;
+    const { agentCount, keepalive = forwarded ? SERVER_KEEPALIVE : keepaliveAmong(agentCount?.() ?? 0) } = this.options;
     return {
       address,
       stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),

@@ -23,6 +23,8 @@ export interface StateClientOptions {
   readonly holdMs?: number;
   /** Set by servers that forward to the leader: the receiver then does not forward again. @default false */
   readonly forwarded?: boolean;
+  /** The number of agents in the datacenter. The more there are, the longer they stay with a server that is slow or has no leader. @default 0 */
+  readonly agentCount?: () => number;
 }
 
 export type StateClient = StateApi & {
@@ -33,11 +35,13 @@ export type StateClient = StateApi & {
 
 /** Without a leader, servers wait up to 7 s before they answer. After this time and a margin, the server is treated as failed. */
 const ANSWER_MARGIN_MS = 3_000;
+/** If thousands of agents changed servers at once during a slow election, their handshakes would prolong it. */
+const PATIENCE_MS_PER_AGENT = 4;
 
 /** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
 export function connectState(options: StateClientOptions): StateClient {
-  const { clock, random, logger, security, holdMs = 7_000 } = options;
-  const choice = new ServerChoice({ servers: options.servers, security, forwarded: options.forwarded ?? false }, clock);
+  const { clock, random, logger, servers, security, forwarded = false, holdMs = 7_000, agentCount = () => 0 } = options;
+  const choice = new ServerChoice({ servers, security, forwarded, agentCount }, clock);
   const lane = new ProposeLane(choice, { holdMs, proposalsMax: 16_384, bytesMax: 64 << 20 }, clock);
   const answerMs = 7_000 + ANSWER_MARGIN_MS;
   const caller = new Caller(choice, { holdMs, answerMs }, { clock, random, logger });
@@ -62,7 +66,8 @@ export function connectState(options: StateClientOptions): StateClient {
     feed(signal, token) {
       const server = choice.get();
       if (!server) throw noServers();
-      return new GrpcFeedStream(server, { choice, clock, signal, token });
+      const patienceMs = agentCount() * PATIENCE_MS_PER_AGENT * random.next();
+      return new GrpcFeedStream(server, { choice, clock, signal, token, patienceMs });
     },
     status: async () => wire.statusFromWire(await caller.ask('status', {}, 'repeatable')),
     raftConfiguration: async () => wire.configurationFromWire(await caller.ask('raftConfiguration', {}, 'repeatable')),

@@ -27,10 +27,15 @@ export class GrpcFeedStream implements FeedStream {
       readonly clock: Clock;
       readonly signal: AbortSignal;
       readonly token?: string;
+      /** The feed stays with a server that is silent or has no leader for this much longer. */
+      readonly patienceMs: number;
     },
   ) {
     const { clock, signal, token } = ports;
     this.call = server.stub.feed(withToken(server.metadata, token));
+    // A slow response to another call must not end a feed that works.
+    ports.choice.hold(server);
+    this.call.once('status', () => ports.choice.release(server));
     callDirectly(this.call);
     this.call.on('error', () => undefined); // The iterator throws it; without a listener it would end the process.
     this.lastMessageMs = clock.monotonicMs();
@@ -59,7 +64,7 @@ export class GrpcFeedStream implements FeedStream {
         yield event;
         if (event.kind !== 'progress') continue;
         const leaderlessMs = Math.min(event.lastContactMs ?? 0, this.lastMessageMs - openedMs);
-        if (leaderlessMs < LEADERLESS_MS || !this.ports.choice.hasAlternative) continue;
+        if (leaderlessMs < LEADERLESS_MS + this.ports.patienceMs || !this.ports.choice.hasAlternative) continue;
         this.call.cancel();
         throw new RpcError(status.UNAVAILABLE, 'the server has no leader');
       }
@@ -81,9 +86,11 @@ export class GrpcFeedStream implements FeedStream {
   }
 
   private watch(): void {
-    this.watchdog = this.ports.clock.setTimer(SILENCE_MS, () => {
+    const limitMs = SILENCE_MS + this.ports.patienceMs;
+    this.watchdog = this.ports.clock.setTimer(limitMs, () => {
       const silentMs = this.ports.clock.monotonicMs() - this.lastMessageMs;
-      if (silentMs < SILENCE_MS || this.call.readableLength > 0) return this.watch();
+      if (silentMs < limitMs || this.call.readableLength > 0) return this.watch();
+      this.call.cancel();
       this.call.destroy(
         Object.assign(new Error('the server sent nothing in time'), { code: status.UNAVAILABLE }) as ServiceError,
       );

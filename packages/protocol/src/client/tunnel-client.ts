@@ -20,6 +20,8 @@ export interface TunnelOptions {
   /** A server that does not accept a connection within this time is replaced by another. Milliseconds. @default 3000 */
   readonly acceptMs?: number;
   readonly keepalive?: Keepalive;
+  /** The number of agents in the datacenter. @default 0 */
+  readonly agentCount?: () => number;
   /** A server could not be used. */
   readonly refused?: (server: string, error: unknown) => void;
 }
@@ -49,9 +51,12 @@ class ServerTunnel implements Tunnel {
   private search: Promise<Duplex> | undefined;
 
   constructor(private readonly options: TunnelOptions) {
-    const { servers, security, keepalive, clock } = options;
+    const { servers, security, keepalive, agentCount, clock } = options;
     const service = 'tribune.tunnel.v1.Tunnel';
-    this.choice = new ServerChoice<TunnelStub>({ servers, security, forwarded: false, service, keepalive }, clock);
+    this.choice = new ServerChoice<TunnelStub>(
+      { servers, security, forwarded: false, service, keepalive, agentCount },
+      clock,
+    );
   }
 
   async open(): Promise<Duplex> {

@@ -1,3 +1,4 @@
+import { isIPv4 } from 'node:net';
 import {
   Client,
   Metadata,
@@ -6,7 +7,7 @@ import {
   type ChannelOptions,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { TransportSecurity, type Security } from '@tribune/platform';
+import { splitHostPort, TransportSecurity, type Security } from '@tribune/platform';
 import { channelSecurity } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
 
@@ -50,7 +51,7 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
   const { credentials, options } = own
     ? channelSecurity(security, settings.isAmongServers)
     : { credentials: security, options: {} };
-  return new Constructor(address, credentials, {
+  return new Constructor(targetOf(address), credentials, {
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,
     ...options,
@@ -61,6 +62,10 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
     }),
   }) as unknown as Stub;
 }
+
+/** Without a scheme, grpc-js would set up a DNS resolver for each channel, which takes as long as all the rest. */
+const targetOf = (address: string): string =>
+  isIPv4(splitHostPort(address)?.host ?? '') ? `ipv4:${address}` : address;
 
 /** Why a call did not reach its service, in the words of the system; undefined for every other error. */
 export function unreachableReason(thrown: unknown): string | undefined {

@@ -8,7 +8,7 @@ import {
 } from 'node:tls';
 import { HandshakeQueue, systemClock, tlsReason, type Logger, type TransportSecurity } from '@tribune/platform';
 import { nameAmongServers } from './channel-security';
-import { peek } from './first-bytes';
+import { holdBytes, peek } from './first-bytes';
 import { RefusalLog } from './refusal-log';
 
 /** Who is at the other end: a server, another agent, a client that has no certificate although one is needed, or a peered cluster. */
@@ -24,6 +24,7 @@ export interface GateOptions {
   readonly acceptsConsul: boolean;
   /** The certificate for peered clusters, which ask for a name of its own and have no certificates. */
   readonly peers?: TransportSecurity | undefined;
+  readonly isStarting?: (() => boolean) | undefined;
   /** What else servers can negotiate (ALPN), and who takes these connections. */
   readonly protocols: ReadonlyMap<string, (socket: Socket) => void>;
 }
@@ -41,7 +42,7 @@ export class ConnectionGate {
   private forPeers: SecureContext | undefined;
   private readonly unfollow: readonly (() => void)[];
   private readonly refusals: RefusalLog;
-  private readonly queue = new HandshakeQueue(() => this.options.security.settings.handshakeTimeoutMs, systemClock);
+  private readonly queue = new HandshakeQueue(systemClock, () => this.options.isStarting?.() ?? false);
 
   constructor(
     private readonly options: GateOptions,
@@ -76,9 +77,14 @@ export class ConnectionGate {
   }
 
   private enqueue(socket: Socket): void {
+    const putBack = holdBytes(socket);
     this.queue.add({
-      begin: () => socket.destroyed || this.shake(socket),
-      drop: () => this.refuse(socket, 'too many clients are waiting for their TLS handshake'),
+      begin: () => {
+        if (socket.destroyed) return;
+        putBack();
+        this.shake(socket);
+      },
+      drop: () => socket.destroyed || this.refuse(socket, 'too many clients are waiting for their TLS handshake'),
     });
   }
 

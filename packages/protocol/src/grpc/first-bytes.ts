@@ -14,3 +14,24 @@ export function peek(socket: Socket, timeoutMs: number, use: (first: Buffer) => 
   // An earlier look at its first bytes has paused it.
   if (socket.isPaused()) socket.resume();
 }
+
+/** A client sends no more than this before it has a response to the first message of TLS. */
+const HELD_BYTES_MAX = 64 << 10;
+
+/**
+ * Goes on reading a connection that must wait, so that it is destroyed when its client gives up. The returned function puts the
+ * bytes back.
+ */
+export function holdBytes(socket: Socket): () => void {
+  let held = Buffer.alloc(0);
+  const hold = (bytes: Buffer): void => {
+    held = Buffer.concat([held, bytes]);
+    if (held.length > HELD_BYTES_MAX) socket.destroy();
+  };
+  const giveUp = (): void => void socket.destroy();
+  socket.on('data', hold).once('end', giveUp).resume();
+  return () => {
+    socket.off('data', hold).off('end', giveUp).pause();
+    if (held.length > 0) socket.unshift(held);
+  };
+}

@@ -68,6 +68,8 @@ export interface GrpcServerOptions {
   readonly acceptsEmptyAuthority?: boolean;
   /** Connections whose client does not answer are closed. Milliseconds. @default every 30000, after 20000 */
   readonly keepalive?: Keepalive;
+  /** While this is true, few TLS handshakes are made, except with other servers. @default never */
+  readonly isStarting?: () => boolean;
 }
 
 /** What a client may call, where `verify_incoming` and `verify_server_hostname` tell servers from other agents. */
@@ -216,7 +218,7 @@ export class GrpcServer implements Startable {
 
   /** With TLS, a connection goes to the server object with the services that its client may call. */
   private acceptor(): (socket: Socket) => void {
-    const { security, acceptsPlain = false, acceptsEmptyAuthority = false, peers } = this.options;
+    const { security, acceptsPlain = false, acceptsEmptyAuthority = false, peers, isStarting } = this.options;
     const injectors = new Map<Caller, ConnectionInjector>();
     const enter = (socket: Duplex, caller: Caller): void => {
       if (!injectors.has(caller)) injectors.set(caller, this.injectorFor(caller));
@@ -231,7 +233,15 @@ export class GrpcServer implements Startable {
     if (security === 'plain') return (socket) => sort(socket, 'server');
     const acceptsStrangers = this.services.stranger.size > 0;
     const gate = new ConnectionGate(
-      { security, acceptsPlain, acceptsStrangers, acceptsConsul: !!this.takeConsul, protocols: this.protocols, peers },
+      {
+        security,
+        acceptsPlain,
+        acceptsStrangers,
+        acceptsConsul: !!this.takeConsul,
+        protocols: this.protocols,
+        peers,
+        isStarting,
+      },
       sort,
       this.logger,
     );

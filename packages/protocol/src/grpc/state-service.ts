@@ -16,6 +16,9 @@ export function unavailable(reason: string): RpcError {
   return new RpcError(status.UNAVAILABLE, reason);
 }
 
+/** Without a reason, each abort would create an exception with a stack trace. */
+const FEED_ENDED = new Error('the feed has ended');
+
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type ProposeCall = Parameters<Service['propose']>[0];
 type FeedCall = Parameters<Service['feed']>[0];
@@ -162,7 +165,7 @@ export class StateService {
     this.open.add(ending);
     let resume = (): void => undefined;
     const release = (): void => {
-      abort.abort();
+      abort.abort(FEED_ENDED);
       this.open.delete(ending);
       resume();
     };

@@ -1,3 +1,4 @@
+import { connect as connectPlainly } from 'node:net';
 import { connect } from 'node:tls';
 import type { Client } from '@grpc/grpc-js';
 import { HandshakeQueue, silentLogger, TransportSecurity, type Security, type TlsSettings } from '@tribune/platform';
@@ -52,6 +53,20 @@ describe('gRPC with TLS', () => {
   const reload = (given: Security): Promise<unknown> =>
     callUnary(open(given, 'tribune.control.v1.Control'), 'reload', {}, 2_000);
   const serving = { status: 'SERVING' };
+
+  test('a client that gives up while it waits for its handshake loses its connection', async () => {
+    server = new GrpcServer({ address: '127.0.0.1:0', security: await security(ca, SERVER, STRICT) }, silentLogger);
+    await server.start();
+    const queued = jest.spyOn(HandshakeQueue.prototype, 'add');
+    await new Promise<void>((closed) => {
+      const socket = connectPlainly({ port: server.port, host: '127.0.0.1', allowHalfOpen: true });
+      queued.mockImplementation(() => void socket.end());
+      socket.on('error', () => undefined).on('close', () => closed());
+      socket.resume().write(Buffer.from([0x16]));
+    });
+    expect(queued).toHaveBeenCalledTimes(1);
+    queued.mockRestore();
+  });
 
   test('another server does not wait for its handshake behind the agents', async () => {
     const own = await security(ca, SERVER, STRICT);

@@ -223,6 +223,7 @@ class Server implements RaftServer {
         messageBytesMax: MESSAGE_BYTES_MAX,
         connectionsPerClientMax: () => this.options.rpcConnectionsPerClientMax ?? 0,
         accepted: metrics.connections,
+        isStarting: () => !this.readiness().ready,
       },
       collaborators.logger.child('rpc'),
     );
