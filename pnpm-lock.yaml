@@ -167,6 +167,9 @@ importers:
       '@grpc/proto-loader':
         specifier: 0.8.1
         version: 0.8.1
+      '@tribune/acl':
+        specifier: workspace:*
+        version: link:../acl
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip

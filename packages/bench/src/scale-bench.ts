@@ -10,7 +10,7 @@ import { VirtualPool } from './scale/gossip/virtual-pool';
 import { Measurements, TABLE_HEAD } from './scale/measurement';
 import type { Plan } from './scale/plan';
 import { SCENARIOS, type Run } from './scale/scenarios';
-import { seedCatalog } from './scale/seed';
+import { seed } from './scale/seed';
 import { Zones } from './scale/zones';
 
 const USAGE = `Three real servers with ACLs and TLS, and one of:
@@ -24,7 +24,7 @@ Options:
     .map(({ name }) => name)
     .join(', ')}
   --idle 15           seconds of the idle scenario
-  --limit 360         seconds after which the run gives up
+  --limit 900         seconds after which the run gives up
   --port 21700        the first of four ports
   --bin COMMAND       Tribune; default: the build of this repository
   --keep              keeps the directory with the logs
@@ -38,7 +38,7 @@ const OPTIONS = {
   instances: { type: 'string', default: '20' },
   only: { type: 'string', default: SCENARIOS.map(({ name }) => name).join() },
   idle: { type: 'string', default: '15' },
-  limit: { type: 'string', default: '360' },
+  limit: { type: 'string', default: '900' },
   port: { type: 'string', default: '21700' },
   bin: { type: 'string', default: TRIBUNE },
   unseeded: { type: 'boolean', default: false },
@@ -79,7 +79,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const run = runOf(plan, times);
   cleanUpAtExit(run, values.keep);
   await run.datacenter.start();
-  if (kind === 'agents' && !values.unseeded) await seedCatalog(plan, (await run.datacenter.leader()).host);
+  await seed(plan, (await run.datacenter.leader()).host, kind === 'agents' && !values.unseeded);
   const instances = kind === 'proxies' ? '' : ` with ${plan.members * plan.instancesPerAgent} instances`;
   console.log(
     `${plan.members} ${plan.kind.replace('-', ' ')}${instances}, prepared in ${(performance.now() / 1_000).toFixed(0)} s\n\n${TABLE_HEAD}`,

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { joinHostPort } from '@tribune/platform';
-import { certificatesOf, GOSSIP_KEY, portsOf, ROOT_TOKEN, secretOf, SERVERS, type Plan } from './plan';
+import { certificatesOf, GOSSIP_KEY, KEY_EXCHANGE, portsOf, ROOT_TOKEN, secretOf, SERVERS, type Plan } from './plan';
 
 /** A real server or client agent with ACLs that deny by default, mutual TLS and encrypted gossip. It keeps its data over a restart. */
 export class AgentProcess {
@@ -61,15 +61,20 @@ function configuration(plan: Plan, name: string, host: string, role: 'server' | 
     retry_join: SERVERS.map((server) => joinHostPort(server, ports.serf_lan)),
     retry_interval: '1s',
     encrypt: GOSSIP_KEY.toString('base64'),
-    // All clients have the same address here.
-    limits: { http_max_conns_per_client: 100_000, rpc_max_conns_per_client: 100_000, grpc_max_conns_per_client: 0 },
+    // All clients have the same address here, and the process that runs a third of them can be slow to respond.
+    limits: {
+      rpc_handshake_timeout: '30s',
+      http_max_conns_per_client: 100_000,
+      rpc_max_conns_per_client: 100_000,
+      grpc_max_conns_per_client: 0,
+    },
     acl: {
       enabled: true,
       default_policy: 'deny',
       tokens: isServer ? { initial_management: ROOT_TOKEN, agent: ROOT_TOKEN } : { agent: secretOf(name) },
     },
     tls: {
-      defaults: { ...certificatesOf(plan, role), verify_outgoing: true },
+      defaults: { ...certificatesOf(plan, role), verify_outgoing: true, tls_ecdh_curves: KEY_EXCHANGE },
       internal_rpc: { verify_incoming: true, verify_server_hostname: true },
     },
     ...(isServer && { server: true, bootstrap_expect: SERVERS.length, connect: { enabled: true } }),

@@ -8,14 +8,11 @@ import {
   APP_TOKEN,
   DATABASE,
   databaseAddress,
-  nodeOf,
   portsOf,
   proxyOf,
   ROOT_TOKEN,
-  secretOf,
   serverName,
   SERVERS,
-  serviceAt,
   type Plan,
 } from './plan';
 
@@ -39,24 +36,12 @@ export class Datacenter {
     this.api = new Api(SERVERS, portsOf(plan).http, ROOT_TOKEN);
   }
 
-  /** Each agent has a token with its node identity, and each service of the mesh one with its service identity. */
   async start(): Promise<void> {
     const { api, plan } = this;
     for (const server of this.servers) server.start();
     await api.insist('PUT', '/acl/policy', { Name: 'app', Rules: APP_RULES });
     await api.insist('PUT', '/acl/token', { SecretID: APP_TOKEN, Policies: [{ Name: 'app' }] });
-    const isMesh = plan.kind === 'proxies';
-    const owners = new Set(allMembers(plan).map((member) => (isMesh ? serviceAt : nodeOf)(plan, member)));
-    // Tokens that are created at the same time conflict, and are written again.
-    await inParallel([...owners], 1, (name) =>
-      api.insist('PUT', '/acl/token', {
-        SecretID: secretOf(name),
-        ...(isMesh
-          ? { ServiceIdentities: [{ ServiceName: name }] }
-          : { NodeIdentities: [{ NodeName: name, Datacenter: 'dc1' }] }),
-      }),
-    );
-    if (isMesh)
+    if (plan.kind === 'proxies')
       await inParallel(allMembers(plan), WRITERS, (member) =>
         api.insist('PUT', '/catalog/register', proxyOf(plan, member)),
       );

@@ -31,6 +31,8 @@ export const certificatesOf = ({ directory }: Plan, role: 'server' | 'client') =
 });
 
 export const SERVER_NAME = 'server.dc1.consul';
+/** This is OpenSSL's default. A system's configuration can prefer P-384, whose handshakes take twice the CPU time. */
+export const KEY_EXCHANGE = 'X25519';
 export const GOSSIP_KEY = Buffer.alloc(32, 7);
 
 /** The same text always gives the same id. */

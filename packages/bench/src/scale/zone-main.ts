@@ -1,5 +1,4 @@
 /** The process of one zone. It runs its members, and obeys the orders of `Zones`. */
-import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Api, inParallel } from './api';
@@ -8,7 +7,7 @@ import type { Member } from './members/member';
 import { RealAgent } from './members/real-agent';
 import { VirtualAgent } from './members/virtual-agent';
 import { VirtualProxy } from './members/virtual-proxy';
-import { certificatesOf, membersOf, portsOf, ROOT_TOKEN, SERVERS, type Plan } from './plan';
+import { KEY_EXCHANGE, membersOf, portsOf, ROOT_TOKEN, SERVERS, type Plan } from './plan';
 import type { Order, Progress } from './zones';
 
 /** This many members of a zone start at a time, as when machines boot one after the other. */
@@ -18,7 +17,7 @@ const POLL_MS = 50;
 function memberFactory(plan: Plan): (member: number) => Member {
   if (plan.kind === 'real-agents') return (member) => new RealAgent(plan, member);
   if (plan.kind === 'proxies') {
-    const secureContext = createSecureContext({ ca: readFileSync(certificatesOf(plan, 'client').ca_file) });
+    const secureContext = createSecureContext({ ca: [], ecdhCurve: KEY_EXCHANGE });
     const api = new Api(SERVERS, portsOf(plan).http, ROOT_TOKEN);
     return (member) => new VirtualProxy(plan, member, secureContext, api);
   }

@@ -30,6 +30,7 @@ import {
 import { localNodeOf } from '../seed';
 import { HeldSession } from './held-session';
 import type { Member } from './member';
+import { withoutUnreadRows } from './unread-rows';
 
 const RETRY_MS = 200;
 
@@ -58,10 +59,11 @@ export class VirtualAgent implements Member {
       SERVERS.map((host) => joinHostPort(host, portsOf(plan).server)),
       systemRandom,
     );
-    const state = (this.state = connectState({ ...ports, servers: () => servers, security }));
+    const agentCount = (): number => plan.members;
+    const state = (this.state = connectState({ ...ports, servers: () => servers, security, agentCount }));
     this.view = createReplica(
       { topics: 'on-demand', tokens: { defaultPolicy: 'deny', offlineMs: Infinity } },
-      { ...ports, state: { feed: (signal) => state.feed(signal, secretOf(node)) } },
+      { ...ports, agentCount, state: { feed: (signal) => withoutUnreadRows(state.feed(signal, secretOf(node))) } },
     );
     this.runner = createHealthRunner(
       {
