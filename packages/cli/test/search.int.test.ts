@@ -38,3 +38,19 @@ a     web-1  10.0.0.1:80  yes   no        yes   no   The check "HTTP" is critica
   expect((await agent.run('health', 'explain', 'none')).stdout).toBe('No instance of this service is registered.\n');
   expect(await agent.run('health', 'explain')).toMatchObject({ code: 1, stdout: '' });
 });
+
+test('search finds the outputs of checks', async () => {
+  const Checks = [
+    { CheckID: 'db', Name: 'DB', ServiceID: 'mail-1', Status: 'critical', Output: 'dial 10.9.0.5:5432: refused' },
+    { CheckID: 'ping', Name: 'Ping', Status: 'passing', Output: '10.9.0.5:5432 answers' },
+  ];
+  const Service = { ID: 'mail-1', Service: 'mail' };
+  await agent.put('/v1/catalog/register', JSON.stringify({ Node: 'b', Address: '10.0.0.2', Service, Checks }));
+  expect((await agent.run('search', '10.9.0.5:5432')).stdout).toBe(
+    `node      b            Output  10.9.0.5:5432 answers
+instance  mail-1 on b  Output  dial 10.9.0.5:5432: refused
+`,
+  );
+  const { Results } = JSON.parse(await agent.get('/v1/search?q=10.9.0.5&in=outputs&failing'));
+  expect(Results).toMatchObject([{ ServiceID: 'mail-1' }]);
+});

@@ -1,10 +1,12 @@
 import { AI_ROLES, JOURNAL_KINDS } from '@tribune/http-api';
 import { z } from 'zod';
+import { HttpFailure } from '../http/failure';
 import { listed } from './reply';
 import { name, tool } from './tool';
 
 const EVENTS_MAX = 100;
 const RESULTS_MAX = 50;
+const NAMES = 'keys,services,nodes,metadata';
 const HIDDEN = 'There can be more that the token may not read.';
 
 const byHealth = <T extends { readonly ChecksCritical: number; readonly ChecksWarning: number }>(
@@ -80,13 +82,14 @@ const search = tool({
   name: 'search',
   title: 'Finds a text',
   about:
-    'Finds a text in names of services, nodes and keys, in tags, addresses and metadata. Values of keys are not searched.',
+    'Finds a text in names of services, nodes and keys, in tags, addresses, metadata and check outputs. Values of keys are not searched.',
   input: { text: z.string().min(1).max(128).describe('One line, in any letter case') },
   async run({ text }, client) {
-    const page = await client.ask('GET /v1/search', {
-      q: text,
-      in: 'keys,services,nodes,metadata',
-      limit: RESULTS_MAX,
+    const searchIn = (areas: string) => client.ask('GET /v1/search', { q: text, in: areas, limit: RESULTS_MAX });
+    const page = await searchIn(`${NAMES},outputs`).catch((error: unknown) => {
+      // Servers of earlier versions cannot search outputs.
+      if (error instanceof HttpFailure && error.status === 400) return searchIn(NAMES);
+      throw error;
     });
     const remarks = [
       ...(page.Cursor === '' ? [] : ['There are more: ask for a longer text.']),

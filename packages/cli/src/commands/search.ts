@@ -12,8 +12,9 @@ type Result = AnswerOf<HttpApi['GET /v1/search']>['Results'][number];
 
 export const search = command({
   usage: 'search [options] TEXT',
-  about: `  Finds a text in keys and their values, in services, tags, nodes, addresses and
-  metadata, in any letter case. Values that are not text are left out.
+  about: `  Finds a text in keys and their values, in services, tags, nodes, addresses,
+  metadata and check outputs, in any letter case. Values that are not text are
+  left out.
 
       $ tribune search payments
       $ tribune search -in=keys,values 10.0.0.7
@@ -22,7 +23,7 @@ export const search = command({
   api: 'server',
   flags: {
     in: text(
-      'Where to search, separated by commas: keys, values, services, nodes, metadata. The default is everywhere.',
+      'Where to search, separated by commas: keys, values, services, nodes, metadata, outputs. The default is everywhere.',
     ),
     limit: int('The highest number of results.', 100),
     ...formatFlag,

@@ -59,7 +59,7 @@ export const SEARCH_LIMIT = 50;
 export const SEARCH_LIMIT_MAX = 1_000;
 
 /** What can be searched. */
-export const SEARCHED = ['keys', 'values', 'services', 'nodes', 'metadata'] as const;
+export const SEARCHED = ['keys', 'values', 'services', 'nodes', 'metadata', 'outputs'] as const;
 export type Searched = (typeof SEARCHED)[number];
 
 /** Kinds of requests. The names are Consul's. */

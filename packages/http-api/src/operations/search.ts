@@ -1,14 +1,17 @@
 import { SEARCH_LENGTH_MAX, SEARCH_LIMIT, SEARCH_LIMIT_MAX, SEARCHED } from '../description/choices';
 import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { CONSISTENCY, parameter, required } from '../description/parameters';
+import { CONSISTENCY, flag, parameter, required } from '../description/parameters';
 
 const { integer, object, list, string, boolean, described, titled } = schema;
 
 const match = titled(
   'SearchMatch',
   object({
-    Field: described('`Service`, `Tag`, `ServiceID`, `Node`, `ID`, `Address`, `Meta`, `Key` or `Value`', string),
+    Field: described(
+      '`Service`, `Tag`, `ServiceID`, `Node`, `ID`, `Address`, `Meta`, `Output`, `Key` or `Value`',
+      string,
+    ),
     Line: described('The line with the match; of a long one, the part around it', string),
     LineNumber: described('From 1', integer),
     Start: described('The first character of the match in `Line`, from 0', integer),
@@ -28,11 +31,13 @@ const COMMON = { answeredBy: 'servers' } as const;
 
 export const search = operations(COMMON, {
   'GET /v1/search': {
-    summary: 'Finds a text in keys, values, services, tags, nodes, addresses and metadata, in any letter case',
+    summary:
+      'Finds a text in keys, values, services, tags, nodes, addresses, metadata and check outputs, in any letter case',
     needs: 'varies',
     query: [
       required(parameter('q', `The text: one line of at most ${SEARCH_LENGTH_MAX} characters`)),
       parameter('in', `Where to search, with commas: ${SEARCHED.join(', ')}. Default: everywhere`),
+      parameter('failing', 'Of check outputs, only those of checks that are not passing', flag),
       parameter('limit', `Results of a page, at most ${SEARCH_LIMIT_MAX}. Default: ${SEARCH_LIMIT}`, integer),
       parameter('cursor', 'The `Cursor` of the page before'),
       ...CONSISTENCY,

@@ -50,7 +50,7 @@ class ServiceGroup {
   }
 }
 
-/** Ids, addresses and metadata of instances. */
+/** Ids, addresses, metadata and check outputs of instances. */
 export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Position): Generator<Step> {
   const { needle, tables } = scope;
   const after = node === undefined ? undefined : { node, serviceId };
@@ -71,11 +71,12 @@ export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Posit
       if (needle.hasPort && address) matches.look('Address', joinHostPort(address, instance.port));
     }
     if (scope.covers('metadata')) matches.lookInMeta(instance.meta);
+    for (const output of scope.outputsOf(Node, ServiceID)) matches.look('Output', output);
     yield matches.visited([Node, ServiceID], { Kind: 'instance', Node, Service, ServiceID });
   }
 }
 
-/** Names, ids, addresses and metadata of nodes. */
+/** Names, ids, addresses, metadata and check outputs of nodes. */
 export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Step> {
   for (const row of scope.tables.nodes.rows(after)) {
     if (!scope.seesNode(row)) {
@@ -89,6 +90,7 @@ export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Ste
       matches.lookInAddresses(row.address, Object.values(row.taggedAddresses ?? {}));
     }
     if (scope.covers('metadata')) matches.lookInMeta(row.meta);
+    for (const output of scope.outputsOf(row.node, '')) matches.look('Output', output);
     yield matches.visited([row.node], { Kind: 'node', Node: row.node });
   }
 }

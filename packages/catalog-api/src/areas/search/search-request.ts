@@ -8,6 +8,8 @@ import { CURSOR_AREAS } from './search';
 export interface SearchRequest {
   readonly needle: Needle;
   readonly searched: ReadonlySet<Searched>;
+  /** The outputs of passing checks are left out. */
+  readonly isFailingOnly: boolean;
   readonly limit: number;
   readonly cursor: Cursor | undefined;
 }
@@ -17,6 +19,7 @@ export function searchRequest(query: Query): SearchRequest {
   return {
     needle: needleOf(query.get('q')),
     searched: searchedOf(query.all('in')),
+    isFailingOnly: query.has('failing'),
     limit: limitOf(query.get('limit')),
     cursor: cursor === '' ? undefined : readCursor(cursor, CURSOR_AREAS),
   };

@@ -14,10 +14,21 @@ export class SearchScope {
     private readonly authorizer: Authorizer,
     readonly needle: Needle,
     private readonly searched: ReadonlySet<Searched>,
+    private readonly isFailingOnly = false,
   ) {}
 
   covers(...some: readonly Searched[]): boolean {
     return some.some((one) => this.searched.has(one));
+  }
+
+  /** The outputs to search, of an instance or a node that the token may read. `serviceId` is '' for a node. */
+  outputsOf(node: string, serviceId: string): readonly string[] {
+    if (!this.searched.has('outputs')) return [];
+    return this.tables.checks
+      .ofInstance(node, serviceId)
+      .filter((check) => !(this.isFailingOnly && check.status === 'passing'))
+      .filter((check) => this.tell(canReadRow(this.authorizer, 'checks', check)))
+      .map(({ output }) => output);
   }
 
   readonly seesNode = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));

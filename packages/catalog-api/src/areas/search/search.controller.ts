@@ -10,16 +10,16 @@ import { SearchScope } from './search-scope';
 
 const EVERYTHING: readonly Topic[] = [{ kind: 'catalog' }, { kind: 'kvPrefix', prefix: '' }];
 
-/** One search for keys, values, services, nodes and metadata. */
+/** One search for keys, values, services, nodes, metadata and check outputs. */
 @Controller()
 export class SearchController {
   constructor(private readonly reads: SingleReads) {}
 
   @Serves('GET /v1/search')
   async search(call: Call): Promise<Reply> {
-    const { needle, searched, ...page } = searchRequest(call.query);
+    const { needle, searched, isFailingOnly, ...page } = searchRequest(call.query);
     return this.reads.answer(call, EVERYTHING, async (tables, { authorizer }, run) => {
-      const scope = new SearchScope(tables, authorizer, needle, searched);
+      const scope = new SearchScope(tables, authorizer, needle, searched, isFailingOnly);
       const { findings, cursor } = await searchPage(scope, page, run);
       return { members: { Results: findings, Cursor: cursor }, isFiltered: scope.hasHidden };
     });

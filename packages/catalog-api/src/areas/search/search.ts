@@ -17,8 +17,8 @@ interface Area {
 /** In the order of the results. */
 const AREAS: readonly Area[] = [
   { name: 'services', of: ['services'], depth: 1, steps: serviceSteps },
-  { name: 'nodes', of: ['nodes', 'metadata'], depth: 1, steps: nodeSteps },
-  { name: 'instances', of: ['services', 'metadata'], depth: 2, steps: instanceSteps },
+  { name: 'nodes', of: ['nodes', 'metadata', 'outputs'], depth: 1, steps: nodeSteps },
+  { name: 'instances', of: ['services', 'metadata', 'outputs'], depth: 2, steps: instanceSteps },
   { name: 'keys', of: ['keys', 'values'], depth: 1, steps: keySteps },
 ];
 export const CURSOR_AREAS: ReadonlyMap<string, number> = new Map(AREAS.map(({ name, depth }) => [name, depth]));
