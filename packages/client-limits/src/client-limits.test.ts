@@ -5,7 +5,7 @@ import { ClientLimits } from './client-limits';
 /** A server with one entry, and how many of the requests it refuses. */
 function limited(kind: string, entry: object) {
   const machine = new StateMachine();
-  const clock = { nowMs: 0, monotonicMs: () => clock.nowMs };
+  const clock = { nowMs: 0, monotonicMs: () => clock.nowMs, wallMs: () => clock.nowMs };
   const metrics = new Metrics();
   const lines: object[] = [];
   const logger = { ...silentLogger, warn: (_: string, fields: object) => void lines.push(fields) };
@@ -78,4 +78,24 @@ test('the memory for clients is bounded', () => {
   const { refused, limits } = limited(KIND, { Mode: 'enforcing', ReadRate: 0.1 });
   for (let i = 0; i < 20_005; i++) refused(1, { address: String(i) });
   expect((limits as unknown as { budgets: ReadonlyMap<string, unknown> }).budgets.size).toBe(20_000);
+});
+
+test('processes share a budget, and pay back what they accepted at the same time', async () => {
+  const [one, other] = [0, 1].map(() => limited(KIND, { Mode: 'enforcing', ReadRate: 1 }));
+  one.limits.share((spent) => other.limits.charge(spent));
+  other.limits.share((spent) => one.limits.charge(spent));
+  expect([one.refused(7), other.refused(7)]).toEqual([0, 0]);
+  await new Promise(setImmediate);
+  one.clock.nowMs += 4_000;
+  expect(one.refused(1)).toBe(1);
+  one.clock.nowMs += 2_000;
+  expect(one.refused(3)).toBe(1);
+});
+
+test('a metric names the 20 clients that were above a limit most recently', async () => {
+  const { refused, metrics } = limited(KIND, { Mode: 'enforcing', ReadRate: 1 });
+  for (let host = 0; host < 25; host++) refused(11, { address: `10.0.0.${host}` });
+  await new Promise(setImmediate);
+  const { values } = await metrics.readOne('tribune_client_limited_timestamp_seconds');
+  expect(values.map(({ labels }) => labels.client)).toEqual(Array.from({ length: 20 }, (_, at) => `10.0.0.${at + 5}`));
 });

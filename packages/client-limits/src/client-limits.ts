@@ -2,6 +2,8 @@ import { limitRules, LIMIT_KINDS, type LimitRule } from '@tribune/config-entry';
 import { isLocalClient, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import type { RequestCategory } from '@tribune/http-api';
+import { LimitedClients } from './limited-clients';
+import { Spending, type Spent } from './spending';
 
 /** A request of a client. */
 export interface LimitedRequest {
@@ -16,7 +18,7 @@ export interface LimitedRequest {
 }
 
 export interface ClientLimitsCollaborators {
-  readonly clock: Pick<Clock, 'monotonicMs'>;
+  readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'>;
   readonly logger: Logger;
   readonly metrics?: Metrics;
 }
@@ -38,12 +40,14 @@ interface Budget {
   reportedMs: number;
 }
 
-/** Enforces the limits of requests that are configuration entries. Each server counts for itself. */
+/** Enforces the limits of requests that are configuration entries. Each server counts for itself, in all its processes together. */
 export class ClientLimits {
   private rules: readonly LimitRule[] = [];
   /** The one used last is at the end. */
   private readonly budgets = new Map<string, Budget>();
   private readonly exceeded: Counter<'limit' | 'op' | 'mode'>;
+  private readonly clients: LimitedClients;
+  private spending: Spending | undefined;
   private unfollow = (): void => undefined;
   private accessorOf: AccessorOf | undefined;
 
@@ -51,6 +55,17 @@ export class ClientLimits {
     const { metrics = new Metrics() } = collaborators;
     const labels = ['limit', 'op', 'mode'] as const;
     this.exceeded = metrics.counter(LIMITED_METRIC, 'Requests above a limit of clients', labels);
+    this.clients = new LimitedClients(metrics);
+  }
+
+  /** From now on, `report` gets the requests that this process accepts, for the other processes of the agent. */
+  share(report: (spent: readonly Spent[]) => void): void {
+    this.spending = new Spending(report);
+  }
+
+  /** Counts the requests that another process has accepted. */
+  charge(spent: readonly Spent[]): void {
+    for (const { budget, perSecond, count } of spent) this.budgetOf(budget, perSecond).bucket.charge(count);
   }
 
   /** From now on, the entries of this view hold. */
@@ -90,8 +105,13 @@ export class ClientLimits {
     const rate = rule.rateOf(request);
     if (rate === undefined) return false;
     const who = rule.source === 'all' ? '' : rule.source === 'token' ? request.token : machineOf(request);
-    const budget = this.budgetOf(`${rule.id} ${request.op} ${who}`, rate);
-    if (budget.bucket.take()) return false;
+    // The rate is part of the key, because another process can still have the previous version of the entry.
+    const key = `${rule.id} ${request.op} ${rate} ${who}`;
+    const budget = this.budgetOf(key, rate);
+    if (budget.bucket.take()) {
+      this.spending?.add(key, rate);
+      return false;
+    }
     this.exceeded.inc({ limit: rule.name, op: request.op, mode: rule.isEnforced ? 'enforcing' : 'permissive' });
     this.report(rule, request, budget);
     return true;
@@ -112,7 +132,7 @@ export class ClientLimits {
   }
 
   private report(
-    { name, category, isEnforced }: LimitRule,
+    { name, category, isEnforced, source }: LimitRule,
     { op, token, node, address }: LimitedRequest,
     of: Budget,
   ): void {
@@ -120,11 +140,14 @@ export class ClientLimits {
     if (clock.monotonicMs() - of.reportedMs < REPORT_MS) return;
     of.reportedMs = clock.monotonicMs();
     const what = { limit: name, op, category, node, address, refused: isEnforced };
-    void Promise.resolve(this.accessorOf?.(token)).then((accessor) =>
-      logger.warn('a client sends more requests than its limit allows', { ...what, accessor }),
-    );
+    void Promise.resolve(this.accessorOf?.(token)).then((accessor) => {
+      logger.warn('a client sends more requests than its limit allows', { ...what, accessor });
+      const client = source === 'token' && accessor ? `token ${accessor}` : machineOf({ node, address });
+      this.clients.add({ limit: name, op, client }, clock.wallMs());
+    });
   }
 }
 
 /** Clients on the machine of an agent all have the same address, whichever machine it is. */
-const machineOf = ({ node, address }: LimitedRequest): string => (isLocalClient(address) ? `agent ${node}` : address);
+const machineOf = ({ node, address }: Pick<LimitedRequest, 'node' | 'address'>): string =>
+  isLocalClient(address) ? `agent ${node}` : address;

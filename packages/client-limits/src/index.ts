@@ -3,3 +3,5 @@
  * @packageDocumentation
  */
 export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits';
+export { LIMITED_CLIENT_METRIC } from './limited-clients';
+export type { Spent } from './spending';

@@ -195,7 +195,7 @@ export {
 export { enrolmentService } from './grpc/enrolment-service';
 export { connectEnrolment } from './client/enrolment-client';
 export { type CertificateRequest, type EnrolmentApi, type EnrolmentCertificate } from './api/enrolment';
-export { type ControlApi } from './api/control';
+export { type ControlApi, PieceControl, ProgramMetrics } from './api/control';
 export {
   AGENT_TOKENS,
   ownTokenOf,

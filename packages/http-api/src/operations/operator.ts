@@ -323,16 +323,24 @@ const others = operations(COMMON, {
     needs: ['operator:read'],
     query: ['dc', parameter('local', 'Only at the server that answers', flag)],
     answer: json(
-      object({
-        Limits: list(
-          object({
-            Name: described('Of the configuration entry', string),
-            Refused: integer,
-            Permitted: described('Above the limit in a dry run', integer),
-          }),
-        ),
-        ServersMissing: described('Servers that did not answer: their requests are not counted', integer),
-      }),
+      object(
+        {
+          Limits: list(
+            object({
+              Name: described('Of the configuration entry', string),
+              Refused: integer,
+              Permitted: described('Above the limit in a dry run', integer),
+            }),
+          ),
+          ServersMissing: described('Servers that did not answer: their requests are not counted', integer),
+        },
+        {
+          Clients: described(
+            'With `acl:read`: the clients that were above a limit most recently. `Time` is exact to a minute',
+            list(object({ Limit: string, Client: string, Op: string, Time: schema.time })),
+          ),
+        },
+      ),
     ),
   },
   'GET /v1/operator/segment': {

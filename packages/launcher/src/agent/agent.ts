@@ -9,7 +9,7 @@ import {
   type Readiness,
 } from '@tribune/platform';
 import type { AgentControl } from '@tribune/catalog-api';
-import { ownTokenOf, type AgentTokenName, type ControlApi } from '@tribune/protocol';
+import { ownTokenOf, type AgentTokenName, type ControlApi, type PieceControl } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
 import type { AgentConfig } from '../config/agent-config';
 import { InlineComponent } from '../components/component';
@@ -120,8 +120,10 @@ export class Agent {
   }
 
   /** The same for the pieces of this process. */
-  private ownControl(): ControlApi {
+  private ownControl(): PieceControl {
+    const program = this.config.pieces.here.join();
     return {
+      metrics: async (names) => ({ program, readings: await this.ports.metrics.read(names) }),
       reload: () => this.reload(),
       leave: () => this.leaveAndStop(),
       setToken: async (name, secret) => this.setToken(name, secret),
@@ -137,16 +139,13 @@ export class Agent {
     ];
     if (hooks.owner) return measured;
     const hasApi = config.pieces.here.includes('catalog-api');
+    const push = (): MetricsPush =>
+      new MetricsPush(config.metricsPush, { ...ports, telemetry, logger: ports.logger.child('metrics') });
     return [
       ...(hasApi ? [new InlineComponent('watches', () => this.watches)] : []),
       ...measured,
-      new InlineComponent(
-        'metrics-push',
-        () =>
-          new MetricsPush(config.metricsPush, {
-            ...{ ...ports, telemetry, logger: ports.logger.child('metrics') },
-          }),
-      ),
+      // The program with the API has the metrics of the other pieces, too.
+      ...(hasApi || config.pieces.program ? [new InlineComponent('metrics-push', push)] : []),
       new InlineComponent('expiry-warnings', () => new Daily(ports.clock, () => this.security.warnOfExpiry())),
       ...(!config.keys.disable_remote_exec && hasApi ? [this.remoteExec()] : []),
       ...(config.snapshotAgent !== undefined && hasApi ? [this.snapshots()] : []),

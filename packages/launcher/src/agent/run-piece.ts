@@ -129,6 +129,7 @@ class PieceRun {
       useIssued: (issued) => this.agent?.useIssued(issued),
       readings: (names) => this.metrics.readOwn(names),
       logged: (...line) => this.owner?.logged(...line),
+      spent: (spent) => this.owner?.spentElsewhere(spent),
       forwardLog: (key, level) => this.forwardLog(key, level),
       connections: (...counts) => this.otherConnections.take(...counts),
     };

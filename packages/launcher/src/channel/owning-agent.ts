@@ -1,4 +1,5 @@
 import type { AuditSink } from '@tribune/catalog-api';
+import type { ClientLimits, Spent } from '@tribune/client-limits';
 import {
   Telemetry,
   type Interval,
@@ -7,7 +8,7 @@ import {
   type LogSource,
   type OtherConnections,
 } from '@tribune/platform';
-import type { ControlApi } from '@tribune/protocol';
+import type { ControlApi, PieceControl } from '@tribune/protocol';
 import type { AgentCalls, ConnectionKind } from './process-calls';
 import type { ProcessChannel } from './process-channel';
 import { SharedConnections, type CountedConnections } from './shared-connections';
@@ -19,10 +20,11 @@ const WAITING_MAX = 16 << 20;
 export class OwningAgent {
   readonly control: ControlApi;
   /** The same without pieces that other programs have started: for these. */
-  readonly ownControl: ControlApi;
+  readonly ownControl: PieceControl;
   readonly audit: AuditSink | undefined;
   private readonly shared: SharedConnections;
   private readonly followers = new Map<number, (record: LogRecord) => void>();
+  private limits: ClientLimits | undefined;
   private followed = 0;
   private waiting = 0;
 
@@ -41,6 +43,7 @@ export class OwningAgent {
       reload: () => theirs.reloadHere(),
       leave: () => theirs.leave(),
       setToken: (name, secret) => theirs.setTokenHere(name, secret),
+      metrics: (names) => theirs.metricsHere(names),
     };
     this.audit = hasAudit ? { write: (line) => void this.write(line) } : undefined;
     this.shared = new SharedConnections(others, (kind, counts) => channel.tell('connections', kind, counts));
@@ -73,6 +76,16 @@ export class OwningAgent {
 
   connections(kind: ConnectionKind): OtherConnections {
     return this.shared.of(kind);
+  }
+
+  /** From now on, these limits share their budgets with the other processes. */
+  shareLimits(limits: ClientLimits): void {
+    this.limits = limits;
+    limits.share((spent) => this.channel.offer('spent', spent));
+  }
+
+  spentElsewhere(spent: readonly Spent[]): void {
+    this.limits?.charge(spent);
   }
 
   /** Whether `limits.rpc_rate` allows a request now. */

@@ -1,5 +1,6 @@
+import type { Spent } from '@tribune/client-limits';
 import type { Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
-import type { AgentTokenName, ControlApi } from '@tribune/protocol';
+import type { AgentTokenName, ControlApi, ProgramMetrics } from '@tribune/protocol';
 import type { AgentIdentity } from '../options/identity';
 import type { AgentConfig } from '../config/agent-config';
 
@@ -29,12 +30,16 @@ export interface AgentCalls extends ControlApi {
   useIssued(issued: IssuedCertificate): void;
   /** Metrics of all processes. */
   readings(names?: readonly string[]): Promise<readonly MetricReading[]>;
+  /** The same for the piece that serves the API in another program. */
+  metricsHere(names?: readonly string[]): Promise<ProgramMetrics>;
   /** The same under Consul's names. */
   interval(): Promise<Interval>;
   telemetry(): Promise<string>;
   /** A line for the audit log. */
   audit(line: string): void;
   connections(kind: ConnectionKind, counts: ConnectionCounts): void;
+  /** This process has accepted requests that count for rate limits. */
+  spent(spent: readonly Spent[]): void;
   /** Whether `limits.rpc_rate` allows a request now, which then counts. */
   takeServerRequest(): boolean;
   /** From now on the process gets the lines of all logs, with this number. */
@@ -55,6 +60,8 @@ export interface PieceCalls {
   logged(follower: number, record: LogRecord): void;
   /** Has the process send its lines with this key; undefined: no longer. */
   forwardLog(key: string, level: LogLevel | undefined): void;
+  /** Another process has accepted requests that count for rate limits. */
+  spent(spent: readonly Spent[]): void;
   /** What another process counts; undefined: it has ended. */
   connections(process: number, kind: ConnectionKind, counts: ConnectionCounts | undefined): void;
 }

@@ -12,6 +12,7 @@ import type {
   JournalApi,
   MembershipApi,
   OperatorResult,
+  PieceControl,
   PublicClient,
   RelayOptions,
   StateApi,
@@ -49,7 +50,7 @@ export interface CompositionInput {
   /** The server's storage has failed: the process must end. */
   readonly onFatal: (error: Error) => void;
   /** The same operations for this process alone, for pieces that run elsewhere. */
-  readonly ownControl: ControlApi;
+  readonly ownControl: PieceControl;
   /** The agent that has started this process for some of its pieces. @default this process is the agent */
   readonly owner?: OwningAgent;
   /** Where the log goes. @default standard output */

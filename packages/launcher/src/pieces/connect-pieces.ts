@@ -8,6 +8,7 @@ import type * as ElsewhereModule from './elsewhere';
 import type * as GossipModule from './gossip';
 import type * as HealthModule from './health-runner';
 import type * as ListenerModule from './piece-listener';
+import type * as MetricsModule from './metrics-elsewhere';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, Piece, StatePiece } from './piece';
 import type * as RaftModule from './raft-core';
 import type * as LinkModule from './server-link';
@@ -61,10 +62,15 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
   ];
   /** Who has started this process tells those that belong to it. */
   const others = config.pieces.all.filter((name) => !input.owner && !isHere(name) && !config.pieces.processes[name]);
+  const hasApi = isHere('catalog-api') || Boolean(config.pieces.processes['catalog-api']);
+  const collectsMetrics = hasApi && others.length > 0 && !config.pieces.program;
   const listeners = new Map(pieces.map(([name, piece]) => [name, listenerOf(input, name, piece)]));
   return {
     components: [
       ...(others.length > 0 ? [elsewhere().neighbours(input, others)] : []),
+      ...(collectsMetrics
+        ? [(require('./metrics-elsewhere') as typeof MetricsModule).metricsElsewhere(input, others)]
+        : []),
       ...pieces.flatMap(([name, piece]): readonly Step[] => [
         ...piece.components,
         listeners.get(name)?.component ?? [],

@@ -2,7 +2,7 @@ import type { AuditSink } from '@tribune/catalog-api';
 import type { CompositionInput } from '../composition/composition';
 import type { AgentCalls } from '../channel/process-calls';
 
-type OfProcess = 'order' | 'connections' | 'takeServerRequest' | 'followLog' | 'unfollowLog' | 'logged';
+type OfProcess = 'order' | 'connections' | 'spent' | 'takeServerRequest' | 'followLog' | 'unfollowLog' | 'logged';
 
 /** What the processes of an agent can ask of it. */
 export function agentCalls(
@@ -20,6 +20,7 @@ export function agentCalls(
     setTokenHere: (name, secret) => ownControl.setToken(name, secret),
     useIssued: (issued) => security.useIssued(issued),
     readings: (names) => metrics.read(names),
+    metricsHere: (names) => ownControl.metrics(names),
     interval: () => telemetry.interval(),
     telemetry: () => telemetry.expose(),
     audit: (line) => audit?.write(line),

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Spent } from '@tribune/client-limits';
 import { mergedReadings, messageOf, TokenBucket, type MetricReading } from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
 import { auditFiles } from '../host/audit-files';
@@ -56,6 +57,7 @@ class AgentProcesses {
     input.security.followIssued((issued) => {
       for (const one of this.all) one.tell('useIssued', issued);
     });
+    input.ports.clientLimits?.share((spent) => this.charge(spent));
     const { here, all, addresses, token, processes } = config.pieces;
     // Pieces elsewhere know only the addresses of the configuration.
     const addressOf = (name: PieceName): string =>
@@ -107,6 +109,13 @@ class AgentProcesses {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
+  /** Tells all processes that answer clients what one has accepted. Without `from`, that one is this process. */
+  private charge(spent: readonly Spent[], from?: PieceProcess): void {
+    if (from) this.input.ports.clientLimits?.charge(spent);
+    for (const one of this.all)
+      if (one !== from && (one.piece === 'catalog-api' || one.piece === 'dns-gateway')) one.offer('spent', spent);
+  }
+
   private useRate(config: AgentConfig): void {
     const rate = rpcRateOf(config);
     this.serverRequests = rate && new TokenBucket(rate, this.input.ports.clock);
@@ -131,6 +140,7 @@ class AgentProcesses {
             return { config: this.configOf(process), identity, issued: security.issued };
           },
           connections,
+          spent: (spent) => this.charge(spent, process),
           takeServerRequest: () => this.serverRequests?.take() ?? true,
           followLog: (follower, level) => this.followers.follow(process, follower, level),
           unfollowLog: (follower) => this.followers.unfollow(process, follower),

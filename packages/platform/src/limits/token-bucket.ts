@@ -22,12 +22,22 @@ export class TokenBucket {
 
   /** Whether it may happen now. */
   take(): boolean {
+    this.refill();
+    if (this.tokens < 1) return false;
+    this.tokens -= 1;
+    return true;
+  }
+
+  /** Counts what has already happened elsewhere. The bucket can owe up to one burst. */
+  charge(count: number): void {
+    this.refill();
+    this.tokens = Math.max(-this.rate.burst, this.tokens - count);
+  }
+
+  private refill(): void {
     const nowMs = this.clock.monotonicMs();
     const { perSecond, burst } = this.rate;
     this.tokens = Math.min(burst, this.tokens + ((nowMs - this.atMs) / 1000) * perSecond);
     this.atMs = nowMs;
-    if (this.tokens < 1) return false;
-    this.tokens -= 1;
-    return true;
   }
 }

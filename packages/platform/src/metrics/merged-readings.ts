@@ -3,7 +3,8 @@ import type { MetricReading } from './reading';
 type Value = MetricReading['values'][number];
 
 /** What each process says about the same thing: the largest counts, not the sum. */
-const SAME = /^tribune_(info|event_loop_lag_seconds|replica_(revision|connected)|host_.*|launcher_certificate_.*)$/;
+const SAME =
+  /^(process_start_time_seconds|tribune_(info|event_loop_lag_seconds|replica_(revision|connected)|host_.*|launcher_certificate_.*|client_limited_timestamp_seconds))$/;
 
 /** One reading for each metric, from those of several processes: what they have counted and what they hold is added up. */
 export function mergedReadings(processes: readonly (readonly MetricReading[])[]): readonly MetricReading[] {

@@ -1,11 +1,14 @@
 import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
 import { Latencies, Latency } from './latency';
+import { mergedReadings } from './merged-readings';
 import type { MetricReading } from './reading';
 import { Tallies, type Count } from './tallies';
 import { Tally } from './tally';
 
 const SHARES: readonly number[] = Array.from({ length: 20 }, (_, step) => (step + 1) / 20);
+
+type OtherPrograms = (names?: readonly string[]) => Promise<readonly (readonly MetricReading[])[]>;
 
 export type { Counter, Gauge, Histogram };
 export type { Count, Tallies, Tally };
@@ -18,6 +21,7 @@ export { LATENCY_BUCKETS, type Latencies, type Latency, type Observations } from
 export class Metrics {
   readonly registry = new Registry();
   private wide: ((names?: readonly string[]) => Promise<readonly MetricReading[]>) | undefined;
+  private elsewhere: OtherPrograms | undefined;
 
   counter<L extends string = never>(name: string, help: string, labelNames: readonly L[] = []): Counter<L> {
     return this.existing<Counter<L>>(name) ?? new Counter({ name, help, labelNames, registers: [this.registry] });
@@ -112,8 +116,9 @@ export class Metrics {
   }
 
   /** Those of the whole agent. `names`: only these are computed. */
-  read(names?: readonly string[]): Promise<readonly MetricReading[]> {
-    return this.wide ? this.wide(names) : this.readOwn(names);
+  async read(names?: readonly string[]): Promise<readonly MetricReading[]> {
+    const [here, others] = await Promise.all([this.wide?.(names) ?? this.readOwn(names), this.elsewhere?.(names)]);
+    return others ? mergedReadings([here, ...others]) : here;
   }
 
   /** Those of this process. */
@@ -125,9 +130,9 @@ export class Metrics {
 
   /** The Prometheus text exposition. */
   async expose(): Promise<string> {
-    if (!this.wide) return this.registry.metrics();
+    if (!this.wide && !this.elsewhere) return this.registry.metrics();
     const all = new Registry();
-    for (const reading of await this.wide())
+    for (const reading of await this.read())
       all.registerMetric({ ...reading, get: async () => reading } as unknown as Metric);
     return all.metrics();
   }
@@ -135,6 +140,11 @@ export class Metrics {
   /** An agent can have several processes: `read` gives the metrics of all. Undefined: this process is the agent. */
   widen(read: ((names?: readonly string[]) => Promise<readonly MetricReading[]>) | undefined): void {
     this.wide = read;
+  }
+
+  /** Other programs can run pieces of the agent: `read` gives the metrics of each. */
+  include(read: OtherPrograms | undefined): void {
+    this.elsewhere = read;
   }
 
   // A service that is restarted within the process declares its metrics again and gets the same objects.

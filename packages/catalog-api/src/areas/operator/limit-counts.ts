@@ -1,7 +1,12 @@
-import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { formatTime, type AnswerOf, type HttpApi } from '@tribune/http-api';
 import type { MetricReading } from '@tribune/platform';
 
-export type LimitCounts = AnswerOf<HttpApi['GET /v1/operator/limits']>;
+export type LimitReport = AnswerOf<HttpApi['GET /v1/operator/limits']>;
+export type LimitCounts = Pick<LimitReport, 'Limits' | 'ServersMissing'>;
+type Client = NonNullable<LimitReport['Clients']>[number];
+
+const CLIENTS_MAX = 50;
+
 type Count = LimitCounts['Limits'][number];
 
 /** Of one server, from its metric. */
@@ -19,6 +24,22 @@ export const allCounts = (servers: readonly (LimitCounts | undefined)[]): LimitC
   Limits: byName(servers.flatMap((one) => one?.Limits ?? [])),
   ServersMissing: servers.filter((one) => one === undefined).length,
 });
+
+/** Of one server, from its metric. */
+export const clientsIn = (reading: MetricReading | undefined): readonly Client[] =>
+  (reading?.values ?? []).map(({ labels, value }) => ({
+    Limit: String(labels.limit),
+    Client: String(labels.client),
+    Op: String(labels.op),
+    Time: formatTime(value * 1000),
+  }));
+
+/** Returns each client once, the most recent first. */
+export function recentClients(clients: readonly Client[]): readonly Client[] {
+  const oldestFirst = clients.toSorted((a, b) => Date.parse(a.Time) - Date.parse(b.Time));
+  const last = new Map(oldestFirst.map((one) => [JSON.stringify([one.Limit, one.Client, one.Op]), one]));
+  return [...last.values()].sort((a, b) => Date.parse(b.Time) - Date.parse(a.Time)).slice(0, CLIENTS_MAX);
+}
 
 function byName(counts: readonly Count[]): Count[] {
   const sums = new Map<string, Count>();

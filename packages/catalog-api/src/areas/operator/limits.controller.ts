@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { LIMITED_METRIC } from '@tribune/client-limits';
+import { LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/federation';
 import type { Metrics } from '@tribune/platform';
 import type { Call } from '../../http/call';
@@ -7,7 +7,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { METRICS, OPTIONS } from '../../http/tokens';
-import { allCounts, countsIn, type LimitCounts } from './limit-counts';
+import { allCounts, clientsIn, countsIn, recentClients, type LimitReport } from './limit-counts';
 import { checkDatacenter } from '../../http/answers/reads';
 
 /** How many requests were above the limits of clients. Each server counts for itself, so all are asked. */
@@ -24,8 +24,12 @@ export class LimitsController {
     checkDatacenter(query.get('dc'), this.options.datacenter);
     await caller.require('operator', 'read');
     const own = countsIn(await this.metrics.readOne(LIMITED_METRIC));
-    if (query.has('local')) return json(own);
-    const others = await this.others.ask('/v1/operator/limits?local', caller);
-    return json(allCounts([own, ...(others as readonly (LimitCounts | undefined)[])]));
+    const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/limits?local', caller);
+    const others = asked as readonly (LimitReport | undefined)[];
+    const counts = allCounts([own, ...others]);
+    // As in the history, the addresses of clients are only for those who may read access control.
+    if (!(await caller.grant()).authorizer.allows('acl', 'read')) return json(counts);
+    const ownClients = clientsIn(await this.metrics.readOne(LIMITED_CLIENT_METRIC));
+    return json({ ...counts, Clients: recentClients([...ownClients, ...others.flatMap((one) => one?.Clients ?? [])]) });
   }
 }
