@@ -88,6 +88,16 @@ test('the topology denies a call that no intention allows', async () => {
   }
   const { Upstreams } = jsonOf(await as('management', 'GET /v1/internal/ui/service-topology/web?kind='));
   expect(Upstreams).toMatchObject([{ Name: 'db', Intention: { Allowed: false, DefaultAllow: false } }]);
+  const callsFor = async (token) => jsonOf(await as(token, 'GET /v1/internal/ui/mesh-calls')).Calls;
+  const call = { Source: 'web', Destination: 'db', IsRegistered: true };
+  expect(await callsFor('management')).toEqual([{ ...call, Access: 'deny' }]);
+  const Sources = ['web', 'batch'].map((Name) => ({ Name, Action: 'allow' }));
+  await as('management', 'PUT /v1/config', { Kind: 'service-intentions', Name: 'db', Sources });
+  expect(await callsFor('management')).toEqual([
+    { ...call, Access: 'allow' },
+    { ...call, Source: 'batch', Access: 'allow', IsRegistered: false },
+  ]);
+  expect(await callsFor('web')).toEqual([]);
 });
 
 test('no route changes anything for a token without permissions', async () => {
@@ -176,4 +186,14 @@ test('events and gossip keys need their own permissions', async () => {
   expect(hidden.headers).toMatchObject({ 'x-consul-index': '1', 'x-consul-results-filtered-by-acls': 'true' });
   expect((await as('web', 'GET /v1/operator/keyring')).status).toBe(403);
   expect((await as('web', 'PUT /v1/operator/keyring', { Key: 'x' })).status).toBe(403);
+});
+
+test('search finds only the check outputs that the token may read', async () => {
+  for (const name of ['web', 'hidden']) {
+    const Check = { CheckID: 'db', Name: 'DB', ServiceID: name, Status: 'critical', Output: 'pool exhausted' };
+    await as('management', 'PUT /v1/catalog/register', { Node: `${name}-node`, Address: '10.0.0.1', Check });
+  }
+  const found = async (token) =>
+    jsonOf(await as(token, 'GET /v1/search?q=exhausted')).Results.map((one) => one.Service);
+  expect([await found('management'), await found('web')]).toEqual([['hidden', 'web'], ['web']]);
 });

@@ -108,6 +108,30 @@ export const ui = operations(COMMON, {
       }),
     ),
   },
+  'GET /v1/internal/ui/mesh-calls': {
+    summary: 'All calls between services of the datacenter that proxies, gateways or intentions name',
+    needs: ['node:read', 'service:read'],
+    query: READ,
+    answer: json(
+      object({
+        Calls: list(
+          object({
+            Source: string,
+            Destination: string,
+            Access: schema.described(
+              '`some`: it depends on the request. `unknown`: the token may not read the intentions',
+              schema.oneOf('allow', 'some', 'deny', 'unknown'),
+            ),
+            IsRegistered: schema.described(
+              'A proxy or gateway names the call; otherwise only an intention does',
+              boolean,
+            ),
+          }),
+        ),
+        IsCut: schema.described('There are more than the 20,000 calls of this answer', boolean),
+      }),
+    ),
+  },
   'GET /v1/internal/ui/gateway-services-nodes/{gateway}': {
     summary: 'Summaries of the services behind a gateway',
     needs: ['node:read', 'service:read'],

@@ -15,6 +15,7 @@ import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { LOGGER, OPTIONS } from '../../http/tokens';
 import { gatewayIntentionsQuery, gatewayServicesQuery } from './gateways';
+import { meshCallsQuery } from './mesh-calls';
 import { MetricsProxy } from './metrics-proxy';
 import { TOPOLOGY_KINDS } from './neighbours';
 import { nodeInfoNamed, nodesQuery } from './nodes';
@@ -82,6 +83,13 @@ export class UiController {
       isAllowedByDefault: isAllowedByDefault(options, tokens.access),
     };
     return this.serveMesh(call, service, topologyQuery(request));
+  }
+
+  @Serves('GET /v1/internal/ui/mesh-calls')
+  meshCalls(call: Call): Answering | Promise<Answering> {
+    const { options, tokens } = this;
+    const request = { datacenter: options.datacenter, isAllowedByDefault: isAllowedByDefault(options, tokens.access) };
+    return this.serve(call, (tables, { authorizer }) => wholeMesh(tables, meshCallsQuery({ ...request, authorizer })));
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')

@@ -1,0 +1,117 @@
+import { canReadEntry, type Authorizer } from '@tribune/acl';
+import {
+  boundApiGateway,
+  compileChain,
+  Decisions,
+  listIntentions,
+  matchIntentions,
+  ROUTING_KINDS,
+  serviceIntentions,
+} from '@tribune/config-entry';
+import { StoredEntries } from '@tribune/config-entry/stored-entries';
+import type { JsonObject, ServiceInstance } from '@tribune/model';
+import { gatewayLinks } from '../config-entry/gateways';
+import { destinationOf } from './service-summary';
+import type { CatalogQuery } from './whole-catalog';
+
+export interface MeshCallsRequest {
+  readonly datacenter: string;
+  /** This decides about a call that no intention matches. */
+  readonly isAllowedByDefault: boolean;
+  readonly authorizer: Authorizer;
+}
+
+const CALLS_MAX = 20_000;
+const ANY = '*';
+
+/** All calls between services of this datacenter that proxies, gateways or intentions name, each with its verdict. */
+export const meshCallsQuery =
+  (request: MeshCallsRequest): CatalogQuery =>
+  async (tables, run) => {
+    const entries = new StoredEntries(tables);
+    const calls = new MeshCalls(request, entries);
+    await run.each([...tables.services.rows()], (instance) => calls.addProxy(instance));
+    await run.each(await gatewayLinks(tables, run), ({ GatewayKind, Gateway, Service }) => {
+      if (GatewayKind === 'ingress-gateway') calls.addUpstream(Gateway.Name, Service.Name);
+    });
+    for (const gateway of entries.ofKind(boundApiGateway))
+      for (const name of boundApiGateway.relatedServices!(gateway)) calls.addUpstream(gateway.Name, name);
+    const intentions = entries.stored(serviceIntentions);
+    await run.each(intentions, (entry) => {
+      for (const { SourceName, SourcePeer, DestinationName } of listIntentions([entry]))
+        if (SourcePeer === '') calls.add(SourceName, DestinationName, false);
+    });
+    const Calls: object[] = [];
+    await run.each([...calls.callers], ([Destination, sources]) => {
+      const matching = matchIntentions(intentions, 'destination', Destination);
+      const decisions = new Decisions(matching, 'source', request.isAllowedByDefault);
+      const isKnown = seesIntentions(request.authorizer, Destination);
+      for (const [Source, IsRegistered] of sources)
+        Calls.push({ Source, Destination, Access: isKnown ? accessOf(decisions, Source) : 'unknown', IsRegistered });
+    });
+    return { kind: 'members', members: { Calls, IsCut: calls.isCut } };
+  };
+
+/** A verdict without the intentions that the token may not read could be false. */
+const seesIntentions = (authorizer: Authorizer, destination: string): boolean =>
+  [destination, ANY].every((name) => canReadEntry(authorizer, { kind: serviceIntentions.kind, name }));
+
+function accessOf(decisions: Decisions, source: string): 'allow' | 'some' | 'deny' {
+  const { Allowed, HasPermissions } = decisions.with(source);
+  return HasPermissions ? 'some' : Allowed ? 'allow' : 'deny';
+}
+
+class MeshCalls {
+  /** For each destination, its sources and whether a registration names the call. */
+  readonly callers = new Map<string, Map<string, boolean>>();
+  isCut = false;
+  private count = 0;
+  private readonly targets = new Map<string, readonly string[]>();
+
+  constructor(
+    private readonly request: MeshCallsRequest,
+    private readonly entries: StoredEntries,
+  ) {}
+
+  addProxy({ kind, proxy }: ServiceInstance): void {
+    if (kind !== 'connect-proxy') return;
+    for (const upstream of (proxy?.Upstreams ?? []) as readonly JsonObject[]) {
+      const { DestinationType, DestinationName, DestinationPeer, Datacenter } = upstream;
+      const isLocal = !DestinationPeer && (!Datacenter || Datacenter === this.request.datacenter);
+      if (isLocal && DestinationType !== 'prepared_query')
+        this.addUpstream(destinationOf(proxy), String(DestinationName));
+    }
+  }
+
+  addUpstream(source: string, upstream: string): void {
+    if (!this.targets.has(upstream)) this.targets.set(upstream, this.targetsOf(upstream));
+    for (const target of this.targets.get(upstream)!) this.add(source, target, true);
+  }
+
+  add(source: string, destination: string, isRegistered: boolean): void {
+    if (source === destination || this.callers.get(destination)?.has(source)) return;
+    const isShown = (name: string): boolean => name !== ANY && this.request.authorizer.allows('service', 'read', name);
+    if (!isShown(source) || !isShown(destination)) return;
+    this.isCut ||= this.count === CALLS_MAX;
+    if (this.isCut) return;
+    this.count++;
+    this.callers.set(
+      destination,
+      (this.callers.get(destination) ?? new Map<string, boolean>()).set(source, isRegistered),
+    );
+  }
+
+  /** Intentions apply to the services to which routers, splitters and resolvers send the requests. */
+  private targetsOf(service: string): readonly string[] {
+    const { entries } = this;
+    if (ROUTING_KINDS.every((kind) => entries.get(kind, service) === undefined)) return [service];
+    const { datacenter } = this.request;
+    try {
+      const targets = [...compileChain({ service, datacenter, trustDomain: 'consul' }, entries).targets.values()];
+      return targets.filter((one) => one.peer === '' && one.datacenter === datacenter).map((one) => one.service);
+    } catch {
+      // The chain can need entries that the token may not read.
+      return [service];
+    }
+  }
+}
