@@ -20,7 +20,7 @@ const stateOf = async (): Promise<unknown> =>
 test('a client that is first gets the value at once, also while it waits, and loses it when it goes back', async () => {
   const before = await ask('GET /v1/kv/app/color?raw');
   const waiting = ask(`GET /v1/kv/app/color?raw&index=${indexOf(before)}&wait=30s`);
-  expect(jsonOf(await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red'))).toEqual({ State: 'staged' });
+  expect(jsonOf(await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red'))).toMatchObject({ State: 'staged' });
   const staged = await waiting;
   expect([textOf(staged), await color(), await stateOf()]).toEqual(['red', 'red', ['staged']]);
   expect(jsonOf<readonly { Value: string }[]>(await ask('GET /v1/kv/app/?recurse'))[0]!.Value).toBe('cmVk');

@@ -77,3 +77,71 @@ describe('kv import', () => {
     expect(stderr).toMatch(/input\.json, line 3/);
   });
 });
+
+describe('proposals and canary values', () => {
+  const stepsOf = async (key, token = SECRET) => {
+    const { stdout } = await agent.run('events', `-token=${token}`, `-subject=key/${key}`, '-format=json');
+    const events = stdout.split('\n').filter(Boolean).map((line) => JSON.parse(line));
+    return events.map(({ Action, Author, Message }) => [Action, Author.Description, Message]);
+  };
+
+  it('are in the events and the history, with author and reason', async () => {
+    const ROOT = 'Initial Management Token';
+    const CAROL = '33333333-2222-3333-4444-555555555555';
+    await agent.run(
+      'acl',
+      'token',
+      'create',
+      '-policy-name=global-management',
+      '-description=Carol',
+      `-secret=${CAROL}`,
+    );
+    await agent.run('kv', 'propose', `-token=${CAROL}`, '-message=too many', 'shop/size', '60');
+    await agent.run('kv', 'withdraw', `-token=${CAROL}`, '-message=a typo', 'shop/size');
+    await agent.run('kv', 'propose', `-token=${CAROL}`, '-message=more', 'shop/size', '6');
+    const [{ ID }] = JSON.parse(await agent.get('/v1/key-changes?prefix=shop/size'));
+    await agent.run('kv', 'approve', `-id=${ID}`, 'shop/size');
+    expect(await stepsOf('shop/size')).toEqual([
+      ['proposed', 'Carol', 'too many'],
+      ['proposal withdrawn', 'Carol', 'a typo'],
+      ['proposed', 'Carol', 'more'],
+      ['created', ROOT, 'more'],
+      ['proposal approved', ROOT, ''],
+    ]);
+    expect((await agent.run('kv', 'history', 'shop/size')).stdout).toMatch(/created[^]*withdrawn +- +Carol +a typo/);
+    expect(JSON.parse((await agent.run('kv', 'history', '-format=json', 'shop/size')).stdout)).toHaveLength(1);
+    expect(await stepsOf('shop/size', 'anonymous')).toEqual([]);
+  });
+
+  it('leave a trace of an automatic rollback, which an undo passes over and a purge erases', async () => {
+    for (const value of ['1', '2']) await agent.run('kv', 'put', 'trial', value);
+    const { stderr } = await agent.run('kv', 'propose', '-first=node=here', '-for=1s', 'trial', '3');
+    expect([stderr, await agent.get('/v1/key-change/nodes/nothing')]).toEqual([
+      '1 node matches.\n',
+      expect.stringMatching(/^\[\]/),
+    ]);
+    await agent.until(async () => (await stepsOf('trial')).length === 4);
+    expect((await stepsOf('trial')).slice(2).map(([action, , message]) => [action, message])).toEqual([
+      ['canary started for node=here', ''],
+      ['canary rolled back', 'nobody has released it in time'],
+    ]);
+    await agent.run('kv', 'restore', '-undo', 'trial');
+    expect(await valueOf('trial')).toBe('1');
+    await agent.until(async () => (await stepsOf('trial')).length === 6);
+    expect((await agent.run('kv', 'purge', 'trial')).stderr).toBe('');
+    expect(await stepsOf('trial')).toEqual([]);
+  });
+
+  it('warn of a selector and a service that match nothing', async () => {
+    await agent.run('kv', 'put', 'typo', '1');
+    const flags = ['-first=rnig=canary', '-first=token=nosuch', '-service=nosuch'];
+    const { stdout, stderr } = await agent.run('kv', 'propose', ...flags, 'typo', '2');
+    expect(stdout).not.toContain('have the value');
+    expect(stderr).toMatch(/"rnig=canary" matches no node.*\n.*matches no token.*\n.*"nosuch" has no instance/);
+  });
+});
+
+test('tokens cannot be listed as unused for less than the hour to which uses are known', async () => {
+  const { code, stderr } = await agent.run('acl', 'token', 'list', '-unused-for=30s');
+  expect([code, stderr]).toEqual([1, expect.stringContaining('at least 1h')]);
+});

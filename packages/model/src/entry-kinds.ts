@@ -93,8 +93,8 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [ACL_KINDS.authMethod]: { ...ACL, ...fields(3, 'OIDCLogoutURL', 'OIDCPostLogoutRedirectURIs') },
   [TOKEN_USES]: internal('clients'),
 
-  [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', since: 3 }),
-  [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', since: 3 }),
+  [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),
+  [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),
   [WITHDRAWN_PROPOSAL]: internal('clients', { write: 'key', read: 'key', since: 4 }),
   [HISTORY_PURGE]: internal('clients', { write: 'operator', read: 'operator', history: 'operator', since: 4 }),
   [PREPARED_QUERY]: internal('clients', { write: 'query', history: 'query', limitedAs: 'PreparedQuery' }),

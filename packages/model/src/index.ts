@@ -118,6 +118,7 @@ export {
 export { CLUSTER_ID } from './cluster-id';
 export { SAVED_SNAPSHOT } from './saved-snapshot';
 export {
+  isKeyChange,
   isSameChange,
   isSameWrite,
   KEY_PROPOSAL,

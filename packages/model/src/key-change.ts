@@ -7,6 +7,10 @@ export const STAGED_KEY = 'staged-key';
 /** An entry of this kind says that a proposal was withdrawn. Its value is the `ModifyIndex` that the key had then. */
 export const WITHDRAWN_PROPOSAL = 'withdrawn-key-proposal';
 
+/** Whether an entry is a proposal or a canary value. The history records these with the changes of their key. */
+export const isKeyChange = ({ kind }: { readonly kind: string }): boolean =>
+  kind === KEY_PROPOSAL || kind === STAGED_KEY;
+
 /** The value of such an entry. */
 export interface KeyChange {
   /** Base64; absent: the key is deleted. */

@@ -1,13 +1,14 @@
 import { ACL_KINDS } from '@tribune/acl';
-import { CONFIG_ENTRY_KINDS, PEERING, PREPARED_QUERY } from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, PEERING, PREPARED_QUERY, STAGED_KEY } from '@tribune/model';
 import { JOURNAL_KINDS, type JournalKind, type JournalQuery } from '@tribune/protocol';
 import { SETTING, type WatchKey } from '@tribune/state-store';
 
 const entries = (kind: string): WatchKey => `entries/${kind}`;
 const CONFIGURATION = CONFIG_ENTRY_KINDS.map(entries);
+const KEY_CHANGES = [KEY_PROPOSAL, STAGED_KEY].map(entries);
 
 const KEYS: Readonly<Record<JournalKind, readonly WatchKey[]>> = {
-  kv: ['kv'],
+  kv: ['kv', ...KEY_CHANGES],
   node: ['nodes', 'checks'],
   service: ['services', 'checks'],
   check: ['checks'],
@@ -26,9 +27,9 @@ export function watchKeysOf({ subject, kinds = JOURNAL_KINDS }: JournalQuery): r
     case undefined:
       return [...new Set(kinds.flatMap((kind) => KEYS[kind]))];
     case 'key':
-      return [`kv/${subject.name}`];
+      return [`kv/${subject.name}`, ...KEY_CHANGES];
     case 'keyPrefix':
-      return [`kv-prefix/${subject.name}`];
+      return [`kv-prefix/${subject.name}`, ...KEY_CHANGES];
     case 'service':
       return [`service/${subject.name.toLowerCase()}`];
     case 'node':

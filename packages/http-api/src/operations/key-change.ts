@@ -33,9 +33,18 @@ const change = schema.titled(
   ),
 );
 const state = json(
-  schema.object({
-    State: schema.described('`done`: it holds for everybody', schema.oneOf('waiting', 'staged', 'done')),
-  }),
+  schema.object(
+    {
+      State: schema.described('`done`: it holds for everybody', schema.oneOf('waiting', 'staged', 'done')),
+    },
+    {
+      Nodes: schema.described('With `first`: how many of the nodes that the token may read match', schema.integer),
+      Warnings: schema.described(
+        'What will not work as intended, such as a selector that matches nothing',
+        schema.list(schema.string),
+      ),
+    },
+  ),
 );
 
 export const keyChange = operations({
@@ -44,6 +53,12 @@ export const keyChange = operations({
     needs: ['key:read'],
     query: [...READ, parameter('prefix', 'Only keys that begin like this')],
     answer: json(schema.list(change)),
+  },
+  'GET /v1/key-change/nodes/{key}': {
+    summary: 'The nodes whose clients have the canary value of a key, or will get it after the approval',
+    needs: ['key:read', 'node:read'],
+    query: READ,
+    answer: json(schema.list(schema.string)),
   },
   'GET /v1/key-rules/{key}': {
     summary: 'What must hold for a key',

@@ -41,6 +41,11 @@ export const eventSchema = schema.titled(
     Name: string,
     Status: string,
     Output: string,
+    Step: schema.described(
+      'The event is about a proposal or a canary value; the key itself has not changed',
+      schema.oneOf('proposal', 'canary'),
+    ),
+    ProposedBy: schema.described('With `Step`: the accessor of the token that made the proposal', string),
   }),
 );
 
@@ -56,6 +61,12 @@ export const historySchema = <const After extends Readonly<Record<string, JsonSc
         ),
         CompleteSince: schema.described('The journal may have no older versions', schema.time),
       },
-      { Next: schema.described('For `before`, to get older versions', schema.integer) },
+      {
+        Steps: schema.described(
+          'Of a key: what happened to its proposals and canary values in the time of these versions, the newest 200',
+          schema.list(schema.object(entryMembers)),
+        ),
+        Next: schema.described('For `before`, to get older versions', schema.integer),
+      },
     ),
   );

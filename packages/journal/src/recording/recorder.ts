@@ -1,5 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Timer } from '@tribune/platform';
-import { recordedChange, type Delta } from '@tribune/state-store';
+import { recordedChange, subjectsOf, type Change, type Delta } from '@tribune/state-store';
 import type { Batch } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
 import type { Entity } from '../format/keys';
@@ -222,7 +222,7 @@ export class Recorder {
       const delta = deltas.next();
       if (delta.done) return true;
       const change = recordedChange(delta.value);
-      if (!change || (change.table === 'kv' && collaborators.isExcluded(change.row.key))) continue;
+      if (!change || this.isExcluded(change)) continue;
       const place = { revision, position: open.position++ };
       const entity = writer.add(batch, place, origin, change);
       const hasVersions = change.op === 'put' && change.before && (change.table === 'kv' || change.table === 'entries');
@@ -230,6 +230,12 @@ export class Recorder {
       if (isCounted || (this.counted.size > 0 && this.counted.has(entity))) this.counted.set(entity, place);
     }
     return false;
+  }
+
+  private isExcluded(change: Change): boolean {
+    if (change.table === 'kv') return this.collaborators.isExcluded(change.row.key);
+    const [subject] = subjectsOf(change);
+    return subject.of === 'key' && this.collaborators.isExcluded(subject.name);
   }
 
   private wake(areAllDone: boolean): void {

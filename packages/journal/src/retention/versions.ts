@@ -51,9 +51,12 @@ export class VersionLimit {
       const [key, record] = version!;
       if (!isIn(key, range)) continue;
       const place = placeIn(key);
+      const change = readRecord(record, entity)?.change;
+      // A proposal or canary value is among the records of its key, but says nothing about the key's row.
+      if (entity.startsWith('k') && change?.table === 'entries') continue;
       if (following && indexBefore(following) === place.revision) return after(place);
       if (left-- === 0) return undefined;
-      following = readRecord(record, entity)?.change;
+      following = change;
     }
     return undefined;
   }

@@ -1,3 +1,4 @@
+import { isKeyChange } from '@tribune/model';
 import type { JournalSubject } from '@tribune/protocol';
 import type { Change } from './change';
 import { isIncident } from './kind';
@@ -24,6 +25,7 @@ export function subjectsOf(change: Change): readonly [JournalSubject, ...Journal
     case 'sessions':
       return [nodeOf(change)];
     case 'entries':
+      if (isKeyChange(change.row)) return [{ of: 'key', name: change.row.name }];
       return [
         { of: 'entry', kind: change.row.kind, name: change.row.name },
         ...(isIncident(change.row) ? services(change.row.name) : []),

@@ -6,7 +6,8 @@ import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state
 import { parseSpan } from '../journal/moment';
 
 const MINUTE_MS = 60_000;
-const SPAN = 'it must be a duration such as 90d or 12h';
+const HOUR_MS = 60 * MINUTE_MS;
+const SPAN = 'it must be a duration of at least 1h, such as 90d or 12h: uses are known to the hour';
 
 /** What a request wants to know about the use of tokens: `?last-use`, and `?unused-for=90d` for those that can go. */
 export class AskedUses {
@@ -21,7 +22,7 @@ export class AskedUses {
   static of(query: Query, nowMs: number): AskedUses | undefined {
     const span = query.get('unused-for');
     const unusedForMs = span === '' ? undefined : parseSpan(span);
-    if (span !== '' && unusedForMs === undefined) throw badRequest(`Invalid unused-for ${quoteGo(span)}: ${SPAN}`);
+    if (span !== '' && (unusedForMs ?? 0) < HOUR_MS) throw badRequest(`Invalid unused-for ${quoteGo(span)}: ${SPAN}`);
     return span !== '' || query.has('last-use') ? new AskedUses(unusedForMs, nowMs) : undefined;
   }
 

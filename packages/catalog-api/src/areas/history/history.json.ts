@@ -6,13 +6,14 @@ import { entryAfter } from './row-version';
 
 /** What was changed, then with `print` what the row was afterwards; nothing of it if the row was deleted. */
 export const historyJson = <T extends PastTable>(
-  { versions, next, completeAfterMs }: RowVersions<T>,
+  { versions, steps, next, completeAfterMs }: RowVersions<T>,
   print: (row: Rows[T]) => object,
 ): object => ({
   Versions: versions.map((version) => {
     const row = entryAfter(version);
     return { ...entryJson(version, version.change as Change), ...(row && print(row)) };
   }),
+  Steps: steps.length === 0 ? undefined : steps.map((step) => entryJson(step, step.change)),
   Next: next,
   CompleteSince: timeJson(completeAfterMs),
 });

@@ -18,6 +18,8 @@ export interface VersionQuery {
 export interface RowVersions<T extends PastTable> {
   /** The newest first. */
   readonly versions: readonly RowVersion<T>[];
+  /** The proposals and canary values of a key in the time of these versions, the newest first. */
+  readonly steps: readonly RowVersion<'entries'>[];
   /** For {@link VersionQuery.before}; undefined if the journal has no older version. */
   readonly next: number | undefined;
   /** The journal has everything since then, except versions that were removed for their number. */
@@ -26,6 +28,7 @@ export interface RowVersions<T extends PastTable> {
 
 /** An answer with more bytes of values ends after them. */
 const VALUES_BYTES_MAX = 2 << 20;
+const STEPS_MAX = 200;
 
 /** The past of rows: the current state, and what the journal knows about how it came about. */
 export class RowHistory<T extends PastTable> {
@@ -44,20 +47,24 @@ export class RowHistory<T extends PastTable> {
     // Revision 0 has no entries, but stands for no condition.
     const query = { throughRevision: Math.max(1, Math.min(before - 1, revision)), order: 'newestFirst' } as const;
     const versions: RowVersion<T>[] = [];
+    const steps: RowVersion<'entries'>[] = [];
     let bytes = 0;
     let completeAfterMs = 0;
     for await (const page of this.journal.pages({ name, isPrefix: false }, query, reader)) {
       ({ completeAfterMs } = page);
+      steps.push(...page.steps.slice(0, STEPS_MAX - steps.length));
       for (const version of page.versions) {
         const last = versions.at(-1);
         const isFull = versions.length === limit || bytes > VALUES_BYTES_MAX;
         if (last?.revision === version.revision) versions[versions.length - 1] = joined(version, last);
-        else if (isFull) return { versions, next: last!.revision, completeAfterMs };
-        else versions.push(version);
+        else if (isFull) {
+          const next = last!.revision;
+          return { versions, steps: steps.filter((step) => step.revision > next), next, completeAfterMs };
+        } else versions.push(version);
         bytes += entryAfter(version)?.value.length ?? 0;
       }
     }
-    return { versions, next: undefined, completeAfterMs };
+    return { versions, steps, next: undefined, completeAfterMs };
   }
 
   /** Which rows were different then. */

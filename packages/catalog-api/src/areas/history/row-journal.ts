@@ -12,6 +12,8 @@ export interface Reader {
 
 export interface VersionPage<T extends PastTable> extends Pick<JournalPage, 'completeAfter' | 'completeAfterMs'> {
   readonly versions: readonly RowVersion<T>[];
+  /** These are the proposals and canary values among the changes of keys. */
+  readonly steps: readonly RowVersion<'entries'>[];
 }
 
 type RowQuery = Omit<JournalQuery, 'subject' | 'kinds' | 'limit' | 'cursor'> & { readonly limit?: number };
@@ -38,7 +40,9 @@ export class RowJournal<T extends PastTable> {
     do {
       const asked = { limit: PAGE, ...query, ...this.names.queryOf(rows), cursor };
       const { entries, next, ...complete } = await this.journal.read(asked, reader.token, reader.signal);
-      yield { ...complete, versions: entries.flatMap((entry) => versionOf(this.names.table, entry) ?? []) };
+      const versions = entries.flatMap((entry) => versionOf(this.names.table, entry) ?? []);
+      const steps = versions.length < entries.length ? entries.flatMap((one) => versionOf('entries', one) ?? []) : [];
+      yield { ...complete, versions, steps };
       read += entries.length;
       cursor = next;
       if (cursor !== undefined && (read > CHANGES_MAX || performance.now() > endMs)) throw tooMany(rows.name);

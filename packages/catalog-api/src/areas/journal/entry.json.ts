@@ -1,7 +1,8 @@
-import { isOrder, type HealthCheck } from '@tribune/model';
+import { isKeyChange, isOrder, type HealthCheck } from '@tribune/model';
 import type { Author, JournalEntry } from '@tribune/protocol';
 import type { Change } from '@tribune/state-store';
 import { actionOf } from './action';
+import { keyStepJson } from './key-step';
 import { subjectOf } from './subject';
 
 /** The members that every change of the journal has, in all answers. Details follow them. */
@@ -14,6 +15,7 @@ export function entryJson(entry: Omit<JournalEntry, 'change'>, change: Change): 
     Action: actionOf(change),
     Author: authorJson(entry.author),
     Message: entry.message,
+    ...(change.table === 'entries' && isKeyChange(change.row) && keyStepJson(change, entry.message)),
   };
 }
 

@@ -1,4 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
+import { isKeyChange } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';
@@ -19,6 +20,7 @@ export function subjectOf({ table, row }: Change): string {
     case 'sessions':
       return `node/${row.node}`;
     case 'entries':
+      if (isKeyChange(row)) return `key/${row.name}`;
       return isIncident(row) ? `service/${row.name}` : `${row.kind}/${row.name}`;
     case 'settings':
       return `${SETTING}/${row.name}`;

@@ -5,19 +5,31 @@ import { formatFlag, isJson } from '../../flags/format-flag';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
+import { oneLine } from '../../output/printable';
 import { readArgument } from '../../terminal/read-argument';
+import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { refuseLeadingSlash, withoutSlash } from './key';
 import { describeDifference, sideOf } from './value-difference';
 
 type Change = AnswerOf<HttpApi['GET /v1/key-changes']>[number];
-type State = AnswerOf<HttpApi['PUT /v1/key-change/propose/{key}']>['State'];
+type Outcome = AnswerOf<HttpApi['PUT /v1/key-change/propose/{key}']>;
+type State = Outcome['State'];
 
 const STATES: Readonly<Record<State, (key: string) => string>> = {
   waiting: (key) => `The change waits for a second person: tribune kv approve ${key}`,
   staged: (key) => `The first clients have the value. For all: tribune kv release ${key}`,
   done: (key) => `Success! Data written to: ${key}`,
 };
+
+function report(terminal: Terminal, key: string, { State, Nodes, Warnings = [] }: Outcome): void {
+  const isUnreached = State === 'staged' && Nodes === 0 && Warnings.length > 0;
+  terminal.print(
+    isUnreached ? `The canary value is stored. To end it: tribune kv withdraw ${key}` : STATES[State](key),
+  );
+  if (Nodes) terminal.printError(Nodes === 1 ? '1 node matches.' : `${Nodes} nodes match.`);
+  for (const warning of Warnings) terminal.printError(`WARNING: ${oneLine(warning)}.`);
+}
 
 function keyIn(args: readonly string[]): string {
   const key = withoutSlash(args[0] ?? '');
@@ -68,8 +80,7 @@ export const kvPropose = command({
       ...(flags.for === '' ? {} : { for: flags.for }),
       ...(flags.service === '' ? {} : { service: flags.service }),
     };
-    const { State: state } = await client().ask('PUT /v1/key-change/propose/{key}', { key, ...query }, { body });
-    terminal.print(STATES[state](key));
+    report(terminal, key, await client().ask('PUT /v1/key-change/propose/{key}', { key, ...query }, { body }));
     return 0;
   },
 });
@@ -86,8 +97,7 @@ export const kvApprove = command({
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
-    const { State: state } = await client().ask('PUT /v1/key-change/approve/{key}', { key, ...idOf(flags) });
-    terminal.print(STATES[state](key));
+    report(terminal, key, await client().ask('PUT /v1/key-change/approve/{key}', { key, ...idOf(flags) }));
     return 0;
   },
 });
@@ -102,8 +112,7 @@ export const kvRelease = command({
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
-    const { State: state } = await client().ask('PUT /v1/key-change/release/{key}', { key, ...idOf(flags) });
-    terminal.print(STATES[state](key));
+    report(terminal, key, await client().ask('PUT /v1/key-change/release/{key}', { key, ...idOf(flags) }));
     return 0;
   },
 });

@@ -5,14 +5,16 @@ import { printJson, type Json } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';
 import { authorOf } from '../events/event-rows';
+import { queryKv } from './get';
 import { withoutSlash } from './key';
-import { noHistory, versionsOf, type KeyVersion } from './past';
+import { noHistory, type KeyVersion } from './past';
 
 /** Not in Consul. */
 export const kvHistory = command({
   usage: 'kv history [options] KEY',
   about: `  Lists the versions of a key, the newest first: when it was changed, by whom,
-  and why, if a message was given.
+  and why, if a message was given. The table also lists what happened to its
+  proposals and canary values.
 
       $ tribune kv history app/color
 
@@ -30,10 +32,12 @@ export const kvHistory = command({
     if (key === '') throw new CommandError('Error! Missing KEY argument');
     const wantsJson = isJson(flags.format);
     const before = flags.before === undefined ? undefined : String(flags.before);
-    const versions = await versionsOf(client(), key, { limit: flags.limit, before });
+    const history = await queryKv(client(), { key, history: true, limit: flags.limit, before });
+    const versions = history?.Versions ?? [];
+    const rows = [...versions, ...(history?.Steps ?? [])].sort((a, b) => b.Revision - a.Revision);
     if (wantsJson) terminal.print(printJson(versions as unknown as Json, '    '));
-    else if (versions.length === 0) throw noHistory(key);
-    else terminal.print(columns([HEAD, ...versions.map(rowOf)]));
+    else if (rows.length === 0) throw noHistory(key);
+    else terminal.print(columns([HEAD, ...rows.map(rowOf)]));
     return 0;
   },
 });

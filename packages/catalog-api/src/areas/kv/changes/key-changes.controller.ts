@@ -2,7 +2,9 @@ import { Controller, Inject } from '@nestjs/common';
 import { canReadEntry } from '@tribune/acl';
 import { indexFrom, quoteGo } from '@tribune/http-api';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
+import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
+import { Fence } from '@tribune/replica';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
 import { FILTERED, needs } from '../../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../../http/answers/reads';
@@ -14,11 +16,13 @@ import { Serves } from '../../../http/route';
 import { OPTIONS } from '../../../http/tokens';
 import { parseSpan } from '../../journal/moment';
 import { kvKey } from '../kv-key';
+import { canaryNodes, canaryWarnings } from './canary-reach';
 import { KeyChanges, type Proposed } from './key-changes';
-import { CHANGE_KINDS, changeIn, changeJson, rulesFor } from './key-state';
+import { CHANGE_KINDS, changeIn, changeJson, keyState, rulesFor } from './key-state';
 
 const TOPICS = CHANGE_KINDS.map((of) => ({ kind: 'entries', of }) as const);
 const KINDS = [KEY_PROPOSAL, STAGED_KEY];
+const CATALOG = { kind: 'catalog' } as const;
 const HOUR_MS = 3_600_000;
 const FOR_MAX_MS = 30 * 24 * HOUR_MS;
 const FIRST_MAX = 16;
@@ -28,6 +32,7 @@ const FIRST_MAX = 16;
 export class KeyChangesController {
   constructor(
     private readonly reads: Reads,
+    private readonly fence: Fence,
     private readonly changes: KeyChanges,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
@@ -49,6 +54,30 @@ export class KeyChangesController {
           watch: [...KINDS.map((kind) => `entries/${kind}`), ...visible.map(({ name }) => `kv/${name}`)],
           isFiltered: () => visible.length < rows.length,
           content: { kind: 'json', value: value.map((one) => changeJson(tables, authorizer, one)) },
+        };
+      },
+    });
+  }
+
+  @Serves('GET /v1/key-change/nodes/{key}')
+  nodes(call: Call): Answering | Promise<Answering> {
+    const key = this.keyOf(call);
+    return this.reads.serve(call, {
+      topics: [...TOPICS, CATALOG, { kind: 'kvPrefix', prefix: key }],
+      access: { ...needs('key', 'read', key), isFiltered: true },
+      family: 'session',
+      evaluate: (tables, { authorizer }) => {
+        const { proposal, staged } = keyState(tables, key);
+        const found = [staged, proposal].find((one) => one?.state === 'staged' || one?.state === 'waiting');
+        const indexes = [
+          latestEntryIndex(tables, KINDS),
+          tables.indexes.get('nodes'),
+          tables.kv.get(key)?.modifyIndex ?? 0,
+        ];
+        return {
+          index: Math.max(...indexes),
+          watch: [...KINDS.map((kind) => `entries/${kind}`), 'nodes', `kv/${key}`],
+          content: { kind: 'json', value: canaryNodes(found?.change.First ?? [], tables, authorizer) },
         };
       },
     });
@@ -81,12 +110,22 @@ export class KeyChangesController {
     const options = optionsOf(call);
     const body = await call.body(kvMaxValueSize);
     const value = call.query.has('delete') ? undefined : body;
-    return json({ State: await this.changes.propose(key, { ...options, value }, call.caller) });
+    // This read comes first, so that its failure cannot hide that the proposal was stored.
+    const reach = options.first.length > 0 ? await this.reachOf(key, options, call) : undefined;
+    const State = await this.changes.propose(key, { ...options, value }, call.caller);
+    return json(
+      withWarnings({ State, Nodes: reach?.nodes }, [
+        ...(reach?.warnings ?? []),
+        ...(State === 'waiting' ? this.copyWarnings(key) : []),
+      ]),
+    );
   }
 
   @Serves('PUT /v1/key-change/approve/{key}')
   async approve(call: Call): Promise<Reply> {
-    return json({ State: await this.changes.approve(this.keyOf(call), call.query.get('id'), call.caller) });
+    const key = this.keyOf(call);
+    const State = await this.changes.approve(key, call.query.get('id'), call.caller);
+    return json(withWarnings({ State }, this.copyWarnings(key)));
   }
 
   @Serves('PUT /v1/key-change/release/{key}')
@@ -99,11 +138,36 @@ export class KeyChangesController {
     return json(await this.changes.withdraw(this.keyOf(call), call.caller));
   }
 
+  private async reachOf(key: string, options: Omit<Proposed, 'value'>, { caller }: Call) {
+    await caller.require('key', 'write', key);
+    const { authorizer } = await caller.grant();
+    const { value } = await this.fence.read([CATALOG], false, (tables) => ({
+      nodes: canaryNodes(options.first, tables, authorizer).length,
+      warnings: canaryWarnings(options, tables, authorizer),
+    }));
+    return value;
+  }
+
+  /** An approval counts only in its own datacenter, so the source refuses to take the change from here. */
+  private copyWarnings(key: string): readonly string[] {
+    const rules = (this.options.keyRules ?? []).filter(
+      (rule) => rule.bothWays && !rule.dryRun && nameIn(key, rule.destination, rule) !== undefined,
+    );
+    return rules.map(
+      ({ source }) =>
+        `This key is replicated with ${source}, where an approval from this datacenter does not count. ` +
+        `If the key needs approval there, propose and approve the same change in ${source}`,
+    );
+  }
+
   private keyOf(call: Call): string {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return kvKey(call.requiredTail('Missing key name'), !this.options.disableKvKeyValidation);
   }
 }
+
+const withWarnings = (answer: object, Warnings: readonly string[]): object =>
+  Warnings.length === 0 ? answer : { ...answer, Warnings };
 
 function optionsOf({ query }: Call): Omit<Proposed, 'value'> {
   const first = query.all('first');

@@ -4,11 +4,12 @@ import { KEY_PROPOSAL, STAGED_KEY, WITHDRAWN_PROPOSAL, type KeyChange } from '@t
 import { quoteGo } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
-import { MESSAGE_BYTES_MAX, type Topic } from '@tribune/protocol';
-import { Fence, StateError, Writes } from '@tribune/replica';
+import type { Topic } from '@tribune/protocol';
+import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../../http/caller';
 import { CLOCK } from '../../../http/tokens';
+import { closingMessage, type Outcome } from '../../journal/key-step';
 import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';
 
 /** What a client proposes. */
@@ -83,8 +84,8 @@ export class KeyChanges {
     const isFirst = change.First !== undefined;
     if (isFirst) await this.stage(key, { ...change, ApprovedBy }, await this.look(key, change.Service), caller);
     else await this.write(key, change, caller);
-    await this.remove(found.row, caller);
-    if (withdrawal) await this.remove(withdrawal, caller);
+    await this.close(found.row, 'approved', caller);
+    if (withdrawal) await this.close(withdrawal, 'approved', caller);
     return isFirst ? 'staged' : 'done';
   }
 
@@ -93,7 +94,7 @@ export class KeyChanges {
     const found = current(key, id, (await this.look(key)).staged, 'No clients have another value');
     if (found.change.Ended !== undefined) throw conflict(`The value has gone back: ${found.change.Ended}`);
     await this.write(key, found.change, caller);
-    await this.remove(found.row, caller);
+    await this.close(found.row, 'released', caller);
     return 'done';
   }
 
@@ -103,7 +104,7 @@ export class KeyChanges {
     const { proposal, staged } = await this.look(key);
     const found = [proposal, staged].filter((one) => one !== undefined);
     if (proposal?.state === 'waiting') await this.noteWithdrawal(key, proposal.change, caller);
-    for (const { row } of found) await this.remove(row, caller);
+    for (const { row } of found) await this.close(row, 'withdrawn', caller);
     return found.length > 0;
   }
 
@@ -151,23 +152,27 @@ export class KeyChanges {
     }
   }
 
-  private async remove({ kind, name, modifyIndex: cas }: EntryRow, caller: Caller): Promise<void> {
-    await this.writes.ask({ type: 'entry-delete', kind, name, cas }, caller);
+  private async close({ kind, name, modifyIndex: cas }: EntryRow, outcome: Outcome, caller: Caller): Promise<void> {
+    const by = withMessage(caller, closingMessage(outcome, caller.origin.message));
+    await this.writes.ask({ type: 'entry-delete', kind, name, cas }, by);
   }
 
   /** For everybody. */
   private async write(key: string, change: KeyChange, caller: Caller): Promise<void> {
-    const { Value, Flags, Base: index, Author, Reason } = change;
+    const { Value, Flags, Base: index, Reason } = change;
     const operation: KvOperation =
       Value === undefined
         ? { verb: 'delete-cas', key, index }
         : { verb: 'cas', key, value: Buffer.from(Value, 'base64'), flags: BigInt(Flags), index };
-    const { token, origin } = caller;
-    const message = messageOf(origin.message || Reason, Author);
-    const by = { token, origin: { ...origin, message } };
+    const by = withMessage(caller, caller.origin.message || Reason);
     if (!(await this.writes.ask({ type: 'kv', operation }, by))) throw outdated(key);
   }
 }
+
+const withMessage = ({ token, origin }: Caller, message: string): Requester => ({
+  token,
+  origin: { ...origin, message },
+});
 
 const outdated = (key: string): HttpError =>
   conflict(`${quoteGo(key)} has changed since the change was proposed: propose it again`);
@@ -180,15 +185,4 @@ function current(key: string, id: string, found: StoredChange | undefined, missi
       `The change of ${quoteGo(key)} is no longer the one with the ID ${quoteGo(id)}: review the current one`,
     );
   return found;
-}
-
-/** For the history, which has the second person as the author. A token is found by the beginning of its accessor. */
-function messageOf(reason: string, author: string): string {
-  const addition = author === '' ? '' : `${reason && ' '}(proposed by ${author.slice(0, 8)})`;
-  const left = MESSAGE_BYTES_MAX - Buffer.byteLength(addition);
-  const shortened = Buffer.from(reason)
-    .subarray(0, left)
-    .toString()
-    .replace(/\ufffd+$/, '');
-  return `${shortened}${addition}`.trim();
 }

@@ -68,7 +68,9 @@ export const tokenList = command({
   api: 'server',
   flags: {
     'last-use': toggle('Also show when and from where each token was last used in the datacenter.'),
-    'unused-for': text('Only tokens that were not used in the datacenter for this time, such as 90d or 12h.'),
+    'unused-for': text(
+      'Only tokens that were not used in the datacenter for this time, such as 90d or 12h. The minimum is 1h.',
+    ),
     ...outputFlags,
     ...tenancyFlags,
   },
