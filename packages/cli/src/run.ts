@@ -77,13 +77,18 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
     const showsHelp = error instanceof FlagError || (error instanceof CommandError && error.showsHelp);
     const message =
       error instanceof CommandError || error instanceof FlagError ? error.message : `Error: ${messageOf(error)}`;
-    terminal.printError(showsHelp ? `${message}\n\n${help.trimEnd()}` : message);
+    const told = terminal.showStatus ? reasonFirst(message) : message;
+    terminal.printError(showsHelp ? `${told}\n\n${help.trimEnd()}` : told);
     if (misplaced !== undefined && message.includes('Too many arguments'))
       terminal.printError(`The flag ${misplaced.split('=')[0]} must come before the arguments.`);
     if (error instanceof FlagError) return command.invalidFlagCode ?? 1;
     return error instanceof CommandError ? error.exitCode : 1;
   }
 }
+
+/** Scripts look for Consul's wording, so only a terminal gets the reason before the status code. */
+const reasonFirst = (message: string): string =>
+  message.replace(/Unexpected response code: (\d{3}) \((.+)\)$/s, '$2 (HTTP $1)');
 
 /** Loads the HTTP client on first use: commands without requests start faster. */
 function connect(flags: Readonly<Record<string, unknown>>, terminal: Terminal, isAnonymous?: boolean) {

@@ -7,7 +7,10 @@ const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_ma
 
 let agent;
 beforeAll(async () => {
-  agent = await TestAgent.start(ACCESS, SECRET);
+  agent = await TestAgent.start(
+    `${ACCESS}\nkv_replication { source = "dc2" prefix = "both/" both_ways = true }`,
+    SECRET,
+  );
   await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
 });
 afterAll(() => agent.stop());
@@ -81,7 +84,10 @@ describe('kv import', () => {
 describe('proposals and canary values', () => {
   const stepsOf = async (key, token = SECRET) => {
     const { stdout } = await agent.run('events', `-token=${token}`, `-subject=key/${key}`, '-format=json');
-    const events = stdout.split('\n').filter(Boolean).map((line) => JSON.parse(line));
+    const events = stdout
+      .split('\n')
+      .filter(Boolean)
+      .map((line) => JSON.parse(line));
     return events.map(({ Action, Author, Message }) => [Action, Author.Description, Message]);
   };
 
@@ -139,6 +145,13 @@ describe('proposals and canary values', () => {
     expect(stdout).not.toContain('have the value');
     expect(stderr).toMatch(/"rnig=canary" matches no node.*\n.*matches no token.*\n.*"nosuch" has no instance/);
   });
+});
+
+test('a proposal for a key that is replicated both ways warns that its approval counts only here', async () => {
+  await writeRule('both', { Keys: 'both/', NeedsApproval: true });
+  const warning = /WARNING: This key is replicated with dc2/;
+  expect((await agent.run('kv', 'propose', 'both/a', '8')).stderr).toMatch(warning);
+  expect((await agent.run('kv', 'approve', `-token=${SECOND}`, 'both/a')).stderr).toMatch(warning);
 });
 
 test('tokens cannot be listed as unused for less than the hour to which uses are known', async () => {

@@ -2,6 +2,7 @@ import { AI_ROLES, JOURNAL_KINDS } from '@tribune/http-api';
 import { z } from 'zod';
 import { HttpFailure } from '../http/failure';
 import { listed } from './reply';
+import { withSameFailuresJoined } from './same-failures';
 import { name, tool } from './tool';
 
 const EVENTS_MAX = 100;
@@ -34,7 +35,10 @@ const services = tool({
       ...{ Name, Kind, Tags: Tags?.length ? Tags : undefined },
       ...{ Instances: Instances ?? InstanceCount, Reason },
     }));
-    return listed('Services', rows, 'Ask with `contains` or `failing`.');
+    const hint = failing ? 'Ask with `contains`.' : 'Ask with `contains` or `failing`.';
+    const joined = contains === '' ? withSameFailuresJoined(rows) : rows;
+    if (joined.length === rows.length) return listed('Services', rows, hint);
+    return listed('Rows', joined, hint, [`Services: ${rows.length}. Those with the same failure share a row.`]);
   },
 });
 

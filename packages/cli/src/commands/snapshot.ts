@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { access, rename, rm } from 'node:fs/promises';
+import { access, rename, rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, parse } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -13,6 +13,7 @@ import { messageFlag } from '../flags/message-flag';
 import { unexpectedStatus } from '../http/failure';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
+import { counting, withProgress, type Advance } from '../terminal/progress';
 import type { Terminal } from '../terminal/terminal';
 
 export const snapshotSave = command({
@@ -41,8 +42,10 @@ export const snapshotSave = command({
     // The file gets its name when it is complete and verified.
     const unverified = `${path}.unverified.tmp${randomInt(1e9)}`;
     try {
-      await download(client(), unverified);
-      const { Index } = await readVerified('Error verifying snapshot', unverified);
+      const { Index } = await withProgress(terminal, { title: 'Saving', unit: 'bytes' }, async (advance) => {
+        await download(client(), unverified, false, advance);
+        return readVerified('Error verifying snapshot', unverified);
+      });
       await withContext('Error renaming snapshot', () => rename(unverified, path));
       terminal.print(`Saved and verified snapshot to index ${Index}`);
     } finally {
@@ -75,14 +78,19 @@ async function datacenterOf(client: HttpClient): Promise<string> {
   return Config.Datacenter;
 }
 
-export async function download(client: HttpClient, path: string, pending = false): Promise<void> {
+export async function download(
+  client: HttpClient,
+  path: string,
+  pending = false,
+  advance: Advance = () => undefined,
+): Promise<void> {
   const answer = await withContext('Error saving snapshot', async () => {
     const message = await client.stream(addressOf('GET /v1/snapshot', pending ? { pending } : {}));
     if (message.statusCode === 200) return message;
     throw unexpectedStatus(message.statusCode ?? 0, await textOf(message));
   });
   try {
-    await pipeline(answer, createWriteStream(path, { flags: 'wx', mode: 0o600 }));
+    await pipeline(answer, counting(advance), createWriteStream(path, { flags: 'wx', mode: 0o600 }));
   } catch (error) {
     const { syscall = 'write' } = error as NodeJS.ErrnoException;
     throw new CommandError(`Error writing unverified snapshot file: ${fileErrorText(syscall, path, error)}`);
@@ -120,15 +128,23 @@ export const snapshotRestore = command({
   async run({ args, terminal, client }) {
     const name = await withSnapshotOf(args, terminal, async (path, chosen) => {
       await checkReadable(path);
-      await withContext('Error restoring snapshot', () =>
-        client().tell('PUT /v1/snapshot', {}, { body: createReadStream(path) }),
-      );
+      await withContext('Error restoring snapshot', () => upload(client(), path, terminal));
       return chosen;
     });
     terminal.print(name === undefined ? 'Restored snapshot' : `Restored snapshot ${name}`);
     return 0;
   },
 });
+
+async function upload(client: HttpClient, path: string, terminal: Terminal): Promise<void> {
+  const { size: total } = await stat(path);
+  await withProgress(terminal, { title: 'Restoring', unit: 'bytes', total }, (advance) => {
+    const body = counting(advance);
+    // An error of the file destroys the body, and so fails the request.
+    pipeline(createReadStream(path), body).catch(() => undefined);
+    return client.tell('PUT /v1/snapshot', {}, { body });
+  });
+}
 
 /** Gives `use` the snapshot that the command's argument means, as a local file. */
 export function withSnapshotOf<T>(

@@ -7,20 +7,33 @@ const HELP = '-help';
 const ROOT_FLAGS = ['-autocomplete-install', '-autocomplete-uninstall', HELP, '-version'];
 
 /** Shells run the command with the line in `COMP_LINE`, and the cursor's position in bytes in `COMP_POINT`. */
-export function printCompletion(terminal: Terminal): number {
+export async function printCompletion(terminal: Terminal): Promise<number> {
   const line = Buffer.from(terminal.env['COMP_LINE']!);
   const point = Number.parseInt(terminal.env['COMP_POINT'] ?? '', 10);
-  const found = complete(line.subarray(0, Number.isNaN(point) ? undefined : point).toString());
+  const typed = line.subarray(0, Number.isNaN(point) ? undefined : point).toString();
+  const fixed = complete(typed);
+  const found = fixed.length > 0 ? fixed : await namesFor(typed, terminal);
   terminal.write(found.map((one) => `${one}\n`).join(''));
   return 0;
 }
+
+async function namesFor(line: string, { env }: Terminal): Promise<readonly string[]> {
+  const words = wordsOf(line);
+  const last = words.pop() ?? '';
+  const found = findCommand(words);
+  if (found.kind !== 'leaf' || found.leaf.kind !== 'command') return [];
+  const { completeName } = require('./names') as typeof import('./names');
+  return completeName(manualOf(found.leaf), { before: found.rest, last }, env);
+}
+
+const wordsOf = (line: string): string[] => line.trimStart().split(/\s+/).slice(1);
 
 /**
  * What can stand at the end of `line`, a command line up to the cursor. Where nothing is offered, for example after a flag
  * that needs a value, the shells offer file names.
  */
 export function complete(line: string): readonly string[] {
-  const words = line.trimStart().split(/\s+/).slice(1);
+  const words = wordsOf(line);
   const last = words.pop();
   if (last === undefined) return [];
   // Flags can be written with two dashes, too.

@@ -24,6 +24,8 @@ export interface Sent {
   readonly signal?: AbortSignal;
   /** Accepted status codes besides 200. */
   readonly accepts?: readonly number[];
+  /** It is called with the size of each part of the response. */
+  readonly onReceived?: ((bytes: number) => void) | undefined;
 }
 
 /** Where something is asked, as `addressOf` says it, and what is sent. */
@@ -101,7 +103,7 @@ export class HttpClient {
 
   async request(request: HttpRequest): Promise<HttpResponse> {
     const message = await this.stream(request);
-    const body = await this.withConnectionError(request, wholeBody(message));
+    const body = await this.withConnectionError(request, wholeBody(message, request.onReceived));
     const status = message.statusCode ?? 0;
     if (status !== 200 && !request.accepts?.includes(status)) throw unexpectedStatus(status, body.toString());
     return { status, headers: message.headers, body };
@@ -197,8 +199,11 @@ const poolOf = (maxSockets: number, isTls: boolean): Agent =>
 const send = (asked: Asked, body: RequestBody | undefined): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => void sendRequest(asked, body, resolve).on('error', reject));
 
-async function wholeBody(message: IncomingMessage): Promise<Buffer> {
+async function wholeBody(message: IncomingMessage, onReceived: Sent['onReceived']): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  for await (const chunk of message) chunks.push(chunk as Buffer);
+  for await (const chunk of message) {
+    chunks.push(chunk as Buffer);
+    onReceived?.((chunk as Buffer).length);
+  }
   return Buffer.concat(chunks);
 }

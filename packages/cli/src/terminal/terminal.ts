@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream';
+import { StatusLine } from './status-line';
 
 /** The process around a command: its streams, environment and signals. */
 export interface Terminal {
@@ -10,6 +11,10 @@ export interface Terminal {
   write(chunk: string | Uint8Array): void;
   /** Writes one line to standard error. */
   printError(line: string): void;
+  /** Replaces the status line; '' removes it. It is undefined unless standard error is a terminal. */
+  readonly showStatus?: ((text: string) => void) | undefined;
+  /** Standard output is a terminal, and `NO_COLOR` is not set. */
+  readonly hasColour?: boolean;
   /** Aborted by SIGINT or SIGTERM. The first call disables their default action. */
   interrupted(): AbortSignal;
   /**
@@ -29,15 +34,21 @@ export function processTerminal(): Terminal {
     if (endsWithReader) process.exit(code === 'EPIPE' ? 0 : 1);
   });
   process.stderr.on('error', () => undefined);
+  const isCapable = process.env['TERM'] !== 'dumb';
+  const status = isCapable && process.stderr.isTTY ? new StatusLine(process.stderr) : undefined;
+  const writeTo = (stream: NodeJS.WriteStream, chunk: string | Uint8Array): void =>
+    status && stream.isTTY ? status.above(() => stream.write(chunk)) : void stream.write(chunk);
   return {
     // Opened by the commands that read it.
     get stdin() {
       return process.stdin;
     },
     env: process.env,
-    print: (line) => void process.stdout.write(`${line}\n`),
-    write: (chunk) => void process.stdout.write(chunk),
-    printError: (line) => void process.stderr.write(`${line}\n`),
+    print: (line) => writeTo(process.stdout, `${line}\n`),
+    write: (chunk) => writeTo(process.stdout, chunk),
+    printError: (line) => writeTo(process.stderr, `${line}\n`),
+    showStatus: status && ((text) => status.show(text)),
+    hasColour: isCapable && process.stdout.isTTY && !process.env['NO_COLOR'],
     outliveReaders: () => void (endsWithReader = false),
     interrupted: () => (interrupt ??= followSignals()).signal,
     openPage: (url) => (require('./open-page') as typeof import('./open-page')).openPage(url),

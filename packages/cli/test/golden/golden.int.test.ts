@@ -24,6 +24,9 @@ const groups = readdirSync(folder).map((file): [string, readonly Recording[]] =>
 const withOwnName = (text: string): string => text.replace(/(?<=[`\t])consul /g, 'tribune ');
 /** Help texts are our own. */
 const withoutHelp = (text: string): string => text.replace(/\n+Usage: .*/s, '\n');
+/** Consul appends this advice to every refused entry. It is true for none of the recorded ones. */
+const withoutFalseAdvice = (text: string): string =>
+  text.replace(/(^Error writing config entry [^]*) — The target config entry .*/, '$1');
 
 describe.each(groups)('%s: as Consul does', (_, recordings) => {
   test.each(recordings.map((one) => [one.argv.join(' '), one] as const))('%s', async (_, recording) => {
@@ -37,7 +40,7 @@ describe.each(groups)('%s: as Consul does', (_, recordings) => {
     expect({ code, stdout: terminal.stdout, stderr: withoutHelp(terminal.stderr) }).toEqual({
       code: recording.code,
       stdout: withOwnName(recording.stdout),
-      stderr: withoutHelp(withOwnName(recording.stderr)),
+      stderr: withoutHelp(withOwnName(withoutFalseAdvice(recording.stderr))),
     });
     // Some mistakes in the arguments are found earlier than by Consul, before any request.
     if (code === 0 || agent.seen.length > 0) expect(agent.seen).toEqual(agent.expected);

@@ -1,6 +1,7 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
 import type { HttpClient } from '../../http/http-client';
 import { printJson, type JsonObject } from '../../json/exact-json';
+import { colouredDiff } from '../../output/diff-colours';
 import { command } from '../command';
 import { describeDifference, sideOf, type Side } from '../kv/value-difference';
 import { entryForUsers } from './entry-json';
@@ -31,7 +32,7 @@ export const configDiff = command({
     const [before, after] = await Promise.all([entryAt(client(), flags, from), entryAt(client(), flags, to)]);
     const name = `${flags.kind}/${flags.name}`;
     if (!before && !after) throw new CommandError(`Error! No config entry exists at: ${name}`);
-    terminal.write(describeDifference(name, textSide(before, from), textSide(after, to)));
+    terminal.write(colouredDiff(describeDifference(name, textSide(before, from), textSide(after, to)), terminal));
     return 0;
   },
 });

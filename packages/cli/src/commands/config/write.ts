@@ -42,7 +42,9 @@ export const configWrite = command({
     const isWritten = await client()
       .ask('PUT /v1/config', query, { body: printJson(entry) })
       .catch((error: Error) => {
-        throw new CommandError(`Error writing config entry ${kind}/${name}: ${error.message}${adviceFor(kind, name)}`);
+        throw new CommandError(
+          `Error writing config entry ${kind}/${name}: ${error.message}${adviceFor(name, error.message)}`,
+        );
       });
     if (!isWritten) throw new CommandError(`Config entry not updated: ${kind}/${name}`);
     terminal.print(`Config entry written: ${kind}/${name}`);
@@ -53,9 +55,13 @@ export const configWrite = command({
   },
 });
 
-/** Consul gives this advice after every refusal, so it stays for Consul's kinds. */
-const adviceFor = (kind: string, name: string): string =>
-  kind === KEY_RULES
+/** Whether a refusal is about the discovery chain of another service, which then refers to this one. */
+const isReferenced = (name: string, refusal: string): boolean =>
+  (/discovery chain "([^"]+)"/.exec(refusal)?.[1] ?? name) !== name;
+
+/** Consul gives this advice after every refusal. Here it follows only those for which it is true. */
+const adviceFor = (name: string, refusal: string): string =>
+  !isReferenced(name, refusal)
     ? ''
     : ` — The target config entry is referenced by gateway/router and cannot ` +
       `be modified or deleted until it is unreferenced. Check upstream configs (routers/gateways) referencing service ` +

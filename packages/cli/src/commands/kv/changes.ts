@@ -5,6 +5,7 @@ import { formatFlag, isJson } from '../../flags/format-flag';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
+import { colouredDiff } from '../../output/diff-colours';
 import { oneLine } from '../../output/printable';
 import { readArgument } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
@@ -151,7 +152,12 @@ export const kvChanges = command({
     if (wantsJson) terminal.print(printJson(changes, '    '));
     else if (changes.length === 0) terminal.print('No change waits.');
     else
-      terminal.print([columns([HEAD, ...changes.map(rowOf)]), ...(diff ? changes.map(differenceOf) : [])].join('\n'));
+      terminal.print(
+        [
+          columns([HEAD, ...changes.map(rowOf)]),
+          ...(diff ? changes.map((one) => `\n${colouredDiff(differenceOf(one), terminal)}`) : []),
+        ].join('\n'),
+      );
     return 0;
   },
 });
@@ -172,4 +178,4 @@ const bytesOf = (value: string | null): Buffer | undefined =>
   value === null ? undefined : Buffer.from(value, 'base64');
 
 const differenceOf = ({ Key, Before, Value }: Change): string =>
-  `\n${describeDifference(Key, sideOf(bytesOf(Before), 'now'), sideOf(bytesOf(Value), 'proposed'))}`;
+  describeDifference(Key, sideOf(bytesOf(Before), 'now'), sideOf(bytesOf(Value), 'proposed'));

@@ -1,4 +1,5 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
+import { colouredDiff } from '../../output/diff-colours';
 import { command } from '../command';
 import { valueOf, withoutSlash, type KvPair } from './key';
 import { noHistory, pairAt, versionsOf } from './past';
@@ -29,7 +30,7 @@ export const kvDiff = command({
     const [from, to] = args.length > 1 ? [args[1], args[2]] : await lastChange(key, client());
     const [before, after] = await Promise.all([pairAt(client(), key, from), pairAt(client(), key, to)]);
     if (!before && !after) throw new CommandError(`Error! No key exists at: ${key}`);
-    terminal.write(describeDifference(key, pairSide(before, from), pairSide(after, to)));
+    terminal.write(colouredDiff(describeDifference(key, pairSide(before, from), pairSide(after, to)), terminal));
     return 0;
   },
 });

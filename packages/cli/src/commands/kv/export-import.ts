@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { exactText } from '@tribune/platform/file-text';
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
@@ -6,6 +7,7 @@ import { messageFlag } from '../../flags/message-flag';
 import type { HttpClient } from '../../http/http-client';
 import { type Json, type JsonObject, JsonSyntaxError, parseJson, printJson } from '../../json/exact-json';
 import { oneLine } from '../../output/printable';
+import { withProgress } from '../../terminal/progress';
 import { readArgument } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
@@ -25,8 +27,10 @@ export const kvExport = command({
   async run({ args, terminal, client }) {
     expectArguments(args, 1);
     const prefix = withoutSlash(args[0] ?? '');
-    const pairs = (await queryKv(client(), { key: prefix, recurse: true })) ?? [];
-    const entries = pairs.map(({ Key, Flags, Value }) => ({ key: Key, flags: Flags, value: Value ?? '' }));
+    const pairs = await withProgress(terminal, { title: 'Exporting', unit: 'bytes' }, (advance) =>
+      queryKv(client(), { key: prefix, recurse: true }, terminal, advance),
+    );
+    const entries = (pairs ?? []).map(({ Key, Flags, Value }) => ({ key: Key, flags: Flags, value: Value ?? '' }));
     terminal.print(printJson(entries, '\t'));
     return 0;
   },
@@ -57,6 +61,8 @@ export const kvImport = command({
     if (args.length > 1) throw new CommandError(`Error! Too many arguments (expected 1, got ${args.length})`);
     const [given = ''] = args;
     if (given === '') throw new CommandError('Error! Missing DATA argument');
+    if (!/^(@|-$|\s*\[)/.test(given) && existsSync(given))
+      throw refusal(`${oneLine(given)} is not JSON. To read the file with that name, write @${oneLine(given)}`);
     const source = await readArgument(given, terminal.stdin);
     const name = given.startsWith('@') ? given.slice(1) : given === '-' ? 'standard input' : '';
     const entries = readEntries(source, name).map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) }));
@@ -69,10 +75,13 @@ export const kvImport = command({
 async function importAll(client: HttpClient, entries: readonly KeyEntry[], terminal: Terminal): Promise<void> {
   let imported = 0;
   try {
-    for await (const key of writeKeys(client, entries)) {
-      terminal.print(oneLine(`Imported: ${key}`));
-      imported += 1;
-    }
+    await withProgress(terminal, { title: 'Importing', unit: 'keys', total: entries.length }, async (advance) => {
+      for await (const key of writeKeys(client, entries)) {
+        terminal.print(oneLine(`Imported: ${key}`));
+        imported += 1;
+        advance(1);
+      }
+    });
   } catch (error) {
     if (imported === 0) throw error;
     const left = `${imported} of ${entries.length} keys are imported; the others, from this key on, are not confirmed.`;

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import type { HttpClient } from '../../http/http-client';
@@ -45,6 +45,10 @@ export async function saveSnapshot({ settings, client, store, log }: SnapshotSch
   for (const one of old ?? []) await store.remove(one).catch(warn(`${one} is still there`));
   return name;
 }
+
+/** Returns the place as `snapshot list` and `snapshot restore` take it. The web UI reads it from the check's output. */
+const placeOf = ({ s3, localPath }: ScheduleSettings): string =>
+  s3 ? `s3://${s3.bucket}/${s3.prefix}` : resolve(localPath);
 
 /** Those of another cluster stay: after a total loss, they are all that is left of it. */
 async function expired(store: SnapshotStore, saved: string, retain: number): Promise<readonly string[]> {
@@ -111,7 +115,8 @@ export class SnapshotSchedule {
         const name = await saveSnapshot(this.parts);
         failures = 0;
         log(`[INFO] Saved snapshot ${name}`);
-        await this.service.saved(`saved ${name}`);
+        const next = new Date(Date.now() + settings.intervalMs).toISOString();
+        await this.service.saved(`saved ${name} in ${placeOf(settings)}, next at ${next}`);
       } catch (error) {
         failures += 1;
         log(`[ERR] Snapshot failed: ${messageOf(error)}`);
