@@ -17,6 +17,8 @@ beforeAll(async () => {
   shop = await Shop.open();
   await shop.call('PUT /v1/config', { Kind: 'control-plane-request-limit', Name: 'clients', ReadRate: 500 });
   await shop.call('PUT /v1/config', { Kind: 'key-rules', Name: 'shop', Keys: 'shop/', Schema: { minLength: 1 } });
+  await shop.call('PUT /v1/config', { Kind: 'key-rules', Name: 'tax', Keys: 'tax/', NeedsApproval: true });
+  await shop.call('PUT /v1/key-change/propose/tax/rate', '19');
   page = await shop.tab('overview');
 });
 afterAll(() => shop.close());

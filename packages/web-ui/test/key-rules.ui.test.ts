@@ -51,9 +51,9 @@ test('a key is created and deleted only when a second person approves', async ()
   await author.getByText('A second person has to approve changes.').waitFor();
   await write(author, { rate: 19 });
   await button(author, 'Propose').click();
-  await author.getByText(/wants another value/).waitFor();
+  await author.getByText(/wants to create the key/).waitFor();
   const second = await shop.tab('kv/shop/prices/', 'management');
-  await second.getByText(/release-pipeline wants another value/).waitFor();
+  await second.getByText(/release-pipeline wants to create the key/).waitFor();
   await button(second, 'Compare').click();
   await second.getByText('rate').first().waitFor();
   await button(second, 'Approve').click();
@@ -74,10 +74,40 @@ test('a value that only some clients have is shown, and given to all', async () 
   const page = await shop.tab('kv/shop/batch/edit', 'management');
   await page.getByText(/Only clients with ring=canary have a new value from release-pipeline/).waitFor();
   expect(await valueOf('shop/batch')).toEqual({ size: 1 });
+  await page.getByText('canary started for ring=canary').waitFor();
+  await page.getByRole('status').getByRole('button', { name: 'Compare' }).click();
+  await page.getByText('No node matches.').waitFor();
   await button(page, 'Give it to all').click();
   await confirm(page, 'Give it to all');
   await told(page, 'All clients have it');
   expect(await valueOf('shop/batch')).toEqual({ size: 2 });
+});
+
+test('proposals are counted in the sidebar, and approved together in the inbox', async () => {
+  await shop.call('PUT /v1/config', { Kind: 'key-rules', Name: 'fees', Keys: 'shop/fees/', NeedsApproval: true });
+  const propose = (name, value) =>
+    shop.call(`PUT /v1/key-change/propose/shop/fees/${name}`, { value }, 'release-pipeline');
+  for (const name of ['a', 'b', 'c', 'd']) await propose(name, `fee of ${name}`);
+  const page = await shop.tab('kv/shop/fees/a/edit', 'management');
+  await page.getByText('This key is proposed').waitFor();
+  const waiting = (await shop.call('GET /v1/key-changes')).filter(({ State }) => State === 'waiting').length;
+  await page
+    .getByRole('link', { name: new RegExp(`^Approvals ?${waiting} waiting`) })
+    .first()
+    .waitFor();
+  await page.goto(`${shop.url}/ui/eu-central/kv/shop/fees/`);
+  await page.getByRole('link', { name: 'Review them' }).click();
+  await page.getByText('fee of d').waitFor();
+  await button(page, 'Select all 4').click();
+  // A proposal that replaces a selected one is not selected.
+  await shop.call('PUT /v1/key-change/withdraw/shop/fees/d');
+  await propose('d', 'another fee');
+  await page.getByText('another fee').waitFor();
+  await button(page, 'Approve selected').click();
+  await page.getByRole('dialog').getByText('fee of c').waitFor();
+  await confirm(page, 'Approve');
+  await told(page, 'Approved');
+  expect(await shop.call('GET /v1/kv/shop/fees/?keys')).toEqual(['shop/fees/a', 'shop/fees/b', 'shop/fees/c']);
 });
 
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

@@ -53,6 +53,12 @@ test('a limit begins as a dry run, is counted at all servers, and then refuses',
   await row(page, 'clients').getByText('Session: 0.001 reads').waitFor();
   expect([...(await readAt(1)), ...(await readAt(2))]).toEqual([200, 200, 200, 200, 200, 200]);
   await row(page, 'clients').getByText('4 in the dry run').waitFor();
+  await page
+    .getByRole('table', { name: 'Clients above a limit' })
+    .getByText(/^agent /)
+    .first()
+    .waitFor();
+  await page.getByRole('img', { name: /^All clients together/ }).waitFor();
   await row(page, 'clients').getByRole('link').click();
   await saveLimit(page, 'enforcing');
   await row(page, 'clients').getByText('enforced').waitFor();

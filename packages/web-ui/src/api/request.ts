@@ -76,7 +76,7 @@ export async function send(address: Address, sent?: Sent): Promise<Reply<unknown
 export async function respond(address: Address, { body, secret }: Sent = {}): Promise<Response> {
   const { method, path } = address;
   const used = secret ?? token.peek()?.secret ?? '';
-  const isRaw = typeof body === 'string' || body instanceof Uint8Array;
+  const isRaw = typeof body === 'string' || body instanceof Uint8Array || body instanceof Blob;
   const request = `${method} ${path}`;
   const response = await fetch(urlOf(address), {
     method,

@@ -40,3 +40,6 @@ export const isOut = ({ Instances, Protected }: ServiceRow): boolean =>
 
 /** Nothing is registered besides the servers, which register themselves. */
 export const isFirstRun = (services: readonly ServiceRow[]): boolean => services.every(({ Name }) => Name === 'consul');
+
+/** A proxy is part of its service, as in Consul's UI. Every list and count of services leaves it out. */
+export const isListed = ({ Kind }: ServiceRow): boolean => Kind !== 'connect-proxy';

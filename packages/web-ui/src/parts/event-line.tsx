@@ -33,11 +33,12 @@ const MESH_ENTRY = /^(proxy-defaults|mesh|exported-services|jwt-provider)$/;
 const LIMIT_ENTRY = /^(control-plane-request-limit|rate-limit)$/;
 
 /** What an event is about, with the page that shows the difference. */
-export function subjectOf({ Kind, Subject, Name, Revision, Time }: EventRow): Subject {
+export function subjectOf({ Kind, Subject, Name, Revision, Time, Step }: EventRow): Subject {
   const slash = Subject.indexOf('/');
   const [kind, name] = [Subject.slice(0, slash), Subject.slice(slash + 1)];
   const difference = `view=compare&change=${Revision}`;
   if (kind === 'key' && name.endsWith('/')) return { name, icon: 'kv', to: href('kv', ...name.split('/')) };
+  if (kind === 'key' && Step) return { name, icon: 'approvals', to: href('kv', ...name.split('/'), 'edit') };
   if (kind === 'key') return { name, icon: 'kv', to: `${href('kv', ...name.split('/'), 'edit')}?${difference}` };
   if (kind === 'service' && Kind === 'check')
     return { name, icon: 'services', to: `${href('services', name, 'timeline')}?${momentQuery(Time)}` };

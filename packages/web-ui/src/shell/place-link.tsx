@@ -1,9 +1,10 @@
+import { useWaitingCount } from '../live/approvals';
 import { Icon } from '../parts/icon';
 import type { Place } from './places';
 import { address, href } from './router';
 import { trouble } from './trouble';
 
-/** A place in the sidebar or the tab bar. A number appears only where something is critical. */
+/** A place in the sidebar or the tab bar. A number appears only where something is critical or waits for a person. */
 export function PlaceLink({ place }: { readonly place: Place }) {
   const critical = trouble.value[place.name] ?? 0;
   return (
@@ -20,6 +21,18 @@ export function PlaceLink({ place }: { readonly place: Place }) {
           <span class="sr"> critical</span>
         </b>
       )}
+      {place.name === 'approvals' && <Waiting />}
     </a>
+  );
+}
+
+function Waiting() {
+  const waiting = useWaitingCount();
+  if (waiting === 0) return null;
+  return (
+    <b data-waiting>
+      {waiting}
+      <span class="sr"> waiting</span>
+    </b>
   );
 }

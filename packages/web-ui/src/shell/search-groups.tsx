@@ -26,6 +26,9 @@ export const askedWord = (text: string): string => {
   return words.length < 2 ? text : words.reduce((a, b) => (b.length > a.length ? b : a));
 };
 
+/** This many characters of an output are shown before the match. */
+const SHOWN_BEFORE = 20;
+
 /** Fingers have no keys. */
 const hasKeys = (): boolean => !matchMedia('(pointer: coarse), (max-width: 820px)').matches;
 
@@ -50,6 +53,7 @@ export function foundGroups(
     { title: 'Keys', hits: keyHits(fitting, 'Key') },
     { title: 'Inside values', hits: keyHits(fitting, 'Value') },
     { title: 'Tags, addresses and metadata', hits: fitting.flatMap(detailHit) },
+    { title: 'Check outputs', hits: fitting.flatMap(outputHit) },
     ...objects,
     { title: 'Go to', hits: [...pages, ...placeHits(text)] },
     { title: 'Do', hits: bestNames(actions(), text, ({ title }) => title) },
@@ -105,8 +109,16 @@ const instanceHit = (found: Found): readonly SearchHit[] => (isExact(found) ? [h
 
 /** Names of services and nodes are above. */
 function detailHit(found: Found): readonly SearchHit[] {
-  const match = found.Matches.find(({ Field }) => !['Service', 'Node', 'Key', 'Value'].includes(Field));
+  const match = found.Matches.find(({ Field }) => !['Service', 'Node', 'Key', 'Value', 'Output'].includes(Field));
   return !match || found.Kind === 'key' || isExact(found) ? [] : [hitOf(found, match.Line)];
+}
+
+function outputHit(found: Found): readonly SearchHit[] {
+  const match = found.Matches.find(({ Field }) => Field === 'Output');
+  if (!match) return [];
+  // A row has little room, and the match must be in it.
+  const from = Math.max(0, match.Start - SHOWN_BEFORE);
+  return [hitOf(found, `${from > 0 ? '…' : ''}${[...match.Line].slice(from).join('')}`)];
 }
 
 function hitOf({ Kind, Service = '', ServiceID = '', Node = '', Matches }: Found, title: string): SearchHit {

@@ -19,6 +19,7 @@ export const SearchDialog = () => (isSearchOpen.value ? <Open /> : null);
 const SHOWN = 5;
 /** Of the server. */
 const RESULTS = 100;
+const NOT_OUTPUTS = 'keys,values,services,nodes,metadata';
 
 function shortened({ title, hits }: Group, showAll: () => void): Group {
   if (hits.length <= SHOWN + 1) return { title, hits };
@@ -42,11 +43,16 @@ function Open() {
   }, [text]);
   /** Titles of the groups that are shown as a whole. */
   const [whole, setWhole] = useState<readonly string[]>([]);
-  const query = { q: askedWord(asked), limit: RESULTS };
+  // Outputs have a request of their own: in a mass failure they would fill the page of results.
+  const query = { q: askedWord(asked), in: NOT_OUTPUTS, limit: RESULTS };
   const answer = useAnswer('GET /v1/search', asked === '' ? undefined : query, { everyMs: 60_000 });
+  const inOutputs = { q: asked, in: 'outputs', limit: RESULTS };
+  const outputs = useAnswer('GET /v1/search', asked === '' ? undefined : inOutputs, { everyMs: 60_000 }).value;
+  const results = [...(answer.value.data?.Results ?? []), ...(outputs.data?.Results ?? [])];
+  const isAnswered = answer.value.data && (outputs.data ?? outputs.problem);
   const objects = useObjectGroups(asked);
   const isCurrent = asked === text.trim();
-  const found = foundGroups(text.trim(), isCurrent ? answer.value.data?.Results : undefined, isCurrent ? objects : []);
+  const found = foundGroups(text.trim(), isCurrent ? results : undefined, isCurrent ? objects : []);
   const groups = found.map((group) =>
     whole.includes(group.title) ? group : shortened(group, () => setWhole([...whole, group.title])),
   );
@@ -85,7 +91,7 @@ function Open() {
           aria-controls="found"
           aria-activedescendant={hits[at] && `hit-${at}`}
           aria-label="Search"
-          placeholder="Names, addresses, keys, values, tokens"
+          placeholder="Names, addresses, keys, values, errors, tokens"
           autocomplete="off"
           spellcheck={false}
           value={text}
@@ -111,7 +117,7 @@ function Open() {
           </div>
         ))}
         {hits.length === 0 && (
-          <p>{isCurrent && answer.value.data ? 'Nothing has this in its name or value.' : 'Searching …'}</p>
+          <p>{isCurrent && isAnswered ? 'Nothing has this in its name, value or check output.' : 'Searching …'}</p>
         )}
       </div>
       <footer>

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import { nodeState, serviceState } from '../live/row-state';
+import { isListed, nodeState, serviceState } from '../live/row-state';
 import { nodes, services } from '../live/tables';
 
 /** Names of the services that are critical. */
@@ -8,7 +8,7 @@ export const criticalServices = computed((): ReadonlySet<string> => {
   return new Set(
     services
       .all()
-      .filter((row) => serviceState(row) === 'critical')
+      .filter((row) => isListed(row) && serviceState(row) === 'critical')
       .map(({ Name }) => Name),
   );
 });

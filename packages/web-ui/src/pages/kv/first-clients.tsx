@@ -36,12 +36,13 @@ export function askFirst(name: string, editing: Editing, message: string): void 
     verb: 'Begin',
     async act() {
       const request = { value: bytesOf(value ?? ''), flags: base.flags, index: base.index, message: message.trim() };
-      const { State } = await propose(name, request, {
+      const { State, Warnings = [] } = await propose(name, request, {
         first: choices(),
         for: span.value.trim(),
         service: service.value.trim(),
       });
       editing.restart(draftOf(base));
+      if (Warnings.length > 0) return `Stored. ${Warnings.join('. ')}`;
       return State === 'waiting' ? 'A second person has to approve the change' : 'The first clients have the value';
     },
   });

@@ -41,6 +41,6 @@ function prefixOf(keys: readonly string[]): string {
 export const keysText = ({ events, isPart }: FolderChange): string =>
   `${isPart ? 'more than ' : ''}${counted(events.length, 'key')}`;
 
-/** Locks are not restored. */
+/** Locks are not restored, and proposals and canary values have not changed a key. */
 export const canBeUndone = ({ events }: FolderChange): boolean =>
-  events.some(({ Action }) => Action !== 'locked' && Action !== 'unlocked');
+  events.some(({ Action, Step }) => !Step && Action !== 'locked' && Action !== 'unlocked');

@@ -46,7 +46,7 @@ export function FolderView({ name }: { readonly name: string }) {
       </div>
     );
   const names = namesIn(name, data ?? []);
-  const changes = events.data?.Events ?? [];
+  const changes = (events.data?.Events ?? []).filter(({ Step }) => !Step);
   const task = address.value.query.get('do');
   return (
     // An entry has a history of its own beside it.

@@ -1,4 +1,4 @@
-import type { Answer } from '../../live/answers';
+import { useAnswer, type Answer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button, ButtonLink } from '../../parts/button';
 import { Editor } from '../../parts/editor/editor';
@@ -7,6 +7,7 @@ import { Since } from '../../parts/time';
 import { NOT_STORED, type KeyHistory } from './entry';
 import { authorOf } from '../../parts/history/version';
 import { createHref, folderOf } from './kv-place';
+import { PendingChanges } from './pending-changes';
 import { askUndo } from '../../parts/history/restore';
 import { versioned } from './restore-key';
 import { SheetHead } from './sheet-head';
@@ -18,7 +19,20 @@ import styles from './kv.module.css';
 export function GoneKey({ name, history }: { readonly name: string; readonly history: Answer<KeyHistory> }) {
   const [deletion, before] = history.data?.Versions ?? [];
   const watchers = useWatchers(name);
+  const changes = useAnswer('GET /v1/key-changes', { prefix: name }).value.data;
   if (!history.data && !history.problem) return <Loading />;
+  if (changes?.some(({ Key, State }) => Key === name && State === 'waiting'))
+    return (
+      <section class={styles.sheet}>
+        <SheetHead name={name} />
+        <PendingChanges name={name} />
+        <div class={styles.padded}>
+          <Empty title="This key is proposed">
+            <p>It will exist when a second person has approved it.</p>
+          </Empty>
+        </div>
+      </section>
+    );
   if (!deletion)
     return (
       <section class={styles.sheet}>

@@ -1,41 +1,59 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { call, type RowOf } from '../../api/request';
 import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
-import { Button } from '../../parts/button';
-import { Diff } from '../../parts/diff/diff';
+import { Button, ButtonLink } from '../../parts/button';
 import { Health } from '../../parts/health';
+import { count, counted } from '../../parts/number';
 import { Since, spanText } from '../../parts/time';
-import { ask } from '../../shell/question';
+import { href } from '../../shell/router';
+import { ChangeDiff, type Change } from './change-diff';
+import { askStep, STEPS } from './change-questions';
 import { keyHref } from './kv-place';
 import styles from './kv.module.css';
-import { bytesOf, formatOf, shownAs } from './value';
 
-type Change = RowOf<'GET /v1/key-changes'>;
+/** More would push the keys of a folder off the screen. */
+const LISTED_MAX = 2;
+const NODES_SHOWN = 20;
 
 /** Changes that do not hold for everybody yet: of one key, or of all in a folder. */
 export function PendingChanges({ name }: { readonly name: string }) {
   const { data = [] } = useAnswer('GET /v1/key-changes', { prefix: name }).value;
   const isFolder = name === '' || name.endsWith('/');
+  const changes = data.filter(({ Key }) => isFolder || Key === name);
+  if (changes.length > LISTED_MAX)
+    return (
+      <div class={styles.bar} role="status">
+        <Health state="warning" isSilent />
+        <span>There are {count(changes.length)} proposals and canary values in this folder.</span>
+        <ButtonLink to={`${href('approvals')}?filter=${encodeURIComponent(name)}`}>Review them</ButtonLink>
+      </div>
+    );
   return (
     <>
-      {data
-        .filter(({ Key }) => isFolder || Key === name)
-        .map((change) => (
-          <PendingChange key={`${change.State} ${change.Key}`} change={change} isListed={isFolder} />
-        ))}
+      {changes.map((change) => (
+        <PendingChange key={`${change.State} ${change.Key}`} change={change} isListed={isFolder} />
+      ))}
     </>
   );
 }
 
-function PendingChange({ change, isListed }: { readonly change: Change; readonly isListed: boolean }) {
-  const [isOpen, setOpen] = useState(false);
+interface PendingChangeProps {
+  readonly change: Change;
+  /** It stands among the changes of other keys, and so names its own. */
+  readonly isListed: boolean;
+  /** A checkbox. With it, the difference is shown from the start. */
+  readonly box?: ComponentChildren;
+}
+
+export function PendingChange({ change, isListed, box }: PendingChangeProps) {
+  const [isOpen, setOpen] = useState(box !== undefined);
   const { Key, State } = change;
   const isOff = missing('key', 'write', Key);
   return (
     <>
       <div class={styles.bar} role="status">
-        <Health state="warning" isSilent />
+        {box ?? <Health state="warning" isSilent />}
         <span>
           {isListed && (
             <>
@@ -46,46 +64,44 @@ function PendingChange({ change, isListed }: { readonly change: Change; readonly
         </span>
         <Button onClick={() => setOpen(!isOpen)}>{isOpen ? 'Hide' : 'Compare'}</Button>
         {State === 'waiting' && (
-          <Button look="main" writes isOff={isOff} onClick={() => askStep(change, 'approve')}>
+          <Button look="main" writes isOff={isOff} onClick={() => askStep([change], 'approve')}>
             Approve
           </Button>
         )}
         {State === 'staged' && (
-          <Button look="main" writes isOff={isOff} onClick={() => askStep(change, 'release')}>
+          <Button look="main" writes isOff={isOff} onClick={() => askStep([change], 'release')}>
             Give it to all
           </Button>
         )}
-        <Button writes isOff={isOff} onClick={() => askStep(change, State === 'staged' ? 'takeBack' : 'withdraw')}>
+        <Button writes isOff={isOff} onClick={() => askStep([change], State === 'staged' ? 'takeBack' : 'withdraw')}>
           {State === 'staged' ? STEPS.takeBack.verb : STEPS.withdraw.verb}
         </Button>
       </div>
+      {isOpen && change.First && (State === 'staged' || State === 'waiting') && <CanaryNodes change={change} />}
       {isOpen && <ChangeDiff change={change} />}
     </>
   );
 }
 
-function ChangeDiff({ change: { Key, Before, Value } }: { readonly change: Change }) {
-  const shown = (value: string | null): string => shownAs(bytesOf(value ?? ''), formatOf(Key, bytesOf(value ?? '')));
+/** Tells who has which value. */
+function CanaryNodes({ change: { Key, State, First } }: { readonly change: Change }) {
+  const { data, isFiltered } = useAnswer('GET /v1/key-change/nodes/{key}', { key: Key }, { everyMs: 10_000 }).value;
+  if (!data || First?.every((choice) => choice.startsWith('token='))) return null;
+  const more = data.length > NODES_SHOWN ? ` and ${count(data.length - NODES_SHOWN)} more` : '';
   return (
-    <Diff
-      label={`What the change of ${Key} does`}
-      before={shown(Before)}
-      after={shown(Value)}
-      language={languageOf(Key, Value ?? Before)}
-    />
+    <p class={styles.reach}>
+      {data.length === 0
+        ? `No node${isFiltered ? ' that your token may read' : ''} matches.`
+        : `Clients on ${counted(data.length, 'node')} ${State === 'staged' ? 'have' : 'will get'} the new value: ${data.slice(0, NODES_SHOWN).join(', ')}${more}.`}
+    </p>
   );
-}
-
-function languageOf(key: string, value: string | null) {
-  const format = formatOf(key, bytesOf(value ?? ''));
-  return format === 'binary' ? 'text' : format;
 }
 
 const groupText = (choice: string): string =>
   choice.endsWith('%') ? `${choice} of the machines` : `clients with ${choice}`;
 
 function Sentence({ change }: { readonly change: Change }) {
-  const { State, First, Until, Reason, Author, AuthorName, Time, Value, Ended, Service } = change;
+  const { State, First, Until, Reason, Author, AuthorName, Time, Value, Before, Ended, Service } = change;
   const author = AuthorName || Author.slice(0, 8) || 'Somebody';
   const reason = Reason && `: ${Reason}`;
   const clients = First?.map(groupText).join(' and ');
@@ -99,7 +115,7 @@ function Sentence({ change }: { readonly change: Change }) {
   if (State === 'waiting')
     return (
       <>
-        {author} wants {Value === null ? 'to delete the key' : 'another value'}
+        {author} wants {Value === null ? 'to delete the key' : Before === null ? 'to create the key' : 'another value'}
         {clients && `, first for ${clients}`} (<Since at={Time} /> ago){reason}. A second person has to approve it.
       </>
     );
@@ -111,46 +127,4 @@ function Sentence({ change }: { readonly change: Change }) {
       {Service && `, or when more instances of ${Service} fail`}.
     </>
   );
-}
-
-const STEPS = {
-  approve: {
-    title: 'Approve the change of',
-    verb: 'Approve',
-    text: 'You are the second person: the change is in your name, too.',
-    done: 'Approved',
-  },
-  release: {
-    title: 'Give all clients the new value of',
-    verb: 'Give it to all',
-    text: '',
-    done: 'All clients have it',
-  },
-  takeBack: {
-    title: 'Take back the new value of',
-    verb: 'Take it back',
-    text: 'Clients that have it get the value of all others.',
-    done: 'All clients have the same value',
-  },
-  withdraw: { title: 'Withdraw the change of', verb: 'Withdraw', text: '', done: 'Withdrawn' },
-} as const;
-
-/** The dialog shows the change that it names in its request, so a change that replaces it meanwhile is not written. */
-function askStep(change: Change, name: keyof typeof STEPS): void {
-  const { Key: key, ID: id } = change;
-  const { title, verb, text, done } = STEPS[name];
-  const step = name === 'takeBack' ? 'withdraw' : name;
-  const writesValue = step !== 'withdraw';
-  ask({
-    title: `${title} ${key}?`,
-    text,
-    children: writesValue && <ChangeDiff change={change} />,
-    commands: () => [{ name: `kv ${step}`, ...(writesValue && { flags: { id } }), args: [key] }],
-    verb,
-    async act() {
-      if (writesValue) await call(`PUT /v1/key-change/${step}/{key}`, { key, id });
-      else await call('PUT /v1/key-change/withdraw/{key}', { key });
-      return done;
-    },
-  });
 }

@@ -1,4 +1,3 @@
-import type { AnswerTo } from '../../api/request';
 import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Menu, MenuAction } from '../../parts/menu';
@@ -7,15 +6,13 @@ import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
 import { go, withQuery } from '../../shell/router';
 import { askForEntry } from '../service/routing/named-entry';
+import { AboveLimits, EVERY_MS, type Counts } from './above-limits';
 import { clientLimit, commonLimit, type Limit } from './limit';
 import { LimitList, type LimitRow } from './limit-list';
 import styles from './limits.module.css';
 
 const OF_EACH = 'control-plane-request-limit';
 const OF_ALL = 'rate-limit';
-const EVERY_MS = 5_000;
-
-type Counts = AnswerTo<'GET /v1/operator/limits'>;
 
 /** Limits of requests to the servers, and how many were above them. */
 export function ClientLimits() {
@@ -25,25 +22,28 @@ export function ClientLimits() {
   const counts = useAnswer('GET /v1/operator/limits', limits.length > 0 ? {} : undefined, { everyMs: EVERY_MS }).value
     .data;
   return (
-    <Section title="Requests to the servers">
-      <Answered answer={ofEach}>
-        {() =>
-          limits.length === 0 ? (
-            <NoLimits />
-          ) : (
-            <>
-              <LimitList label="Limits of clients" rows={limits.map((limit) => rowOf(limit, counts))} />
-              <p class={styles.note}>
-                Each server has these budgets for itself, and counts since its start. Its log names the clients.
-                {counts?.ServersMissing
-                  ? ` The counts lack ${counted(counts.ServersMissing, 'server')} that did not answer.`
-                  : ''}
-              </p>
-            </>
-          )
-        }
-      </Answered>
-    </Section>
+    <>
+      <Section title="Requests to the servers">
+        <Answered answer={ofEach}>
+          {() =>
+            limits.length === 0 ? (
+              <NoLimits />
+            ) : (
+              <>
+                <LimitList label="Limits of clients" rows={limits.map((limit) => rowOf(limit, counts))} />
+                <p class={styles.note}>
+                  Each server has these budgets for itself, and counts since its start.
+                  {counts?.ServersMissing
+                    ? ` The counts lack ${counted(counts.ServersMissing, 'server')} that did not answer.`
+                    : ''}
+                </p>
+              </>
+            )
+          }
+        </Answered>
+      </Section>
+      {counts && <AboveLimits counts={counts} />}
+    </>
   );
 }
 

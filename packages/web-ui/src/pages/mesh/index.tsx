@@ -4,13 +4,15 @@ import { Button } from '../../parts/button';
 import { Icon } from '../../parts/icon';
 import { Cell, List } from '../../parts/list';
 import { PageHead } from '../../parts/page-head';
+import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
 import { address, href, withQuery } from '../../shell/router';
 import { kindNamed, MESH_KINDS, type ConfigEntry } from '../service/routing/entry';
 import { askForEntry, EntryPage } from '../service/routing/named-entry';
+import { MeshMap } from './mesh-map';
 import styles from './mesh.module.css';
 
-/** `/ui/<dc>/mesh`: the entries that belong to no service. `?entry=<kind>&name=<name>` edits one. */
+/** `/ui/<dc>/mesh`: the map of all calls, and the entries that belong to no service. `?entry=<kind>&name=<name>` edits one. */
 export function Page() {
   const { query } = address.value;
   const kind = MESH_KINDS.find((one) => one.kind === query.get('entry'));
@@ -47,25 +49,32 @@ function Entries() {
   ];
   return (
     <>
-      <PageHead title="Mesh" note="Entries that belong to no single service.">
+      <PageHead title="Mesh" note="The calls that proxies, gateways and intentions name, and whether they are allowed.">
         <Button icon="plus" writes isOff={missing('mesh', 'write')} onClick={askForProvider}>
           New JWT provider
         </Button>
       </PageHead>
-      <Answered answer={lists[0]!}>
-        {() => (
-          <List
-            label="Configuration entries"
-            columns="minmax(200px, 1fr) 96px minmax(0, 2fr)"
-            headings={['Configuration entry', 'Stored', 'For']}
-            items={rows}
-            keyOf={({ kind, name }) => `${kind} ${name}`}
-            sortValues={SORT_VALUES}
-          >
-            {(row) => <Cells row={row} />}
-          </List>
-        )}
-      </Answered>
+      <div class={styles.page}>
+        <div>
+          <MeshMap />
+        </div>
+        <Section title="Entries that belong to no single service">
+          <Answered answer={lists[0]!}>
+            {() => (
+              <List
+                label="Configuration entries"
+                columns="minmax(200px, 1fr) 96px minmax(0, 2fr)"
+                headings={['Configuration entry', 'Stored', 'For']}
+                items={rows}
+                keyOf={({ kind, name }) => `${kind} ${name}`}
+                sortValues={SORT_VALUES}
+              >
+                {(row) => <Cells row={row} />}
+              </List>
+            )}
+          </Answered>
+        </Section>
+      </div>
       <p class={styles.more}>
         Those of a service are on its page, under Routing. <a href={href('services')}>Services</a>
       </p>

@@ -2,7 +2,7 @@ import { useComputed } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useLastHour } from '../../live/last-hour';
 import { seesAll } from '../../live/permissions';
-import { isFirstRun } from '../../live/row-state';
+import { isFirstRun, isListed } from '../../live/row-state';
 import { nodes, services } from '../../live/tables';
 import { Loading } from '../../parts/state-view';
 import { datacenter } from '../../shell/router';
@@ -20,7 +20,7 @@ import { Writes } from './writes';
 
 /** `/ui/<dc>/overview`: what is wrong, why, and what has changed. */
 export function Page() {
-  const rows = useComputed(() => (void services.version.value, services.all()));
+  const rows = useComputed(() => (void services.version.value, services.all().filter(isListed)));
   const hosts = useComputed(() => (void nodes.version.value, nodes.all()));
   const pulses = useLastHour('services');
   useEffect(() => void (document.title = `Overview · ${datacenter.value}`), [datacenter.value]);

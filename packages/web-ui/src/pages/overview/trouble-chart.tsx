@@ -1,5 +1,6 @@
 import { shortNode } from '../../live/node-names';
 import { chooseTime, timeRange } from '../../live/time-range';
+import { count } from '../../parts/number';
 import { Section } from '../../parts/section';
 import { clockText, exactText } from '../../parts/time';
 import { TimePicker } from '../../parts/time-range/time-picker';
@@ -16,6 +17,8 @@ const HEIGHT = 95;
 const HEADROOM = 18;
 /** A single instance in trouble does not fill the chart. */
 const TOP_MIN = 6;
+/** This is the height of the chart in the style sheet. */
+const DRAWN_PX = 88;
 const DAY_MS = 86_400_000;
 const USUAL = '3h';
 
@@ -65,6 +68,7 @@ function Chart({ trouble, isPast }: ChartProps) {
         aria-label={`Instances not passing since ${exactText(startMs)}: at most ${most}${now}`}
       >
         <path class="calm" d={`M0 ${HEIGHT - 0.5}H${WIDTH}`} />
+        {most > 0 && <path class={styles.peak} d={`M0 ${HEIGHT - most * unit}H${WIDTH}`} />}
         {Critical.map((critical, at) => (
           <g key={at}>
             <title>{`${exactText(startMs + at * StepSeconds * 1_000)}: ${critical} critical, ${Warning[at]!} warning`}</title>
@@ -88,6 +92,11 @@ function Chart({ trouble, isPast }: ChartProps) {
           />
         )}
       </svg>
+      {most > 0 && (
+        <span class={styles.scale} style={{ top: `${((HEIGHT - most * unit) / (HEIGHT + 1)) * DRAWN_PX}px` }}>
+          {count(most)}
+        </span>
+      )}
       {cuesOf(trouble).map(({ node, hasOthers, time, at }) => (
         <div
           class={styles.cue}

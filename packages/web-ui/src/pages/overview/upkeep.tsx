@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useAnswer } from '../../live/answers';
+import { useWaitingCount } from '../../live/approvals';
 import type { NodeRow } from '../../live/rows';
 import { count } from '../../parts/number';
 import { NumberList } from '../../parts/number-list';
@@ -20,6 +21,8 @@ export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {
   const root = data?.Roots?.find(({ Active }) => Active);
   const { older, known } = olderAgents(nodes);
   const rows: (readonly [string, ComponentChildren, string])[] = [];
+  const waiting = useWaitingCount();
+  if (waiting > 0) rows.push(['Waiting for approval', count(waiting), href('approvals')]);
   const snapshot = useLastSnapshot();
   if (snapshot) rows.push(['Last snapshot', snapshot, href('raft')]);
   if (root)

@@ -7,6 +7,7 @@ import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
 import { RaftDials } from './dials';
 import styles from './raft.module.css';
+import { askRestoreSnapshot } from './restore-snapshot';
 import { saveSnapshot } from './save-snapshot';
 import { ServerList } from './server-list';
 import { upgradeText } from './server-role';
@@ -21,6 +22,9 @@ export function Page() {
       <PageHead title="Raft" note={answer.data && situation(answer.data)}>
         <Button isOff={missing('acl', 'write')} onClick={() => void saveSnapshot()}>
           Save a snapshot
+        </Button>
+        <Button writes isOff={missing('acl', 'write')} onClick={askRestoreSnapshot}>
+          Restore…
         </Button>
       </PageHead>
       <Answered answer={answer}>

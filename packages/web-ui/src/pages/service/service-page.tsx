@@ -1,8 +1,9 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { compareNames } from '../../live/name-order';
-import { useTable } from '../../live/tables';
-import { Loading } from '../../parts/state-view';
+import { reasonOf, serviceState } from '../../live/row-state';
+import { services, useTable } from '../../live/tables';
+import { NotLoaded } from '../../parts/not-loaded';
 import { Tabs } from '../../parts/tabs';
 import { settings } from '../../settings';
 import { href } from '../../shell/router';
@@ -54,7 +55,7 @@ export function ServicePage({ service, section }: { readonly service: string; re
   const table = useTable<Instance>(`service:${service}`);
   const instances = useComputed(() => (void table.version.value, table.all().sort(byName)));
   const { name, View } = sections.find((one) => one.name === section || one.others?.includes(section)) ?? sections[0]!;
-  if (!table.isReady.value) return <Loading />;
+  if (!table.isReady.value) return <NotLoaded name={service} place="services" known={lastKnown(service)} />;
   return (
     <>
       <ServiceHead service={service} instances={instances.value} />
@@ -73,6 +74,17 @@ export function ServicePage({ service, section }: { readonly service: string; re
       )}
     </>
   );
+}
+
+function lastKnown(service: string) {
+  const row = services.get(service)?.value;
+  if (!row) return undefined;
+  const facts = [
+    ['Instances', `${row.Instances?.Passing ?? 0} of ${row.InstanceCount} passing`],
+    ['Reason', reasonOf(row)],
+    ['Tags', row.Tags?.join(', ')],
+  ] as const;
+  return { state: serviceState(row), facts };
 }
 
 const byName = (a: Instance, b: Instance): number =>

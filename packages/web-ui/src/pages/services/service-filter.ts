@@ -1,6 +1,6 @@
 import type { ServiceRow } from '../../live/rows';
 import type { HealthState } from '../../parts/health';
-import { failureOf, serviceState, WORST_FIRST } from '../../live/row-state';
+import { failureOf, isListed, serviceState, WORST_FIRST } from '../../live/row-state';
 import { kindOf } from './kind-title';
 
 export interface ServiceFilter {
@@ -14,14 +14,38 @@ export interface ServiceFilter {
   readonly reason: string;
 }
 
-/** By name. A proxy is part of its service, as in Consul's UI. */
+/** By name. */
 export const listedServices = (rows: readonly ServiceRow[]): readonly ServiceRow[] =>
-  rows.filter(({ Kind }) => Kind !== 'connect-proxy').sort((a, b) => (a.Name < b.Name ? -1 : 1));
+  rows.filter(isListed).sort((a, b) => (a.Name < b.Name ? -1 : 1));
+
+/** The services and nodes that have a failing check whose output contains the filter's text. */
+export interface FailingWith {
+  readonly services: ReadonlySet<string>;
+  readonly nodes: ReadonlySet<string>;
+}
+
+const FIELD = /^(tag|node|source|kind):(.*)$/i;
+
+/** Returns the words of a filter that name no field. */
+export const plainText = (text: string): string =>
+  text
+    .split(/\s+/)
+    .filter((word) => word !== '' && !FIELD.test(word))
+    .join(' ');
 
 /** @param rows sorted by name. The services that fit: the worst first, equal ones by name. */
-export function selectServices(rows: readonly ServiceRow[], filter: ServiceFilter): readonly ServiceRow[] {
+export function selectServices(
+  rows: readonly ServiceRow[],
+  filter: ServiceFilter,
+  failing?: FailingWith,
+): readonly ServiceRow[] {
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
-  const fitting = rows.filter((row) => fits(row, filter) && words.every((word) => matches(row, word)));
+  const fields = words.filter((word) => FIELD.test(word));
+  const hasOutput = ({ Name, Nodes }: ServiceRow): boolean =>
+    failing !== undefined && (failing.services.has(Name) || (Nodes ?? []).some((node) => failing.nodes.has(node)));
+  const fitting = rows.filter(
+    (row) => fits(row, filter) && (hasOutput(row) ? fields : words).every((word) => matches(row, word)),
+  );
   return WORST_FIRST.flatMap((state) => {
     const own = fitting.filter((row) => serviceState(row) === state);
     return state === 'critical' ? own.sort((a, b) => usableShare(a) - usableShare(b)) : own;
@@ -40,12 +64,12 @@ function fits(row: ServiceRow, { state, kind, tag, reason }: ServiceFilter): boo
 }
 
 function matches(row: ServiceRow, word: string): boolean {
-  const [, field, value = ''] = /^(tag|node|source|kind):(.*)$/.exec(word) ?? [];
+  const [, field, value = ''] = FIELD.exec(word) ?? [];
   const has = (names: readonly string[] | null, text: string): boolean =>
     names?.some((name) => name.toLowerCase().includes(text)) ?? false;
   if (field === 'tag') return has(row.Tags, value);
   if (field === 'node') return has(row.Nodes, value);
   if (field === 'source') return has(row.ExternalSources, value);
   if (field === 'kind') return kindOf(row).includes(value);
-  return row.Name.toLowerCase().includes(word) || has(row.Tags, word);
+  return row.Name.toLowerCase().includes(word) || has(row.Tags, word) || has([row.Reason?.Output ?? ''], word);
 }

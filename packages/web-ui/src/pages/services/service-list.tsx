@@ -19,9 +19,10 @@ import { address, go, withQuery } from '../../shell/router';
 import { NoServices } from './no-services';
 import { RegisterService } from './register-service';
 import { KindMenu, ReasonMenu, TagMenu } from './service-menus';
-import { listedServices, selectServices, type ServiceFilter } from './service-filter';
+import { listedServices, plainText, selectServices, type ServiceFilter } from './service-filter';
 import { ServiceCells } from './service-cells';
 import { askEndOfRest, askMaintenance, askRemoval } from './service-orders';
+import { useFailingWith } from './use-failing-with';
 
 const COLUMNS = 'minmax(200px, 1.2fr) 152px minmax(160px, 2fr) 120px 64px';
 const HEADINGS = ['Service', 'Passing', 'Reason or tags', 'Last hour', ['Changed', 'end']] as const;
@@ -41,7 +42,8 @@ const NO_FILTER = { filter: '', status: '', kind: '', tag: '', reason: '' };
 export function ServiceList() {
   const rows = useComputed(() => (void services.version.value, listedServices(services.all())));
   const filter = useComputed(() => filterOf(address.value.query));
-  const shown = useComputed(() => selectServices(rows.value, filter.value));
+  const failing = useFailingWith(plainText(filter.value.text));
+  const shown = useComputed(() => selectServices(rows.value, filter.value, failing.value));
   const choosing = useChoosing(useComputed(() => shown.value.map(({ Name }) => Name)));
   const pulses = useLastHour('services');
   const calm = useCalm('services');
@@ -64,7 +66,7 @@ export function ServiceList() {
       <FilterBar>
         <FilterField
           label="Filter services"
-          placeholder="Name, tag:canary, node:worker-17"
+          placeholder="Name, error, tag:canary, node:web-1"
           value={filter.value.text}
           onInput={(text) => change({ filter: text })}
         />

@@ -34,20 +34,24 @@ interface VersionsProps {
   readonly chosen: number | undefined;
 }
 
-function VersionList({ useOlder, page: { Versions: versions, Next }, isFirst, chosen }: VersionsProps) {
+function VersionList({
+  useOlder,
+  page: { Versions: versions, Steps: steps = [], Next },
+  isFirst,
+  chosen,
+}: VersionsProps) {
   const [hasMore, setMore] = useState(false);
+  const all = [...versions, ...steps].sort((a, b) => b.Revision - a.Revision);
   return (
     <>
       <ol>
-        {versions.map((version, at) => (
-          <VersionItem
-            key={version.Revision}
-            version={version}
-            day={dayOf(version) === (at > 0 ? dayOf(versions[at - 1]!) : '') ? undefined : dayOf(version)}
-            isCurrent={isFirst && at === 0}
-            isChosen={chosen === version.Revision || (chosen === undefined && isFirst && at === 0)}
-          />
-        ))}
+        {all.map((version, at) => {
+          const day = dayOf(version) === (at > 0 ? dayOf(all[at - 1]!) : '') ? undefined : dayOf(version);
+          if (!versions.includes(version)) return <StepItem key={version.Revision} step={version} day={day} />;
+          const isCurrent = isFirst && version === versions[0];
+          const isChosen = chosen === version.Revision || (chosen === undefined && isCurrent);
+          return <VersionItem key={version.Revision} {...{ version, day, isCurrent, isChosen }} />;
+        })}
       </ol>
       {Next !== undefined && !hasMore && (
         <Button look="quiet" onClick={() => setMore(true)}>
@@ -95,6 +99,21 @@ const VersionItem = ({ version, day, isCurrent, isChosen }: VersionItemProps) =>
           {version.Action === 'changed' ? '' : `${version.Action}, `}revision {count(version.Revision)}
         </small>
       </a>
+    </li>
+  </>
+);
+
+/** A proposal or a canary value is no version, so there is nothing to compare. */
+const StepItem = ({ step, day }: { readonly step: EventRow; readonly day: string | undefined }) => (
+  <>
+    {day && <li class={styles.day}>{day}</li>}
+    <li class={styles.change}>
+      <span>
+        <b class="cut">{authorOf(step)}</b>
+        <Clock at={step.Time} />
+      </span>
+      {step.Message && <span class={styles.message}>{step.Message}</span>}
+      <small>{step.Action}</small>
     </li>
   </>
 );

@@ -1,7 +1,8 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { useTable } from '../../../live/tables';
-import { Loading } from '../../../parts/state-view';
+import { nodeState, reasonOf } from '../../../live/row-state';
+import { nodes, useTable } from '../../../live/tables';
+import { NotLoaded } from '../../../parts/not-loaded';
 import { Tabs } from '../../../parts/tabs';
 import { href } from '../../../shell/router';
 import type { OnNode } from '../on-node';
@@ -39,7 +40,7 @@ export function NodePage({ name, section }: { readonly name: string; readonly se
   const table = useTable<RowOnNode>(`node:${name}`);
   const node = useComputed(() => (void table.version.value, nodeOf(table.all())));
   const sessions = useSessions(name).value.data;
-  if (!table.isReady.value) return <Loading />;
+  if (!table.isReady.value) return <NotLoaded name={name} place="nodes" known={lastKnown(name)} />;
   if (!node.value) return <Unknown name={name} />;
   const current = SECTIONS.find(({ names }) => names.includes(section)) ?? SECTIONS[0]!;
   const counts: Readonly<Record<string, number | undefined>> = {
@@ -60,4 +61,15 @@ export function NodePage({ name, section }: { readonly name: string; readonly se
       <current.View node={node.value} />
     </>
   );
+}
+
+function lastKnown(name: string) {
+  const row = nodes.get(name)?.value;
+  if (!row) return undefined;
+  const facts = [
+    ['Address', row.Address],
+    ['Reason', reasonOf(row)],
+    ['Instances', row.InstanceCount],
+  ] as const;
+  return { state: nodeState(row), facts };
 }

@@ -2,6 +2,7 @@ import { Icon } from '../../../parts/icon';
 import { href } from '../../../shell/router';
 import { routesOf, targetText, type Chain, type Goal, type Route } from './chain';
 import styles from './routing.module.css';
+import { SubsetHealth } from './subset-health';
 
 /** Which requests go where: a row for each route, with the shares of its targets. */
 export const ChainView = ({ chain }: { readonly chain: Chain }) => (
@@ -46,7 +47,8 @@ function GoalView({
   readonly goal: Goal;
   readonly datacenter: string;
 }) {
-  const { Service, Subset } = target;
+  const { Service, Subset, ServiceSubset, Datacenter, Peer } = target;
+  const isLocal = !Peer && (!Datacenter || Datacenter === datacenter);
   return (
     <div class={styles.box}>
       <span>
@@ -57,6 +59,7 @@ function GoalView({
           where <code>{Subset.Filter}</code>
         </small>
       )}
+      {ServiceSubset && isLocal && <SubsetHealth target={target} />}
       {failover.length > 0 && (
         <small>on failure: {failover.map((one) => targetText(one, datacenter)).join(', then ')}</small>
       )}

@@ -1,0 +1,137 @@
+import { useAnswer } from '../../live/answers';
+import { serviceState } from '../../live/row-state';
+import { services } from '../../live/tables';
+import { ButtonLink } from '../../parts/button';
+import { Choices } from '../../parts/choices';
+import { FilterBar, FilterField } from '../../parts/filter-bar';
+import { count, counted } from '../../parts/number';
+import { Answered, Empty, Filtered } from '../../parts/state-view';
+import { address, go, href, withQuery } from '../../shell/router';
+import { MapPicture } from './map-picture';
+import { selectPart, VERDICTS, type MapFilter, type MapPart, type MeshCall } from './map-selection';
+import styles from './mesh.module.css';
+
+/** Calls change rarely. The health of services comes from the event stream. */
+const EVERY_MS = 10_000;
+const DEPTHS = ['1', '2', '3'];
+
+const change = (changes: Readonly<Record<string, string>>): void => go(withQuery(changes), 'replace');
+
+const filterOf = (query: URLSearchParams): MapFilter => ({
+  focus: query.get('focus') ?? '',
+  depth: Number(DEPTHS.find((depth) => depth === query.get('depth')) ?? 1),
+  text: query.get('filter') ?? '',
+  only: (['failing', 'denied'] as const).find((one) => one === query.get('only')) ?? '',
+});
+
+function isFailing(name: string): boolean {
+  const row = services.get(name)?.peek();
+  return row !== undefined && ['critical', 'warning'].includes(serviceState(row));
+}
+
+/** Shows who calls whom in the datacenter, from one request. Focus and filter are in the address. */
+export function MeshMap() {
+  const answer = useAnswer('GET /v1/internal/ui/mesh-calls', {}, { everyMs: EVERY_MS }).value;
+  return (
+    <Answered answer={answer}>
+      {({ Calls, IsCut }) => (
+        <>
+          {Calls.length > 0 ? (
+            <FilteredMap calls={Calls} />
+          ) : (
+            <p class="quiet">No proxy, gateway or intention names a call between two services.</p>
+          )}
+          {IsCut && <p class="note">The mesh has more calls than the {count(Calls.length)} that the map knows.</p>}
+          {answer.isFiltered && <Filtered />}
+        </>
+      )}
+    </Answered>
+  );
+}
+
+function FilteredMap({ calls }: { readonly calls: readonly MeshCall[] }) {
+  void services.version.value;
+  const filter = filterOf(address.value.query);
+  const part = selectPart(calls, filter, isFailing);
+  return (
+    <>
+      <FilterBar>
+        <FilterField
+          label="Filter the map"
+          placeholder="Service name"
+          value={filter.text}
+          onInput={(text) => change({ filter: text })}
+        />
+        <Choices
+          label="Calls"
+          value={filter.only}
+          onChange={(only) => change({ only })}
+          choices={[
+            { value: '', title: 'All' },
+            { value: 'failing', title: 'Failing services' },
+            { value: 'denied', title: 'Denied calls' },
+          ]}
+        />
+        {filter.focus !== '' && <FocusControls filter={filter} />}
+      </FilterBar>
+      {part.services.length === 0 ? (
+        <Empty title="No call matches the filter" />
+      ) : (
+        <MapPicture part={part} focus={filter.focus} />
+      )}
+      <Legend part={part} />
+      {filter.focus !== '' && <DeniedCalls calls={part.calls} />}
+    </>
+  );
+}
+
+const FocusControls = ({ filter: { focus, depth } }: { readonly filter: MapFilter }) => (
+  <>
+    <Choices
+      label="Depth"
+      value={String(depth)}
+      onChange={(value) => change({ depth: value })}
+      choices={DEPTHS.map((value) => ({ value, title: counted(Number(value), 'hop') }))}
+    />
+    <ButtonLink to={href('services', focus)}>Open service</ButtonLink>
+    <ButtonLink to={withQuery({ focus: undefined, depth: undefined })} icon="close">
+      Clear focus
+    </ButtonLink>
+  </>
+);
+
+const Legend = ({ part: { services: shown, calls, matching } }: { readonly part: MapPart }) => (
+  <p class={styles.legend}>
+    <span role="status">
+      {calls.length === matching.calls
+        ? `${counted(shown.length, 'service')}, ${counted(calls.length, 'call')}.`
+        : `${shown.length} of ${count(matching.services)} services and ${calls.length} of ${count(matching.calls)} calls, problems first. Filter, or click a service to focus on it.`}
+    </span>
+    {Object.entries(VERDICTS)
+      .filter(([access]) => calls.some(({ Access }) => Access === access))
+      .map(([access, title]) => (
+        <span key={access}>
+          <svg width="24" height="8" aria-hidden="true">
+            <path d="M0 4H24" data-access={access} />
+          </svg>{' '}
+          {title}
+        </span>
+      ))}
+  </p>
+);
+
+/** Each leads to the page that names the deciding intention. */
+const DeniedCalls = ({ calls }: { readonly calls: readonly MeshCall[] }) => (
+  <ul class={styles.denied} aria-label="Denied calls">
+    {calls
+      .filter(({ Access }) => Access === 'deny')
+      .map(({ Source, Destination, IsRegistered }) => (
+        <li key={`${Source} ${Destination}`}>
+          <a href={href('services', Destination, 'intentions')}>
+            {Source} may not call {Destination}
+          </a>
+          {IsRegistered && ', although it is configured to'}
+        </li>
+      ))}
+  </ul>
+);
