@@ -149,7 +149,7 @@ test.each([
   ['q=a%0Ab', 'q: must be within one line'],
   ['q=a&limit=-1', 'limit: not a number from 1 to 1000'],
   ['q=a&limit=1e3', 'limit: not a number from 1 to 1000'],
-  ['q=a&in=keys,secrets', 'in: "secrets" is none of keys, values, services, nodes, metadata'],
+  ['q=a&in=keys,secrets', 'in: "secrets" is none of keys, values, services, nodes, metadata, outputs'],
   ...['x', '%00', ...FORGED].map((cursor): [string, string] => [
     `q=a&cursor=${cursor}`,
     'cursor: it must be the Cursor of an earlier answer, unchanged',

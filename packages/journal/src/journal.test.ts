@@ -69,6 +69,11 @@ class World {
     return this.store.revision;
   }
 
+  propose(key: string, value: string): void {
+    this.store.apply({ type: 'entry-set', kind: 'key-proposal', name: key, value: JSON.stringify({ Value: value }) });
+    this.record();
+  }
+
   read(query: Partial<JournalQuery> = {}): Promise<JournalPage> {
     return this.journal.read({ order: 'newestFirst', limit: 100, ...query });
   }
@@ -307,6 +312,18 @@ test('the oldest version left is no creation, as the key may have existed before
   expect(await world.values({ subject: { of: 'key', name: 'a' } })).toEqual(['a=three', 'a=two', 'a=deleted one']);
 });
 
+test('proposals are among the records of their key, and do not decide where its versions end', async () => {
+  const world = await World.start({ versionsMax: 2 });
+  world.set('a', 'one');
+  world.store.apply({ type: 'kv', operation: { verb: 'delete', key: 'a' } });
+  world.record();
+  for (const value of ['1', '2', '3', '4', '5', '6']) world.propose('a', value);
+  await world.read();
+  const { entries } = await world.read({ subject: { of: 'key', name: 'a' } });
+  const changes = entries.map(({ change }) => decodeChange(change));
+  expect(changes.slice(-2)).toMatchObject([{ table: 'entries' }, { table: 'kv', op: 'delete' }]);
+});
+
 test('a nearly full disk has a short history', async () => {
   const world = await World.start();
   world.database.freeBytes = async () => 3 * 300_000;
@@ -358,6 +375,7 @@ describe('keys without a history', () => {
     world.options = { excludedPrefixes: ['vault/'] };
     await world.open();
     world.set('vaulted', 'kept');
+    world.propose('vault/a', 'proposed secret');
     const last = world.set('vault/a', 'new secret');
     expect(await world.values()).toEqual(['vaulted=kept']);
     expect((await world.read({ subject: { of: 'key', name: 'vault/a' } })).completeAfter).toBe(last);

@@ -60,7 +60,7 @@ export async function populate(write: Write, gossipAddress: string): Promise<Pop
   const session = await put('session/create', {});
   await put(`kv/web?acquire=${session}`, {});
   await put('kv/staged', 'before');
-  await put('key-change/propose/staged?first=10%25', {});
+  await put(`key-change/propose/staged?first=node=${NODE}`, {});
   const named = {
     '/v1/agent/join/': gossipAddress,
     '/v1/acl/policy/{id}': await put('acl/policy', { Name: WEB }),
@@ -72,6 +72,7 @@ export async function populate(write: Write, gossipAddress: string): Promise<Pop
     '/v1/connect/intentions/': await write('POST', '/v1/connect/intentions', INTENTION),
     '/v1/query/': await write('POST', '/v1/query', QUERY),
     '/v1/session/': session,
+    '/v1/key-change/nodes/': 'staged',
     '/v1/health/state/': 'any',
     '/v1/internal/federation-state/': 'dc1',
     '/debug/pprof/': 'cmdline',

@@ -110,7 +110,7 @@ export const ui = operations(COMMON, {
   },
   'GET /v1/internal/ui/mesh-calls': {
     summary: 'All calls between services of the datacenter that proxies, gateways or intentions name',
-    needs: ['node:read', 'service:read'],
+    needs: ['intention:read', 'node:read', 'service:read'],
     query: READ,
     answer: json(
       object({

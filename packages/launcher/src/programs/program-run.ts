@@ -50,7 +50,10 @@ export class ProgramRun implements Startable {
     this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
     this.composition = connectPieces({
       ...{ config, security: this.security, tokens: this.tokens, control },
-      ownControl: { ...control, metrics: async (names) => ({ program: here.join(), readings: await ports.metrics.read(names) }) },
+      ownControl: {
+        ...control,
+        metrics: async (names) => ({ program: here.join(), readings: await ports.metrics.read(names) }),
+      },
       identity: { nodeId: config.nodeId, dataPath: config.keys.data_dir },
       ports: { ...ports, telemetry },
       onFatal: (error) => this.fail(error),

@@ -39,7 +39,8 @@ export const meshCallsQuery =
     const intentions = entries.stored(serviceIntentions);
     await run.each(intentions, (entry) => {
       for (const { SourceName, SourcePeer, DestinationName } of listIntentions([entry]))
-        if (SourcePeer === '') calls.add(SourceName, DestinationName, false);
+        if (SourcePeer === '' && seesIntentions(request.authorizer, DestinationName))
+          calls.add(SourceName, DestinationName, false);
     });
     const Calls: object[] = [];
     await run.each([...calls.callers], ([Destination, sources]) => {
@@ -52,9 +53,8 @@ export const meshCallsQuery =
     return { kind: 'members', members: { Calls, IsCut: calls.isCut } };
   };
 
-/** A verdict without the intentions that the token may not read could be false. */
-const seesIntentions = (authorizer: Authorizer, destination: string): boolean =>
-  [destination, ANY].every((name) => canReadEntry(authorizer, { kind: serviceIntentions.kind, name }));
+const seesIntentions = (authorizer: Authorizer, name: string): boolean =>
+  canReadEntry(authorizer, { kind: serviceIntentions.kind, name });
 
 function accessOf(decisions: Decisions, source: string): 'allow' | 'some' | 'deny' {
   const { Allowed, HasPermissions } = decisions.with(source);
@@ -106,12 +106,7 @@ class MeshCalls {
     const { entries } = this;
     if (ROUTING_KINDS.every((kind) => entries.get(kind, service) === undefined)) return [service];
     const { datacenter } = this.request;
-    try {
-      const targets = [...compileChain({ service, datacenter, trustDomain: 'consul' }, entries).targets.values()];
-      return targets.filter((one) => one.peer === '' && one.datacenter === datacenter).map((one) => one.service);
-    } catch {
-      // The chain can need entries that the token may not read.
-      return [service];
-    }
+    const targets = [...compileChain({ service, datacenter, trustDomain: 'consul' }, entries).targets.values()];
+    return targets.filter((one) => one.peer === '' && one.datacenter === datacenter).map((one) => one.service);
   }
 }
