@@ -53,6 +53,9 @@ export async function populate(write: Write, gossipAddress: string): Promise<Pop
   await put('lease/register', { Name: 'leased', Address: '127.0.0.1', TTL: '1h' });
   await put(`catalog/node/${NODE}`, { Weight: 2 });
   await put('catalog/register', { Node: 'failed', Address: '127.0.0.3', Check: { Name: 'up', Status: 'critical' } });
+  const Proxy = { DestinationServiceName: 'caller', Upstreams: [{ DestinationName: 'called', LocalBindPort: 83 }] };
+  const Service = { Kind: 'connect-proxy', Service: 'caller-proxy', Port: 84, Proxy };
+  await put('catalog/register', { Node: 'failed', Address: '127.0.0.3', Service });
   await put('coordinate/update', COORDINATE);
   await put('event/fire/web', {});
   await put('acl/auth-method', METHOD);

@@ -95,7 +95,10 @@ test('a snapshot is restored after the name of the datacenter was typed', async 
 });
 
 test('without the agent, a service that was never opened shows its last known state', async () => {
-  const page = await shop.tab('services?filter=mail');
+  // The program of the page must be loaded before the agent goes away, so another service is opened first.
+  const page = await shop.tab('services/front');
+  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Services' }).click();
+  await page.getByLabel('Filter services').fill('mail');
   const link = page.locator('[data-row] a[href$="/mail"]');
   await link.waitFor();
   await shop.killAgent();

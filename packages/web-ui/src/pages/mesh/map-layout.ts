@@ -22,7 +22,7 @@ export function layOut({ services, calls }: MapPart): MapLayout {
   // The graph keeps its nodes in a plain object, so it gets numbers instead of names from strangers.
   const idOf = (service: string): string => `n${services.indexOf(service)}`;
   const graph = new graphlib.Graph();
-  graph.setGraph({ rankdir: 'LR', nodesep: 10, edgesep: 6, ranksep: 56, marginx: 16, marginy: 16 });
+  graph.setGraph({ rankdir: 'LR', nodesep: 10, edgesep: 6, ranksep: 44, marginx: 16, marginy: 16 });
   for (const service of services) graph.setNode(idOf(service), { ...BOX });
   for (const { Source, Destination } of calls) graph.setEdge(idOf(Source), idOf(Destination), {});
   layout(graph);

@@ -7,8 +7,9 @@ const select = (filter) =>
 
 test('of a large mesh, denied calls and failing services are drawn first', () => {
   const { services, matching } = select({});
-  expect([services.length, matching]).toEqual([SERVICES_MAX, { services: 1_500, calls: 1_499 }]);
-  expect(services).toEqual(expect.arrayContaining(['s700', 's900', 's901']));
+  expect(matching).toEqual({ services: 1_500, calls: 1_499 });
+  expect(services).toEqual(['s699', 's700', 's701', 's900', 's901']);
+  expect(select({ text: 's' }).services).toHaveLength(SERVICES_MAX);
 });
 
 test('a focus shows callers and callees up to a depth', () => {

@@ -51,7 +51,10 @@ export function selectPart(
   const services = new Set(filter.focus === '' ? [] : [filter.focus]);
   const total = new Set([...services, ...servicesIn(matching)]).size;
   const calls: MeshCall[] = [];
-  for (const call of matching) {
+  // Arbitrary healthy calls would only hide the problems of a large mesh.
+  const isCrowded = total > SERVICES_MAX && filter.focus === '' && text === '';
+  const problems = isCrowded ? matching.filter((call) => urgency(call) > 0) : [];
+  for (const call of problems.length > 0 ? problems : matching) {
     const added = [call.Source, call.Destination].filter((name) => !services.has(name));
     if (calls.length === CALLS_MAX || services.size + added.length > SERVICES_MAX) continue;
     for (const name of added) services.add(name);

@@ -130,7 +130,7 @@ const DeniedCalls = ({ calls }: { readonly calls: readonly MeshCall[] }) => (
           <a href={href('services', Destination, 'intentions')}>
             {Source} may not call {Destination}
           </a>
-          {IsRegistered && ', although it is configured to'}
+          {IsRegistered && ', although its configuration names that call'}
         </li>
       ))}
   </ul>
