@@ -33,8 +33,17 @@ export function* peeringRecords({ entries }: ReadTables): Generator<Exported> {
     yield recordOf(PEERING_RECORD.peering, bytes, requestSerialize({ ...messageOf(peering), ...raftIndexOf(row) }));
     const secrets = secretsOf(peering);
     if (secrets) yield recordOf(PEERING_RECORD.secrets, bytes, responseSerialize(secrets));
+    const { secret, stream, Name: name } = peering;
+    if (secret !== restorable(secret)) yield { what: 'unused peering tokens (generate a new one)', name };
+    if (stream && stream.secret !== restorable(stream.secret))
+      yield { what: 'secrets of older peerings (establish them again)', name };
   }
 }
+
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/** Consul cannot restore a snapshot with a secret that is not a UUID. */
+const restorable = (secret = ''): string => (UUID.test(secret) ? secret : '');
 
 function messageOf({ ID, Name, Meta, State, Remote, stream, contact }: Peering): object {
   const common = { ID, Name, Meta: Meta ?? {}, State, Remote };
@@ -51,11 +60,13 @@ function messageOf({ ID, Name, Meta, State, Remote, stream, contact }: Peering):
 }
 
 function secretsOf({ ID, secret, stream }: Peering): object | undefined {
-  const hasStream = Boolean(stream?.secret || stream?.nextSecret);
-  if (secret === '' && !hasStream) return undefined;
+  const [SecretID, ActiveSecretID, PendingSecretID] = [secret, stream?.secret, stream?.nextSecret].map((one) =>
+    restorable(one),
+  );
+  if (!SecretID && !ActiveSecretID && !PendingSecretID) return undefined;
   return {
     PeerID: ID,
-    ...(secret !== '' && { establishment: { SecretID: secret } }),
-    ...(hasStream && { stream: { ActiveSecretID: stream!.secret, PendingSecretID: stream!.nextSecret ?? '' } }),
+    ...(SecretID && { establishment: { SecretID } }),
+    ...((ActiveSecretID || PendingSecretID) && { stream: { ActiveSecretID, PendingSecretID } }),
   };
 }
