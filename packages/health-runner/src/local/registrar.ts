@@ -127,9 +127,10 @@ export class Registrar {
     const { checks } = this.collaborators.store;
     if (fromFile) this.defined.checks.add(definition.checkId);
     const { checkId, name, notes, serviceId } = definition;
+    const token = this.collaborators.local.check(checkId)?.token;
     await (fromFile
       ? checks.remove(checkId)
-      : checks.put(checkId, { definition, name, notes, serviceId, type: '', isPartOfService }));
+      : checks.put(checkId, { definition, name, notes, serviceId, type: '', isPartOfService, token }));
   }
 
   /** Of the service behind a proxy. */

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { Logger } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
-import { checkFromConsul, serviceFromConsul } from './consul-records';
+import { checkForConsul, serviceForConsul, ttlForConsul } from './consul-files';
+import { checkFromConsul, serviceFromConsul, ttlFromConsul } from './consul-records';
 import { RecordFolder } from './record-folder';
 
 export interface StoredService {
@@ -19,7 +20,7 @@ export interface StoredCheck {
   readonly type: string;
   /** Absent in files of earlier versions. */
   readonly isPartOfService?: boolean;
-  /** Of maintenance; others have it in their definition. */
+  /** The token that registers the check, which may be that of its service. Earlier versions store it only for maintenance. */
   readonly token?: string;
 }
 
@@ -45,7 +46,7 @@ export interface StoredResults {
 
 /**
  * Stores registrations of the API for a restart: `services/`, `checks/`, `checks/state/` and `checks/results/` in the data directory.
- * Files of a Consul agent, which have the same names, can be read.
+ * The files have the same names as a Consul agent's, and each program reads those of the other.
  */
 export interface AgentStore {
   readonly services: RecordStore<StoredService>;
@@ -59,9 +60,12 @@ export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'remove' | 'load' | '
 export function openAgentStore(dataDir: string | undefined, logger: Logger): AgentStore {
   if (dataDir === undefined) return { services: inMemory(), checks: inMemory(), ttls: inMemory(), results: inMemory() };
   return {
-    services: new RecordFolder(join(dataDir, 'services'), logger, serviceFromConsul),
-    checks: new RecordFolder(join(dataDir, 'checks'), logger, checkFromConsul),
-    ttls: new RecordFolder(join(dataDir, 'checks', 'state'), logger),
+    services: new RecordFolder(join(dataDir, 'services'), logger, {
+      read: serviceFromConsul,
+      members: serviceForConsul,
+    }),
+    checks: new RecordFolder(join(dataDir, 'checks'), logger, { read: checkFromConsul, members: checkForConsul }),
+    ttls: new RecordFolder(join(dataDir, 'checks', 'state'), logger, { read: ttlFromConsul, members: ttlForConsul }),
     results: new RecordFolder(join(dataDir, 'checks', 'results'), logger),
   };
 }

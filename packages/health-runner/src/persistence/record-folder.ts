@@ -1,17 +1,30 @@
 import { createHash } from 'node:crypto';
 import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { encodeJson } from '@tribune/http-api';
 import { makeFolder, messageOf, type Logger } from '@tribune/platform';
 import { exactJson, parseExactJson, type JsonObject } from '@tribune/model';
 import { FolderSync } from './folder-sync';
 
 /** First field of each file; a file of another version is reported and stays unchanged. */
 const FORMAT_VERSION = 1;
+const OWN_START = '{"version":';
+
+/** This many files are open while a folder is updated. */
+const UPDATES_AT_ONCE = 32;
 
 interface RecordFile {
   readonly version: number;
   readonly id: string;
   readonly value: unknown;
+}
+
+/** Another program uses the same files. */
+export interface ForeignFormat<T> {
+  /** Reads a file that the other program wrote. Undefined for other files. */
+  read(file: JsonObject): { readonly id: string; readonly value: T } | undefined;
+  /** The other program needs these members in each file. */
+  members(value: T, id: string): object;
 }
 
 /**
@@ -28,9 +41,7 @@ export class RecordFolder<T> {
   constructor(
     private readonly folder: string,
     private readonly logger: Logger,
-    /** Reads the files of another program; undefined for unknown ones. */
-    private readonly convert: (file: JsonObject) => { readonly id: string; readonly value: T } | undefined = () =>
-      undefined,
+    private readonly foreign?: ForeignFormat<T>,
   ) {
     this.folderSync = new FolderSync(folder);
   }
@@ -50,17 +61,33 @@ export class RecordFolder<T> {
   /** All valid records. A damaged file is reported and skipped. */
   async load(): Promise<ReadonlyMap<string, T>> {
     const records = new Map<string, T>();
+    const updates: (() => Promise<void>)[] = [];
     for (const name of await this.names()) {
       const path = join(this.folder, name);
       try {
-        const file = parseExactJson(await readFile(path, 'utf8')) as JsonObject | null;
-        const { id, value } = (file && this.convert(file)) ?? recordOf(file);
+        const text = await readFile(path, 'utf8');
+        const file = parseExactJson(text) as JsonObject | null;
+        const { id, value } = (file && this.foreign?.read(file)) ?? recordOf(file);
         records.set(id, value as T);
+        if (this.foreign) updates.push(() => this.update(path, text, id, value as T));
       } catch (thrown) {
         this.logger.error('skipped a damaged file', { path, error: messageOf(thrown) });
       }
     }
+    for (let at = 0; at < updates.length; at += UPDATES_AT_ONCE)
+      await Promise.all(updates.slice(at, at + UPDATES_AT_ONCE).map((update) => update()));
     return records;
+  }
+
+  /** Earlier versions wrote files that the other program cannot read, and it may have used another name for a file. */
+  private async update(path: string, text: string, id: string, value: T): Promise<void> {
+    const isRenamed = path !== this.pathOf(id);
+    try {
+      if (isRenamed || (text.startsWith(OWN_START) && text !== this.textOf(id, value))) await this.put(id, value);
+      if (isRenamed) await rm(path);
+    } catch (thrown) {
+      this.logger.warn('could not update a file', { path, error: messageOf(thrown) });
+    }
   }
 
   /** Resolves when all requested writes are done. */
@@ -89,13 +116,19 @@ export class RecordFolder<T> {
   }
 
   private async write(id: string, value: T, durable: boolean): Promise<void> {
-    const content: RecordFile = { version: FORMAT_VERSION, id, value };
-    const text = exactJson(content);
+    const text = this.textOf(id, value);
     const hash = sha256(text);
     if (this.written.get(id) === hash) return;
     this.written.delete(id);
     await this.replace(this.pathOf(id), text, durable);
     this.written.set(id, hash);
+  }
+
+  private textOf(id: string, value: T): string {
+    const content: RecordFile = { version: FORMAT_VERSION, id, value };
+    const own = exactJson(content);
+    // The two parts encode 64-bit integers differently.
+    return this.foreign ? `${own.slice(0, -1)},${encodeJson(this.foreign.members(value, id)).slice(1)}` : own;
   }
 
   private async replace(path: string, text: string, durable: boolean): Promise<void> {

@@ -1,0 +1,45 @@
+import { formatGoDuration, instanceRecord, serviceCheckRecord } from '@tribune/http-api';
+import type { CheckDefinition } from '@tribune/model';
+import { kindOf } from '../checks/probe-of';
+import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
+
+/*
+ * These members make a file readable for Consul, so that it can take the place of this agent again. Go ignores the case of JSON names.
+ * `service` and `check` are in lower case, so that earlier Tribune versions do not take the file for one of Consul.
+ */
+
+export function serviceForConsul({ service, token, sidecarOf }: StoredService): object {
+  return {
+    service: instanceRecord.print({ ...instanceRecord.zero, ...service }),
+    Token: token,
+    Source: 'remote',
+    LocallyRegisteredAsSidecar: sidecarOf !== '',
+  };
+}
+
+export function checkForConsul({ definition, name, notes, serviceId, type, token }: StoredCheck, id: string): object {
+  return {
+    check: {
+      CheckID: id,
+      Name: name,
+      Notes: notes,
+      ServiceID: serviceId,
+      Status: 'critical',
+      ...displayed(definition, type),
+    },
+    ChkType: definition ? serviceCheckRecord.http.print(definition) : null,
+    Token: token ?? definition?.token ?? '',
+    Source: 'remote',
+  };
+}
+
+/** Consul derives these fields at the registration, but not when it restores a check. */
+function displayed(definition: CheckDefinition | undefined, type: string): object {
+  if (!definition) return { Type: type };
+  const textOf = (nanoseconds: number): string => (nanoseconds > 0 ? formatGoDuration(nanoseconds) : '');
+  return { Type: kindOf(definition), Interval: textOf(definition.intervalNs), Timeout: textOf(definition.timeoutNs) };
+}
+
+export function ttlForConsul({ status, output, expiresAtMs }: StoredTtl): object {
+  return { Status: status, Output: output, Expires: Math.floor(expiresAtMs / 1000) };
+}
