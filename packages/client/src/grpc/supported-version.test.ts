@@ -4,12 +4,12 @@ import { checkGrpcVersion } from './supported-version';
 const NAME = '@grpc/grpc-js';
 
 test('the installed version of grpc-js is supported, and so is each that npm may install', () => {
-  // After an update: see whether `experimental` has changed, and then change the version here and in `peerDependencies`.
   expect(() => checkGrpcVersion()).not.toThrow();
   expect(() => checkGrpcVersion(devDependencies[NAME])).not.toThrow();
-  expect(peerDependencies[NAME]).toBe('~1.14.0');
+  expect(peerDependencies[NAME]).toBe('^1.14.0');
+  for (const version of ['1.14.0', '1.15.2', '1.100.0']) expect(() => checkGrpcVersion(version)).not.toThrow();
 });
 
-test('another one is named', () => {
-  expect(() => checkGrpcVersion('1.15.2')).toThrow('needs @grpc/grpc-js 1.14, and 1.15.2 is installed');
+test.each(['1.13.4', '2.0.0'])('%s is refused by name', (version) => {
+  expect(() => checkGrpcVersion(version)).toThrow(`needs @grpc/grpc-js ^1.14.0, and ${version} is installed`);
 });

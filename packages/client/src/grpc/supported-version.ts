@@ -1,14 +1,14 @@
 import { createRequire } from 'node:module';
 
-/** Resolvers and load balancers of `@grpc/grpc-js` may change with any minor version. The package's `peerDependencies` say the same. */
-const SUPPORTED = '1.14';
+/** The resolver uses interfaces that `@grpc/grpc-js` has since this minor version of 1. The package's `peerDependencies` say the same. */
+const MINOR_MIN = 14;
 
 /** Throws if calls would fail later, in ways that name nothing of this. */
 export function checkGrpcVersion(version = installedVersion()): void {
-  if (version === undefined || version.startsWith(`${SUPPORTED}.`)) return;
-  throw new Error(
-    `tribune:///NAME needs @grpc/grpc-js ${SUPPORTED}, and ${version} is installed: npm install @grpc/grpc-js@~${SUPPORTED}.0`,
-  );
+  if (version === undefined) return;
+  const [major, minor = 0] = version.split('.').map(Number);
+  if (major === 1 && minor >= MINOR_MIN) return;
+  throw new Error(`tribune:///NAME needs @grpc/grpc-js ^1.${MINOR_MIN}.0, and ${version} is installed`);
 }
 
 /** Undefined in a bundle. */

@@ -74,3 +74,16 @@ it('repeats a failed proposal, but not after the leadership has ended', async ()
   await world.settle();
   expect(stored()).toBe(LEVEL);
 });
+
+it('a new leader confirms an upgrade that has not raised the level', async () => {
+  const { world, level } = cluster();
+  const info = jest.fn();
+  const duty = new RaiseLevel(level, { ...world.collaborators, logger: { ...world.collaborators.logger, info } });
+  await world.join(server('a', LEVEL), server('b', LEVEL));
+  for (let term = 0; term < 2; term++) {
+    duty.begin();
+    await world.settle();
+    duty.end();
+  }
+  expect(info.mock.calls.filter(([line]) => line.startsWith('all servers support'))).toHaveLength(2);
+});

@@ -17,14 +17,15 @@ export class RaiseLevel extends RetriedDuty {
 
   protected async attempt(isOver: () => boolean): Promise<string | undefined> {
     const { view, propose, logger } = this.duty;
-    if (storedLevel(view.tables) >= LEVEL) return undefined;
+    const isStored = storedLevel(view.tables) >= LEVEL;
     const level = this.level.current;
-    for (const command of commandsFor(level, view.tables)) {
+    for (const command of isStored ? [] : commandsFor(level, view.tables)) {
       if (isOver()) return undefined;
       const result = await propose(command);
       if (result.kind !== 'applied') return result.reason;
     }
-    if (level < LEVEL) return 'not all servers are known to be of this version';
+    if (level < LEVEL) return isStored ? undefined : 'not all servers are known to be of this version';
+    // Every new leader logs this, because an upgrade that adds no commands leaves no other trace.
     logger.info('all servers support the commands of this version', { clusterLevel: level });
     return undefined;
   }
