@@ -38,6 +38,14 @@ test('clusters are peered, and one finds what the other exports', async () => {
   expect(await outputOf(east, 'peering', 'exported-services', '-name=west')).toBe('web\n');
 });
 
+test('a wildcard counts as the services that it stands for', async () => {
+  const Services = [{ Name: '*', Consumers: [{ Peer: 'west' }] }];
+  await east.put('/v1/config', JSON.stringify({ Kind: 'exported-services', Name: 'default', Services }));
+  expect(await outputOf(east, 'peering', 'list')).toMatch(/^west +ACTIVE +0 +1/m);
+  await outputOf(east, 'services', 'register', '-name=db', '-port=5432');
+  await east.until(async () => /^west +ACTIVE +0 +2/m.test(await outputOf(east, 'peering', 'list')));
+});
+
 test('a peering token cannot be used again', async () => {
   const { code, stderr } = await west.run(
     'peering',

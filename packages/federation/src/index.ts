@@ -31,7 +31,7 @@ export { certificateAdvice } from './peering/stream/advice';
 export { exchangeSecret, statusOf } from './peering/stream/dialing';
 export { importedNames } from './peering/stream/imported-rows';
 export { importedTables } from './peering/stream/imported-tables';
-export { namedExports } from './peering/stream/own-exports';
+export { hasWildcard, namedExports } from './peering/stream/own-exports';
 export { PeerStreams } from './peering/stream/peer-streams';
 export { PeeringRows } from './peering/stream/peering-rows';
 export { serverAddresses } from './peering/stream/server-addresses';

@@ -1,7 +1,7 @@
-import { namedExports } from '@tribune/federation';
+import { hasWildcard, namedExports } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
 import type { PeerMesh, PeerService } from '@tribune/model';
-import type { ReadTables } from '@tribune/state-store';
+import type { ReadTables, WatchKey } from '@tribune/state-store';
 import { meshServicesIn } from '../config-entry/mesh-services';
 import type { QueryRun } from '../../http/queries/query-run';
 
@@ -41,3 +41,19 @@ export class PeerExports {
     return { ...contact, services };
   }
 }
+
+/** The services that a wildcard export stands for. It reads one instance of each service, so it is quick enough for a list of peerings. */
+export function wildcardServices(tables: ReadTables): readonly string[] {
+  if (!hasWildcard(tables)) return [];
+  const names: string[] = [];
+  for (let after: string | undefined; ;) {
+    const [first] = tables.services.byName(after);
+    if (!first) return names;
+    if (first.kind === '') names.push(first.service);
+    after = first.service;
+  }
+}
+
+/** The exports that a peering shows change with these rows. */
+export const exportWatches = (tables: ReadTables): readonly WatchKey[] =>
+  hasWildcard(tables) ? ['entries/exported-services', 'services'] : ['entries/exported-services'];

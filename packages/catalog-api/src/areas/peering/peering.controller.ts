@@ -31,7 +31,7 @@ import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { ServiceSummary, summaryJson } from '../ui/service-summary';
 import { EarlierPeerings } from './earlier-peerings';
-import { PeerExports } from './peer-exports';
+import { exportWatches, PeerExports, wildcardServices } from './peer-exports';
 import { PeeringContact } from './peering-contact';
 import { PeeringService } from './peering.service';
 
@@ -57,8 +57,10 @@ export class PeeringController {
   list(call: Call): Answering | Promise<Answering> {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(peeringRecord));
     return this.serve(call, (tables) => {
-      const { index, watch, value } = entries(tables, PEERING);
-      const rows = value.map((row) => this.toJson(tables, row));
+      const { index, watch: own, value } = entries(tables, PEERING);
+      const watch = [...own, ...exportWatches(tables)];
+      const services = wildcardServices(tables);
+      const rows = value.map((row) => this.toJson(tables, row, services));
       const listed = (kept: readonly object[]) => ({ kind: 'json', value: kept }) as const;
       if (!filter) return { index, watch, content: listed(rows) };
       return {
@@ -84,7 +86,9 @@ export class PeeringController {
       (tables) => {
         const row = tables.entries.named(PEERING, name);
         if (!row) throw notFound(`Peering not found for ${JSON.stringify(name)}`);
-        return { ...entries(tables, PEERING), content: { kind: 'json', value: this.toJson(tables, row) } };
+        const { index, watch } = entries(tables, PEERING);
+        const value = this.toJson(tables, row, wildcardServices(tables));
+        return { index, watch: [...watch, ...exportWatches(tables)], content: { kind: 'json', value } };
       },
       'kv',
     );
@@ -179,12 +183,11 @@ export class PeeringController {
     return this.reads.serve(call, { topics: EXPORT_TOPICS, access: FILTERED, family: 'session', evaluate });
   }
 
-  private toJson(tables: ReadTables, row: EntryRow): object {
+  private toJson(tables: ReadTables, row: EntryRow, services: readonly string[]): object {
     const peering = peeringOf(row);
     const { Name, stream } = peering;
     const status = stream ? this.streams.status(peering) : this.peers.status(Name);
-    // Finding out what a wildcard stands for would take too long here.
-    return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name)));
+    return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name, services)));
   }
 
   private serve(

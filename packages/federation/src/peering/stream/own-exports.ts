@@ -140,7 +140,7 @@ export class Exporter {
 
 const isTooLarge = ({ length }: Buffer): boolean => length > RESOURCE_BYTES_MAX;
 
-const hasWildcard = (tables: ReadTables): boolean =>
+export const hasWildcard = (tables: ReadTables): boolean =>
   (new StoredEntries(tables).get(exportedServices, 'default')?.Services ?? []).some(({ Name }) => Name === '*');
 
 /** Those of the catalog, and those that only entries define. */
