@@ -117,3 +117,21 @@ test.each([
   const messages = logger.records.map(({ message }) => message);
   expect(messages).toEqual(Array(warnings).fill(expect.stringContaining('retry_join')));
 });
+
+test("an agent that has joined only Consul's servers says so", async () => {
+  const [clock, logger] = [new SimClock(), new RecordingLogger()];
+  const consul = member('s1', { tags: { role: 'consul', dc: 'dc1', port: '8300', build: '1.22.7:abcdef' } });
+  const watch = async function* (): AsyncIterable<MembershipEvent> {
+    yield snapshot(consul);
+  };
+  const list = new ServerList('dc1', {
+    membership: { watch } as MembershipApi,
+    clock,
+    random: seededRandom(1),
+    logger,
+  });
+  list.start();
+  await clock.elapse(5_000);
+  list.stop();
+  expect(logger.records).toMatchObject([{ message: expect.stringContaining('servers of this datacenter run Consul') }]);
+});

@@ -8,6 +8,8 @@ const RETRY_MS = 500;
 const UNKNOWN_MS = 3_000;
 const NONE_KNOWN =
   'no server is known: give this agent the address of one (retry_join), or make it the first server (server = true, bootstrap_expect = 1)';
+const ONLY_CONSUL =
+  'the servers of this datacenter run Consul, which a Tribune client agent cannot use: migrate the servers first, or run Consul here';
 
 /** The server RPC addresses of this datacenter, as gossip knows them; a client agent dials them in this order. */
 export class ServerList {
@@ -15,8 +17,10 @@ export class ServerList {
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
   private readonly agents = new Set<string>();
+  private readonly consulServers = new Set<string>();
   private readonly listeners = new Set<() => void>();
   private readonly stopping = new AbortController();
+  private hasWaited = false;
 
   constructor(
     private readonly datacenter: string,
@@ -64,7 +68,9 @@ export class ServerList {
     const { clock, logger } = this.collaborators;
     const { signal } = this.stopping;
     await sleep(clock, UNKNOWN_MS, signal);
-    if (!signal.aborted && this.addresses().length === 0) logger.warn(NONE_KNOWN);
+    if (!signal.aborted && this.addresses().length === 0)
+      logger.warn(this.consulServers.size > 0 ? ONLY_CONSUL : NONE_KNOWN);
+    this.hasWaited = true;
   }
 
   private async follow(): Promise<void> {
@@ -80,10 +86,16 @@ export class ServerList {
     }
   }
 
+  private get hasOnlyConsul(): boolean {
+    return this.consulServers.size > 0 && this.addresses().length === 0;
+  }
+
   private take(event: MembershipEvent): void {
     if (event.kind === 'userEvent' || event.pool !== 'lan') return;
     const before = this.hasAccessControl;
+    const wasConsul = this.hasOnlyConsul;
     this.update(event);
+    if (this.hasWaited && this.hasOnlyConsul && !wasConsul) this.collaborators.logger.warn(ONLY_CONSUL);
     if (before !== this.hasAccessControl) for (const tell of this.listeners) tell();
   }
 
@@ -92,6 +104,7 @@ export class ServerList {
       this.order.clear();
       this.controlled.clear();
       this.agents.clear();
+      this.consulServers.clear();
       for (const member of event.members) this.put(member);
     } else if (event.kind === 'reap' || event.kind === 'leave') {
       this.agents.delete(event.member.name);
@@ -104,7 +117,12 @@ export class ServerList {
     else this.agents.delete(member.name);
     const server = isOfConsul(member) ? undefined : serverOf(member);
     const isOurs = server !== undefined && server.datacenter === this.datacenter && member.status !== 'left';
-    if (!isOurs) return this.remove(member.name);
+    if (!isOurs) {
+      this.remove(member.name);
+      if (isOfConsul(member) && member.status === 'alive') this.consulServers.add(member.name);
+      return;
+    }
+    this.consulServers.delete(member.name);
     this.order.put(member.name, server.rpcAddress, member.status === 'alive');
     if (member.tags.acls === '1') this.controlled.add(member.name);
     else this.controlled.delete(member.name);
@@ -113,5 +131,6 @@ export class ServerList {
   private remove(name: string): void {
     this.order.delete(name);
     this.controlled.delete(name);
+    this.consulServers.delete(name);
   }
 }

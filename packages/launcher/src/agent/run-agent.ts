@@ -14,6 +14,7 @@ import {
 import type { AgentConfig } from '../config/agent-config';
 import { parseFlags, type Flags } from '../config/load/flags';
 import { loadConfig } from '../config/load-config';
+import { withPeeringPort } from '../host/peering-port';
 import { ConfigError, problemLine } from '../config/schema/problem';
 import { Agent } from './agent';
 import { watchedFiles } from './auto-reload';
@@ -39,9 +40,11 @@ const ANSWER_GRACE_MS = 50;
  * everything is loaded and runs.
  */
 export async function runAgent(argv: readonly string[], startedUp: () => void = () => undefined): Promise<number> {
-  const flags = parseFlags(argv);
+  const given = parseFlags(argv);
   try {
-    const config = loadConfig(flags);
+    const first = loadConfig(given);
+    const flags = withPeeringPort(given, first);
+    const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     return await new Run(flags, complete, received).untilStopped(startedUp);
