@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { withNetworkArea } from '@tribune/consul-data/testing';
 import { TestAgent } from './test-agent';
 
 const vector = (name: string): string => join(__dirname, '../../catalog-api/test/vectors', name);
@@ -73,4 +74,26 @@ test('a file that is no snapshot is an error, and nothing is written', async () 
   expect(await agent.run('migrate', 'export', `-snapshot=${__filename}`, file)).toMatchObject(failed);
   expect(await agent.run('migrate', 'verify', __filename)).toMatchObject(failed);
   expect(existsSync(file)).toBe(false);
+});
+
+test('check names the holders of locks and the steps, and accepts a configuration that Tribune runs', async () => {
+  const { ID } = JSON.parse(await agent.put('/v1/session/create', '{"Name":"backup job"}'));
+  await agent.put(`/v1/kv/jobs/backup?acquire=${ID}`);
+  const config = agent.path('good.hcl');
+  writeFileSync(config, 'data_dir = "/tmp/none"\nbind_addr = "127.0.0.1"\n');
+  const { code, stdout } = await agent.run('migrate', 'check', config);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Locks:\n  jobs/backup: held by backup job on here\n')]);
+  expect(stdout).toMatch(/Steps:\n {2}1\. .*here.*\nReady to migrate\n$/s);
+});
+
+test.each([
+  ['retry_join = ["provider=none"]', 'retry_join: cloud auto-join'],
+  ['datacentre = "a"', 'bad.hcl:3'],
+])('check exits with 2 for %s and for objects that would not be imported', async (line, blocker) => {
+  const [config, snapshot] = [agent.path('bad.hcl'), agent.path('enterprise.snap')];
+  writeFileSync(config, `data_dir = "/tmp/none"\nbind_addr = "127.0.0.1"\n${line}\n`);
+  writeFileSync(snapshot, withNetworkArea(readFileSync(vector('consul.archive'))));
+  const { code, stdout } = await agent.run('migrate', 'check', `-snapshot=${snapshot}`, config);
+  expect([code, stdout]).toEqual([2, expect.stringContaining(blocker)]);
+  expect(stdout).toContain('network areas: 1 would not be imported');
 });

@@ -11,6 +11,7 @@ export { readServiceFiles } from './config/read-service-files';
 export { expandAddress } from './config/sockaddr/expand-address';
 export { readSource } from './config/load/read-source';
 export { runAgent } from './agent/agent-main';
+export { inspectConfig, type ConfigInspection } from './agent/inspect-config';
 export { runValidate, validateManual } from './agent/run-validate';
 
 /** How Envoy logs what `AccessLogs` of `proxy-defaults` asks for. */

@@ -60,3 +60,5 @@ async function join(pool: Pool, addresses: readonly string[], { membership }: Jo
     (error: unknown) => ({ joined: 0, errors: [...errors, messageOf(error)] }),
   );
 }
+
+export const isCloudAddress = (address: string): boolean => CLOUD.test(address);

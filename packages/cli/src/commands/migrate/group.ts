@@ -6,6 +6,10 @@ export const migrate: Group = {
   usage: 'migrate <subcommand> [options] [args]',
   about: `  This command has subcommands for a migration from Consul and its rollback.
 
+  See what a running Consul needs before it is migrated:
+
+      $ tribune migrate check /etc/consul.d
+
   Compare a snapshot from before the migration with the running cluster:
 
       $ tribune migrate verify before.snap
@@ -15,6 +19,10 @@ export const migrate: Group = {
       $ tribune migrate export rollback.snap
       $ consul snapshot restore rollback.snap`,
   commands: {
+    check: leaf(
+      'Inspects a running Consul before its migration',
+      () => (require('./check') as typeof import('./check')).migrateCheck,
+    ),
     export: leaf(
       'Saves the state as a snapshot that Consul restores',
       () => (require('./export') as typeof import('./export')).migrateExport,

@@ -1,0 +1,61 @@
+import type * as LauncherModule from '@tribune/launcher';
+import { text } from '../../flags/flag';
+import { linesOf } from '../../output/printable';
+import { command } from '../command';
+import { stateOfCluster, stateOfFile } from './datacenter-state';
+import { blockersOf, locksOf, warningsOf, type Inspected } from './findings';
+import { inspectCluster } from './running-cluster';
+import { datacenterOrder, stepsFor } from './steps';
+
+const BLOCKED = 2;
+
+export const migrateCheck = command({
+  usage: 'migrate check [options] [FILE_OR_DIRECTORY...]',
+  about: `  Inspects a running Consul datacenter and the configuration files of one of its
+  agents, and changes nothing. It prints what Tribune does not support or would
+  not import, who holds locks, the order of the datacenters, and the steps for
+  this cluster. With ACLs, it needs a management token.
+
+    $ tribune migrate check /etc/consul.d
+
+  To check a file that "consul snapshot save" made instead of the cluster:
+
+    $ tribune migrate check -snapshot=backup.snap
+
+  Returns 0 if nothing blocks the migration, 2 if something does, and 1 after an
+  error.`,
+  api: 'server',
+  flags: { snapshot: text('Check this snapshot instead of the running cluster.', '', 'file') },
+  async run({ flags, args, terminal, client }) {
+    const isRunning = flags.snapshot === '';
+    const inspected: Inspected = {
+      state: await (isRunning ? stateOfCluster(client()) : stateOfFile(flags.snapshot)),
+      cluster: isRunning ? await inspectCluster(client()) : undefined,
+      config: args.length > 0 ? (require('@tribune/launcher') as typeof LauncherModule).inspectConfig(args) : undefined,
+    };
+    const blockers = blockersOf(inspected);
+    const verdict = blockers.length === 0 ? 'Ready to migrate' : 'Not ready to migrate: resolve the blockers first';
+    terminal.print(linesOf([...reportOf(inspected, blockers), verdict]));
+    return blockers.length === 0 ? 0 : BLOCKED;
+  },
+});
+
+function reportOf(inspected: Inspected, blockers: readonly string[]): readonly string[] {
+  const { state, cluster } = inspected;
+  const { kv, sessions, nodes, services } = state.tables;
+  const order = cluster ? datacenterOrder(cluster) : [];
+  return [
+    `State at index ${state.index}: keys: ${kv.size}, sessions: ${sessions.size}, nodes: ${nodes.size}, service instances: ${services.size}`,
+    '',
+    ...section('Blockers', blockers),
+    ...section('Warnings', warningsOf(inspected)),
+    ...section('Locks', locksOf(state.tables)),
+    ...section('Order of datacenters', order.length > 1 ? numbered(order) : []),
+    ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),
+  ];
+}
+
+const section = (title: string, lines: readonly string[]): readonly string[] =>
+  lines.length === 0 ? [] : [`${title}:`, ...lines.map((line) => `  ${line}`), ''];
+
+const numbered = (lines: readonly string[]): readonly string[] => lines.map((line, at) => `${at + 1}. ${line}`);

@@ -1,0 +1,47 @@
+import type { ConfigInspection } from '@tribune/launcher';
+import { PEERING } from '@tribune/model';
+import type { ReadTables } from '@tribune/state-store';
+import type { DatacenterState } from './datacenter-state';
+import type { RunningCluster } from './running-cluster';
+
+/** What was inspected. A snapshot has no running cluster, and the configuration files are optional. */
+export interface Inspected {
+  readonly state: DatacenterState;
+  readonly cluster: RunningCluster | undefined;
+  readonly config: ConfigInspection | undefined;
+}
+
+/** Each of these would stop the migration or lose data. */
+export function blockersOf({ state, cluster, config }: Inspected): readonly string[] {
+  return [
+    ...(config?.problems ?? []),
+    ...[...state.unsupported].map(
+      ([what, count]) => `${what}: ${count} would not be imported (import_partial = true accepts that)`,
+    ),
+    ...(cluster?.unhealthyServers ?? []).map((name) => `server ${name} is in the Raft configuration, but not alive`),
+  ];
+}
+
+export function warningsOf({ state, config }: Inspected): readonly string[] {
+  if (!config) return ["no configuration files were checked: give those of a server, then a client agent's"];
+  const peers = config.lacksPeeringPort ? dialingPeers(state.tables) : [];
+  return [
+    ...config.warnings,
+    ...peers.map((peer) => `peer ${peer} connects to port 8503, which Tribune opens only with ports.grpc_tls = 8503`),
+  ];
+}
+
+const dialingPeers = ({ entries }: ReadTables): readonly string[] =>
+  entries
+    .ofKind(PEERING)
+    .filter(({ value }) => !('contact' in (JSON.parse(value) as object)))
+    .map(({ name }) => name);
+
+export function locksOf({ kv, sessions }: ReadTables): readonly string[] {
+  const locks: string[] = [];
+  for (const { key, session: id } of kv.rows()) {
+    const session = id === '' ? undefined : sessions.get(id);
+    if (session) locks.push(`${key}: held by ${session.name || 'an unnamed session'} on ${session.node}`);
+  }
+  return locks;
+}
