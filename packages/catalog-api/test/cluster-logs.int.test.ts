@@ -34,7 +34,7 @@ test('the terms of Raft tell who leads and why', async () => {
 });
 
 test('without limits, no request was above one', async () => {
-  expect(jsonOf(await ask('GET /v1/operator/limits?local'))).toEqual({ Limits: [], ServersMissing: 0 });
+  expect(jsonOf(await ask('GET /v1/operator/limits?local'))).toEqual({ Limits: [], ServersMissing: 0, Clients: [] });
 });
 
 test('each Raft server tells about its own log and disk; one that does not answer is named', async () => {
