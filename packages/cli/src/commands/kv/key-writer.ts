@@ -24,8 +24,10 @@ const RATE_LIMIT_PAUSES_MS: readonly number[] = [100, 200, 500, 1_000, 2_000, 5_
 
 /** Writes the entries in their order, in transactions where possible, and yields each key once it is stored. */
 export async function* writeKeys(client: HttpClient, entries: readonly KeyEntry[]): AsyncGenerator<string> {
+  // With TLS, a new connection for each transaction would cost more than the transaction.
+  const connected = client.pooled(1);
   for (const batch of batchesOf(entries)) {
-    const isWritten = batch.length >= BATCH_KEYS_MIN && (await writeBatch(client, batch));
+    const isWritten = batch.length >= BATCH_KEYS_MIN && (await writeBatch(connected, batch));
     for (const entry of batch) {
       if (!isWritten) await writeKey(client, entry);
       yield entry.key;
