@@ -51,6 +51,8 @@ export class AgentProcess {
 function configuration(plan: Plan, name: string, host: string, role: 'server' | 'client'): object {
   const ports = portsOf(plan);
   const isServer = role === 'server';
+  // The default of 50 certificates per second would set the pace of a large mesh, as it does with Consul.
+  const connect = { enabled: true, ca_config: { csr_max_per_second: 10_000 } };
   return {
     node_name: name,
     bind_addr: host,
@@ -77,6 +79,6 @@ function configuration(plan: Plan, name: string, host: string, role: 'server' | 
       defaults: { ...certificatesOf(plan, role), verify_outgoing: true, tls_ecdh_curves: KEY_EXCHANGE },
       internal_rpc: { verify_incoming: true, verify_server_hostname: true },
     },
-    ...(isServer && { server: true, bootstrap_expect: SERVERS.length, connect: { enabled: true } }),
+    ...(isServer && { server: true, bootstrap_expect: SERVERS.length, connect }),
   };
 }
