@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { silentLogger } from '@tribune/platform';
 import { callUnary, GrpcServer, openClient } from '../index';
-import { RequestFrames } from './empty-authority';
+import { mayLackAuthority, RequestFrames } from './empty-authority';
 
 const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const [DATA, HEADERS, SETTINGS] = [0, 1, 4];
@@ -48,6 +48,11 @@ test.each([1, 7, 10_000])('every request gets an authority, and all else stays, 
 
 test('a request that has an authority is not changed', () => {
   expect(Buffer.concat(new RequestFrames().next(calls(NAMED)))).toEqual(calls(NAMED));
+});
+
+test('only a client whose first request has arrived with an authority is known to send one', () => {
+  const beginnings = [calls(NAMED), calls(EMPTY), calls(NAMED).subarray(0, 50), PREFACE];
+  expect(beginnings.map(mayLackAuthority)).toEqual([false, true, true, true]);
 });
 
 test('a header block that makes no sense passes as it is', () => {

@@ -26,10 +26,17 @@ const AUTHORITY = Buffer.concat([Buffer.from([0x01, NAME.length]), NAME]);
 
 /**
  * Clients in Go begin with an empty SETTINGS frame, which can arrive after the preface. For others the detour is not needed, and
- * it costs time.
+ * it costs time. Neither is it for a client whose first request has an authority.
  */
-export const mayLackAuthority = (first: Buffer): boolean =>
-  first.length < PREFACE_BYTES + FRAME_HEAD_BYTES || first.readUIntBE(PREFACE_BYTES, 3) === 0;
+export function mayLackAuthority(first: Buffer): boolean {
+  if (first.length >= PREFACE_BYTES + FRAME_HEAD_BYTES && first.readUIntBE(PREFACE_BYTES, 3) > 0) return false;
+  for (let at = PREFACE_BYTES; at + FRAME_HEAD_BYTES <= first.length;) {
+    const end = at + FRAME_HEAD_BYTES + first.readUIntBE(at, 3);
+    if (first[at + 3] === HEADERS) return end > first.length || emptyAuthorityIn(first.subarray(at, end)) !== undefined;
+    at = end;
+  }
+  return true;
+}
 
 /** What a client sends, frame by frame, with an authority in each request. */
 export class RequestFrames {
