@@ -112,6 +112,7 @@ function visibleServices(all: Services, visibility: Visibility): Services {
     visibility.one(row, visibility.service);
   return {
     size: all.size,
+    meshSize: all.meshSize,
     find: (like) => one(all.find(like)),
     rows: (after) => visibility.each(all.rows(after), visibility.service),
     byName: (after) => visibility.each(all.byName(after), visibility.service),

@@ -108,6 +108,8 @@ export interface ClientPlane extends DataPlane {
   readonly gateways?: GatewayRoutes | undefined;
   /** What configures Envoy proxies. Undefined: nothing does. */
   readonly discovery: RelayOptions | undefined;
+  /** Whether this server has yet to catch up with a leader. @default false */
+  readonly isStarting?: () => boolean;
 }
 
 /** The bound ports of the first address each; 0 if switched off. */

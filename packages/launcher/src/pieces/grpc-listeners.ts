@@ -14,7 +14,7 @@ export interface PublicGrpcListener {
 
 export interface PublicGrpcOptions extends Pick<
   GrpcServerOptions,
-  'keepalive' | 'interceptors' | 'connectionsPerClientMax' | 'otherConnections' | 'peers'
+  'keepalive' | 'interceptors' | 'connectionsPerClientMax' | 'otherConnections' | 'peers' | 'isStarting'
 > {
   readonly logger: Logger;
 }

@@ -63,6 +63,7 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
     {
       ...{ logger, keepalive: config.grpcKeepalive, interceptors, peers: security.peering },
       connectionsPerClientMax: connectionsMax,
+      isStarting: state.clients.isStarting,
       otherConnections: owner?.connections('grpc'),
     },
     serve,

@@ -71,6 +71,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...data,
     access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     discovery: xds.relay,
+    isStarting: () => !server.readiness().ready,
     gateways: federation?.routes,
   };
   /** Other agents are believed for whom they ask. */

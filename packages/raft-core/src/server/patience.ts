@@ -1,13 +1,18 @@
 import type { ReadTables } from '@tribune/state-store';
 
-const INSTANCES_PER_STEP = 10_000;
-const KEYS_PER_STEP = 100_000;
+/** Each node and each proxy can have a connection to a server. */
+const CLIENTS_PER_STEP = 1_000;
+const INSTANCES_PER_STEP = 25_000;
+const KEYS_PER_STEP = 250_000;
 /** The election timeout is then about that of Consul's default `raft_multiplier`. */
 const FACTOR_MAX = 10;
 
 /**
- * How many election timeouts servers wait for a silent leader. A large state means longer garbage collections and thousands of
- * clients, and an election that such a pause causes would only add to the load.
+ * How many election timeouts servers wait for a silent leader. A large datacenter means longer garbage collections and bursts of
+ * requests, and an election that such a pause causes would only add to the load.
  */
-export const patienceFor = ({ services, kv }: ReadTables): number =>
-  Math.min(FACTOR_MAX, 1 + Math.floor(services.size / INSTANCES_PER_STEP + kv.size / KEYS_PER_STEP));
+export function patienceFor({ nodes, services, kv }: ReadTables): number {
+  const clients = nodes.size + services.meshSize;
+  const steps = clients / CLIENTS_PER_STEP + services.size / INSTANCES_PER_STEP + kv.size / KEYS_PER_STEP;
+  return Math.min(FACTOR_MAX, 1 + Math.floor(steps));
+}

@@ -15,6 +15,8 @@ const AFTER_SEPARATOR = '\x01';
  *     byConnect  destination \0 node \0 id   → instance    proxies by what they lead to, native services by own name
  */
 export interface ReadServices extends ReadTable<ServiceInstance> {
+  /** The number of proxies and native instances. */
+  readonly meshSize: number;
   get(node: string, id: string): ServiceInstance | undefined;
   onNode(node: string): ServiceInstance[];
   /** Instances of a service, by node and id. */
@@ -42,6 +44,10 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
 
   get size(): number {
     return this.byNode.size;
+  }
+
+  get meshSize(): number {
+    return this.byConnect.size;
   }
 
   get(node: string, id: string): ServiceInstance | undefined {
