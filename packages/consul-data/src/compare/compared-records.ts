@@ -10,6 +10,7 @@ import {
   PREPARED_QUERY,
   SIGNING_AUTHORITY,
   VIRTUAL_ADDRESS,
+  type CertificateRoot,
 } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 
@@ -70,7 +71,6 @@ const ENTRY_KINDS: readonly (readonly [kind: string, shown: string, ...ignored: 
   [ACL_KINDS.bindingRule, 'ACL binding rule'],
   [ACL_KINDS.authMethod, 'ACL auth method'],
   [PREPARED_QUERY, 'prepared query'],
-  [CERTIFICATE_ROOT, 'CA root', 'formerSince'],
   [CHOSEN_ADDRESSES, 'manual virtual address', 'since'],
 ];
 
@@ -93,6 +93,13 @@ function* otherRecords({ entries, settings }: ReadTables): Generator<ComparedRec
 /** The key of an external provider's intermediate CA is no part of Consul's state. */
 function* authorityRecords({ entries }: ReadTables): Generator<ComparedRecord> {
   const signer = entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
+  const own = signer && String(parsed(signer)['certificate']).trim();
+  for (const row of entries.ofKind(CERTIFICATE_ROOT)) {
+    // In a secondary datacenter, Consul also lists the signing certificate and its key with the root.
+    const root = JSON.parse(row.value) as CertificateRoot;
+    const intermediates = root.intermediates?.filter((certificate) => certificate.trim() !== own);
+    yield compared('CA root', row.name, row, { ...root, intermediates }, 'formerSince', 'signingKeyId');
+  }
   if (!signer) return;
   const stored = entries.get(AUTHORITY_CONFIGURATION.kind, AUTHORITY_CONFIGURATION.name);
   const { provider, privateKey, certificate } = parsed(signer);

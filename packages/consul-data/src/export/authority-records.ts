@@ -8,6 +8,7 @@ import {
   type CertificateRoot,
   type SigningAuthority,
 } from '@tribune/model';
+import { subjectKeyIdOf } from '@tribune/platform/x509';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { anything, flag, integers, list, map, structure, text, texts, time } from '../forms/form';
 import { CERTIFICATE_RECORD } from '../state/consul-certificates';
@@ -80,7 +81,7 @@ const defaultConfiguration = ({ keyType, keyBits }: CertificateRoot): Configurat
   forceWithoutCrossSigning: false,
 });
 
-/** A secondary datacenter signs with an `intermediate`, which Consul expects at the end of the active root's chain. */
+/** A secondary datacenter signs with an `intermediate`, which Consul replaces unless the active root has it in its chain and names its key. */
 function rootRecord(row: EntryRow, intermediate?: string): Buffer {
   const root = rootOf(row);
   const chain = root.intermediates ?? [];
@@ -89,7 +90,7 @@ function rootRecord(row: EntryRow, intermediate?: string): Buffer {
     ID: root.id,
     Name: root.name,
     SerialNumber: BigInt.asUintN(64, BigInt(root.serialNumber)),
-    SigningKeyID: root.signingKeyId,
+    SigningKeyID: root.isActive && intermediate ? subjectKeyIdOf(intermediate) : root.signingKeyId,
     ExternalTrustDomain: root.clusterId,
     NotBefore: root.notBefore,
     NotAfter: root.notAfter,
