@@ -1,9 +1,11 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { messageOf, type Logger } from '@tribune/platform';
+import type { PackedValue } from '@tribune/platform/msgpack';
 import { isOfConsul } from '@tribune/model';
 import { GrpcServer, RefusalLog, type EnrolmentApi, type TakeConsul } from '@tribune/protocol';
 import type { ConsulAgent } from './consul-agent';
+import { PROTOCOL, type Detour } from './detour';
 import { operations, peerings, sharedServices } from './grpc/api-calls';
 import { trustBundles } from './grpc/trust-bundles';
 import { ServerApi } from './http/server-api';
@@ -17,9 +19,6 @@ import { refusingToBlock } from './transport/blocking-queries';
 import { serveCalls, type Answerer, type CallLimits } from './transport/calls';
 import { SharedLimit, type Client } from './transport/shared-limit';
 import { YamuxSession } from './transport/yamux-session';
-
-/** The first byte of a connection. That of an enrolment, which follows TLS without a certificate, belongs to the first call. */
-const PROTOCOL = { calls: 0x00, streams: 0x04, snapshot: 0x05, grpc: 0x08, enrolment: 0x82 } as const;
 
 /** What all agents may use together: one stream is a call, such as a blocking query. */
 const STREAMS_MAX = 81_920;
@@ -38,6 +37,8 @@ export interface ConsulRpcParts extends LocalStateParts, MethodParts {
   readonly acceptHttp: (connection: Duplex) => void;
   /** How agents get their first certificate; undefined if they get none. */
   readonly enrolment: () => EnrolmentApi | undefined;
+  /** Defined while this server follows the leader of Consul. */
+  readonly detour?: () => Detour | undefined;
 }
 
 /** Answers client agents of Consul, which take this server for one of theirs. */
@@ -76,9 +77,11 @@ export class ConsulRpc {
     const refuse = (reason: string): void => this.refusals.refuse(connection, reason);
     if (protocol !== PROTOCOL.enrolment) connection.read(1);
     if (protocol !== PROTOCOL.enrolment && caller === 'stranger') return refuse('the client has no certificate');
-    if (protocol === PROTOCOL.grpc) return this.grpc.adopt(connection);
-    connection.setTimeout(SILENCE_MS, () => connection.destroy());
     try {
+      const detour = this.parts.detour?.();
+      if (detour && (await detour.takes(connection, protocol))) return;
+      if (protocol === PROTOCOL.grpc) return this.grpc.adopt(connection);
+      connection.setTimeout(SILENCE_MS, () => connection.destroy());
       await this.serve(connection, protocol, await this.agentOf(connection), refuse);
     } catch (error) {
       if (!connection.destroyed) refuse(messageOf(error));
@@ -100,7 +103,8 @@ export class ConsulRpc {
     if (protocol === PROTOCOL.snapshot) return serveSnapshot(connection, this.api, agent);
     const isEnrolment = protocol === PROTOCOL.enrolment;
     const methods = isEnrolment ? enrolmentMethods(this.parts.enrolment()) : this.methods;
-    const answer = this.answerer(methods, agent);
+    const here = this.answerer(methods, agent);
+    const answer = isEnrolment ? here : this.detoured(here);
     const client: Client = { close: refuse };
     if (protocol !== PROTOCOL.streams) return serveCalls(connection, answer, this.limits, client);
     const limited = refusingToBlock(answer, () => this.streams.exceedsShare(client, BLOCKING_STREAMS_MAX));
@@ -112,6 +116,15 @@ export class ConsulRpc {
       });
     };
     new YamuxSession(connection, accept, refuse);
+  }
+
+  private detoured(here: Answerer): Answerer {
+    return (method, request, signal, message) => {
+      const detour = this.parts.detour?.();
+      if (!detour) return here(method, request, signal, message);
+      const answerHere = (changed: PackedValue): Promise<Buffer> => here(method, changed, signal, message);
+      return detour.answer({ method, request, message, signal, answerHere });
+    };
   }
 
   private answerer(methods: Methods, agent: ConsulAgent): Answerer {

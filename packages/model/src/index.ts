@@ -171,6 +171,8 @@ export { segmentAddressTag, segmentsOf } from './segment';
 export {
   READ_REPLICA_TAGS,
   isConsulAgent,
+  followerTags,
+  isFollower,
   isOfConsul,
   servingTags,
   waitingTags,

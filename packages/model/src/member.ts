@@ -45,10 +45,17 @@ const WAITING_TAG = 'waits';
  */
 export const waitingTags = (tags: Member['tags']): Member['tags'] => ({ ...tags, role: 'node', [WAITING_TAG]: '1' });
 
-/** The same server when it waits no longer. Other tags stay as they are. */
+const FOLLOWER_TAG = 'follows';
+
+/** The tags of a server that is in the Raft group of Consul until the cutover. To Consul it is one of its own servers. */
+export const followerTags = (tags: Member['tags']): Member['tags'] => ({ ...tags, [FOLLOWER_TAG]: 'consul' });
+
+export const isFollower = ({ tags }: Pick<Member, 'tags'>): boolean => tags[FOLLOWER_TAG] !== undefined;
+
+/** The same server when it waits or follows no longer. Other tags stay as they are. */
 export function servingTags(tags: Member['tags']): Member['tags'] {
-  const { [WAITING_TAG]: waits, ...others } = tags;
-  return waits === undefined ? tags : { ...others, role: 'consul' };
+  const { [WAITING_TAG]: waits, [FOLLOWER_TAG]: follows, ...others } = tags;
+  return waits === undefined && follows === undefined ? tags : { ...others, role: 'consul' };
 }
 
 /** The server behind a member, or undefined for a client agent. */

@@ -13,5 +13,6 @@ export type { Entry, Message } from './core/message';
 export type { StoredSnapshot } from './storage/snapshot-store';
 export type { LogBatch, LogStore, RestoredLog } from './storage/log-store';
 export type { PeerReceiver, PeerTransport, SnapshotHeader } from './transport/peer-transport';
-export type { Predecessor, PredecessorState } from './server/predecessor';
+export type { FollowerPlan } from './server/following';
+export { refuseStranger, type Predecessor, type PredecessorState } from './server/predecessor';
 export { readSnapshotFile } from './storage/file-snapshot-store';

@@ -17,8 +17,10 @@ export interface LogEntry {
 const NOTHING = Buffer.alloc(0);
 
 /** In `raft.db`: a MessagePack structure. */
-export function entryFromBolt(value: Buffer): LogEntry {
-  const members = unpackFirst(value, 1)[0] as PackedMap;
+export const entryFromBolt = (value: Buffer): LogEntry => entryFromMembers(unpackFirst(value, 1)[0] as PackedMap);
+
+/** The leader sends its followers the same structure. */
+export function entryFromMembers(members: PackedMap): LogEntry {
   const number = (name: string): number => Number(members.get(name) ?? 0);
   const bytes = (name: string): Buffer => (members.get(name) as Buffer | null | undefined) ?? NOTHING;
   return {
@@ -60,7 +62,11 @@ export const peerOf = (id: string, address: string, suffrage: unknown): RaftPeer
 
 /** The servers that an entry names; undefined if it is no configuration. */
 export function peersIn({ kind, data }: LogEntry): readonly RaftPeer[] | undefined {
-  if (kind !== CONFIGURATION) return undefined;
+  return kind === CONFIGURATION ? peersFrom(data) : undefined;
+}
+
+/** The servers of an encoded configuration. */
+export function peersFrom(data: Buffer): readonly RaftPeer[] {
   const servers = (unpackFirst(data, 1)[0] as PackedMap).get('Servers') as readonly PackedMap[] | null;
   return (servers ?? []).map((one) => peerOf(String(one.get('ID')), String(one.get('Address')), one.get('Suffrage')));
 }
@@ -85,6 +91,11 @@ export class RequestReader {
   private readonly partial = new Map<bigint, (Buffer | undefined)[]>();
   private bytes = 0;
   private term = 0;
+
+  /** Whether a request has begun and is not complete. */
+  get hasParts(): boolean {
+    return this.partial.size > 0;
+  }
 
   /** Undefined: the entry is none, or more parts follow. */
   read({ index, term, kind, data, extensions }: LogEntry): LoggedRequest | undefined {

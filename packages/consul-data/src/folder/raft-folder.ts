@@ -87,6 +87,14 @@ export class RaftFolder {
   /** The requests behind the snapshot. */
   async *requests(): AsyncGenerator<LoggedRequest> {
     const reader = new RequestReader();
+    for await (const entry of this.log()) {
+      const request = reader.read(entry);
+      if (request) yield request;
+    }
+  }
+
+  /** The entries behind the snapshot. */
+  async *log(): AsyncGenerator<LogEntry> {
     let expected = this.snapshotIndex + 1;
     for await (const entry of this.entries(expected)) {
       if (entry.index !== expected)
@@ -97,8 +105,21 @@ export class RaftFolder {
       const peers = peersIn(entry) ?? this.end.peers;
       if (peers !== this.end.peers) for (const { id } of peers) everPeers.add(id);
       this.end = { index, term, peers, everPeers };
-      const request = reader.read(entry);
-      if (request) yield request;
+      yield entry;
+    }
+  }
+
+  /** The newest term that the server has seen, which can be later than that of its last entry. */
+  async currentTerm(): Promise<number> {
+    const bolt = join(this.path, 'raft.db');
+    const isBolt = existsSync(bolt);
+    const file = await BoltFile.open(isBolt ? bolt : join(this.path, 'wal', 'wal-meta.db'));
+    try {
+      for await (const { key, value } of file.pairs(isBolt ? 'conf' : 'stable'))
+        if (key.toString() === 'CurrentTerm') return Number(isBolt ? value.readBigUInt64BE() : value.readBigUInt64LE());
+      return 0;
+    } finally {
+      await file.close();
     }
   }
 

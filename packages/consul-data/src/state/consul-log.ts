@@ -36,13 +36,16 @@ const READABLE: ReadonlySet<number> = new Set(Object.values(RECORD));
 
 /** Applies Consul's log to a state that was read from its snapshot. */
 export class ConsulReplay {
+  /** Ends the replay, for a state machine that is used further. */
+  readonly close: () => void;
+
   constructor(
     private readonly machine: StateMachine,
     private readonly unsupported: Map<string, number>,
   ) {
     // Requests name tokens by accessor, and each login writes one.
     const accessors = new AccessorIndex(machine.view);
-    machine.view.follow((_revision, deltas) => accessors.apply(deltas), ['entries']);
+    this.close = machine.view.follow((_revision, deltas) => accessors.apply(deltas), ['entries']);
   }
 
   apply({ index, type, content }: ConsulRequest): void {

@@ -104,7 +104,7 @@ export class LocalState {
     const { state, view } = this.parts;
     try {
       const { lastContactMs } = await state.status();
-      if (AllowStale && lastContactMs !== Infinity) return lastContactMs;
+      if (AllowStale && lastContactMs !== Infinity && view.revision > 0) return lastContactMs;
       const fence = await state.readFence();
       if (fence.kind === 'noLeader') throw new Error(NO_LEADER);
       await view.atLeast(fence.revision);

@@ -4,16 +4,29 @@ import type { Duplex } from 'node:stream';
 import { checkServerIdentity, connect as connectSecurely } from 'node:tls';
 import { structure } from '@tribune/consul-data/forms';
 import { splitHostPort, type Security, type TransportSecurity } from '@tribune/platform';
+import { PROTOCOL } from '../detour';
 import { RemoteCalls } from './remote-calls';
 
-/** The first bytes of a connection: what follows. */
-const TLS = Buffer.from([0x03]);
-const STREAMS = Buffer.from([0x04]);
+/** The first byte of a connection says that TLS follows: with the client's certificate, or without one for an enrolment. */
+const TLS = 0x03;
+const TLS_OF_ENROLMENT = 0x07;
 
 const NOTHING = structure({});
 
 /** Connects to a server of Consul that answers. Rejects after `acceptMs`. */
-export async function connectServer(server: string, security: Security, acceptMs: number): Promise<RemoteCalls> {
+export function connectServer(server: string, security: Security, acceptMs: number): Promise<RemoteCalls> {
+  return connected(server, acceptMs, async (socket) => {
+    const calls = new RemoteCalls(await opened(socket, security, PROTOCOL.streams));
+    await calls.call('Status.Ping', [NOTHING, {}], NOTHING);
+    return calls;
+  });
+}
+
+/** Opens a connection for one of the protocols of Consul's RPC port. Rejects after `acceptMs`. */
+export const dialServer = (server: string, security: Security, protocol: number, acceptMs: number): Promise<Duplex> =>
+  connected(server, acceptMs, (socket) => opened(socket, security, protocol));
+
+async function connected<T>(server: string, acceptMs: number, prepare: (socket: Socket) => Promise<T>): Promise<T> {
   const socket = connect({ ...splitHostPort(server)!, noDelay: true });
   const timer = setTimeout(() => socket.destroy(failure('the server does not answer', 'ETIMEDOUT')), acceptMs);
   const failed = new Promise<never>((_, reject) => {
@@ -21,7 +34,7 @@ export async function connectServer(server: string, security: Security, acceptMs
     socket.once('close', () => reject(failure('the server closed the connection', 'ECONNRESET')));
   });
   try {
-    return await Promise.race([callsOn(socket, security), failed]);
+    return await Promise.race([prepare(socket), failed]);
   } catch (error) {
     socket.destroy();
     throw error;
@@ -34,17 +47,17 @@ export async function connectServer(server: string, security: Security, acceptMs
 
 const failure = (text: string, code: string): Error => Object.assign(new Error(text), { code });
 
-async function callsOn(socket: Socket, security: Security): Promise<RemoteCalls> {
+async function opened(socket: Socket, security: Security, protocol: number): Promise<Duplex> {
   await once(socket, 'connect');
-  const connection = security === 'plain' || !security.dialsSecurely ? socket : await secured(socket, security);
-  connection.write(STREAMS);
-  const calls = new RemoteCalls(connection);
-  await calls.call('Status.Ping', [NOTHING, {}], NOTHING);
-  return calls;
+  const isEnrolment = protocol === PROTOCOL.enrolment;
+  const isPlain = security === 'plain' || (!security.dialsSecurely && !isEnrolment);
+  const connection = isPlain ? socket : await secured(socket, security, isEnrolment ? TLS_OF_ENROLMENT : TLS);
+  if (!isEnrolment) connection.write(Buffer.from([protocol]));
+  return connection;
 }
 
-async function secured(socket: Socket, security: TransportSecurity): Promise<Duplex> {
-  socket.write(TLS);
+async function secured(socket: Socket, security: TransportSecurity, announcement: number): Promise<Duplex> {
+  socket.write(Buffer.from([announcement]));
   const { serverName: servername, minVersion } = security.settings;
   const connection = connectSecurely({
     ...{ ...security.clientOptions(), socket, servername, minVersion },

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { Form } from '@tribune/consul-data/forms';
-import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst, type PackedMap } from '@tribune/platform/msgpack';
 import { MessageEnd } from '../transport/message-end';
 import { YamuxSession } from '../transport/yamux-session';
 
@@ -53,9 +53,14 @@ export class RemoteCalls {
       .raw('ServiceMethod')
       .raw(method);
     form.write(request, message);
+    return answer.read(unpackFirst(await this.relay(message.finish(), signal), 1)[0]!);
+  }
+
+  /** Sends a header and a request that are encoded already. Resolves with the encoded result. */
+  async relay(message: Buffer, signal?: AbortSignal): Promise<Buffer> {
     this.begin();
     try {
-      return answer.read(await exchange(this.session.dial(), message.finish(), signal));
+      return await exchange(this.session.dial(), message, signal);
     } finally {
       this.end();
     }
@@ -79,7 +84,7 @@ export class RemoteCalls {
 /** A header and a structure, as the request. */
 const VALUES = 2;
 
-function exchange(stream: Duplex, message: Buffer, signal: AbortSignal | undefined): Promise<PackedValue> {
+function exchange(stream: Duplex, message: Buffer, signal: AbortSignal | undefined): Promise<Buffer> {
   const end = new MessageEnd(VALUES);
   const pieces: Buffer[] = [];
   return new Promise((resolve, reject) => {
@@ -107,9 +112,9 @@ function exchange(stream: Duplex, message: Buffer, signal: AbortSignal | undefin
   });
 }
 
-function resultIn(message: Buffer): PackedValue {
-  const [header, result] = unpackFirst(message, VALUES);
+function resultIn(message: Buffer): Buffer {
+  const [header] = unpackFirst(message, 1);
   const error = String((header as PackedMap).get('Error') ?? '');
   if (error !== '') throw new RemoteError(error);
-  return result!;
+  return message.subarray(new MessageEnd(1).find(message));
 }

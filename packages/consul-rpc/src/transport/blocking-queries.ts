@@ -7,5 +7,5 @@ const isBlocking = (request: PackedValue): boolean => request instanceof Map && 
 /** Refuses blocking queries while `isFull`, with an error that Consul's agents pass on to their client and do not retry. */
 export const refusingToBlock =
   (answer: Answerer, isFull: () => boolean): Answerer =>
-  (method, request, signal) =>
-    isFull() && isBlocking(request) ? Promise.reject(new Error(RETRY_LATER)) : answer(method, request, signal);
+  (method, request, ...rest) =>
+    isFull() && isBlocking(request) ? Promise.reject(new Error(RETRY_LATER)) : answer(method, request, ...rest);

@@ -6,7 +6,7 @@ import type { Client, SharedLimit } from './shared-limit';
 import { ProtocolError } from './yamux-frame';
 
 /** Answers a call with MessagePack. What it throws becomes the error text of the answer. */
-export type Answerer = (method: string, request: PackedValue, signal: AbortSignal) => Promise<Buffer>;
+export type Answerer = (method: string, request: PackedValue, signal: AbortSignal, message: Buffer) => Promise<Buffer>;
 
 /** What a call may use of the memory, together with those of all other agents. Bytes. */
 export interface CallLimits {
@@ -27,7 +27,7 @@ export async function serveCalls(stream: Duplex, answer: Answerer, limits: CallL
   for await (const message of messagesOf(stream, limits.requests, client)) {
     const [header, request] = unpackFirst(message, VALUES);
     const { method, sequence } = callOf(header!);
-    const reply = await answer(method, request!, aborter.signal).then(
+    const reply = await answer(method, request!, aborter.signal, message).then(
       (body) => [headerOf('', sequence, method), body],
       (error: unknown) => [headerOf(messageOf(error), sequence, method), EMPTY_STRUCTURE],
     );

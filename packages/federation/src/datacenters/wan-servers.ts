@@ -1,5 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
-import { isOfConsul, type Member } from '@tribune/model';
+import { isFollower, isOfConsul, type Member } from '@tribune/model';
 import { ServerOrder, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
 
 /** Pause before the membership is watched again after it went away. */
@@ -79,7 +79,9 @@ export class WanServers implements Startable {
     const { dc = '', role, port } = member.tags;
     if (role !== 'consul' || !port || member.status === 'left') return this.delete(member);
     const { random, logger } = this.collaborators;
-    const [now, before] = isOfConsul(member) ? [this.ofConsul, this.own] : [this.own, this.ofConsul];
+    // A follower passes Consul's calls on to its leader, and has no leader for ours.
+    const [now, before] =
+      isOfConsul(member) || isFollower(member) ? [this.ofConsul, this.own] : [this.own, this.ofConsul];
     before.delete(member);
     now.put(member, random);
     if (now === this.own || this.reported.has(dc)) return;

@@ -31,6 +31,28 @@ export const continuesConsul = (config: AgentConfig): boolean =>
 export const beginsBehindConsul = (config: AgentConfig, dataPath: string): boolean =>
   continuesConsul(config) && (hasState(join(dataPath, 'raft')) || existsSync(join(dataPath, 'raft.taking-over')));
 
+/** Where a server keeps Consul's log while it follows Consul's leader. */
+export const followerDirOf = (dataPath: string): string => join(dataPath, 'raft.follower');
+
+/** The Raft directory of the Consul server that had this `data_dir`, until it is set aside. Throws if it cannot be used. */
+export function consulDirOf(dataPath: string): string | undefined {
+  const raft = join(dataPath, 'raft');
+  if (!hasState(raft)) return undefined;
+  refuseRunning(raft);
+  refuseTwoStates(raft, `${raft}.consul`);
+  return raft;
+}
+
+/** Whether this server joins Consul's Raft group. One that has done so before goes on, because it has made promises as a voter. */
+export function followsConsul(config: AgentConfig, dataPath: string): boolean {
+  const { follow_consul: isWanted } = config.keys;
+  const raft = join(dataPath, 'raft');
+  if (!continuesConsul(config) || config.pieces.program || !config.pieces.all.includes('catalog-api')) return false;
+  if (existsSync(followerDirOf(dataPath))) return true;
+  if (isWanted === false || existsSync(`${raft}.taking-over`)) return false;
+  return hasState(raft) || (isWanted === true && !hasOwnLog(raft));
+}
+
 /** Throws if there is such a state: to start beside it would look like the loss of all data. */
 export function refuseConsulState(dataPath: string): void {
   const raft = join(dataPath, 'raft');
@@ -47,15 +69,13 @@ export function refuseConsulState(dataPath: string): void {
  * A server of Consul that had this `data_dir`. Its state is set aside first, then taken over, and stays as `raft.consul` for the way
  * back. Older ones get a number. The rest of the folder is the same in both: node id, registered services and checks.
  */
-export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Predecessor {
+export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Omit<Predecessor, 'follow'> {
   const raft = join(dataPath, 'raft');
   const aside = join(dataPath, 'raft.taking-over');
   const kept = join(dataPath, 'raft.consul');
   return {
     async setAside() {
-      if (hasState(raft)) {
-        refuseRunning(raft);
-        refuseTwoStates(raft, kept);
+      if (consulDirOf(dataPath) !== undefined) {
         // Consul has run again since.
         for (const older of [kept, aside]) if (existsSync(older)) await rename(older, firstFree(kept));
         // Of a server that was here before Consul returned: it would be missed as lost.
@@ -65,7 +85,7 @@ export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Pred
       if (existsSync(aside) || existsSync(kept)) await barConsul(raft);
     },
     read: async () => (existsSync(aside) ? stateIn(aside, keys.import_partial) : undefined),
-    takenOver: () => rename(aside, kept),
+    takenOver: async () => (existsSync(aside) ? rename(aside, kept) : undefined),
   };
 }
 
@@ -101,14 +121,17 @@ function refuseRunning(raft: string): void {
   }
 }
 
-async function stateIn(folder: string, importsPartially: boolean): Promise<PredecessorState> {
+export async function stateIn(folder: string, importsPartially: boolean): Promise<PredecessorState> {
   // Needed once in the life of a server.
   const { listOfCounts, readConsulServer } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
   const { machine, unsupported, end } = await readConsulServer(folder);
   if (unsupported.size === 0) return { machine, ...end };
   const leftOut = listOfCounts(unsupported);
   if (importsPartially) return { machine, ...end, leftOut };
-  throw refused(
+  throw unsupportedState(leftOut);
+}
+
+export const unsupportedState = (leftOut: string): Error =>
+  refused(
     `Consul's state has objects that are not supported yet (${leftOut}). To leave them out, set import_partial = true on all servers`,
   );
-}

@@ -2,8 +2,8 @@ import type { GossipOptions, PoolOptions, ProfileName } from '@tribune/gossip';
 import type { AgentConfig, HostPort } from '../config/agent-config';
 import type { AgentIdentity } from './identity';
 import { gossipTags } from '../config/gossip-tags';
-import { waitingTags } from '@tribune/model';
-import { beginsBehindConsul } from '../host/consul-predecessor';
+import { followerTags, waitingTags } from '@tribune/model';
+import { beginsBehindConsul, followsConsul } from '../host/consul-predecessor';
 
 type GossipKnobs = AgentConfig['gossip']['lan'];
 
@@ -33,7 +33,7 @@ export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: Agent
         allowedNetworks: gossip.allowedNetworks.wan,
       },
     }),
-    tags: beginsBehindConsul(config, dataPath) ? waitingTags(tags) : tags,
+    tags: firstTags(config, dataPath, tags),
     ...(gossip.encrypt === '' ? {} : { encryptKey: gossip.encrypt }),
     encryptVerifyIncoming: gossip.encryptVerifyIncoming,
     encryptVerifyOutgoing: gossip.encryptVerifyOutgoing,
@@ -42,6 +42,11 @@ export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: Agent
     keyringFile: gossip.keyringFile,
     rejoinAfterLeave: config.keys.rejoin_after_leave,
   };
+}
+
+function firstTags(config: AgentConfig, dataPath: string, tags: GossipOptions['tags']): GossipOptions['tags'] {
+  if (followsConsul(config, dataPath)) return followerTags(tags);
+  return beginsBehindConsul(config, dataPath) ? waitingTags(tags) : tags;
 }
 
 function poolOf(at: HostPort, advertiseAddress: string, profile: ProfileName, knobs: GossipKnobs): PoolOptions {

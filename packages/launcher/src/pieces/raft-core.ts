@@ -1,11 +1,12 @@
 import { serverSecret, withRecoveryToken, type AccessControl } from '@tribune/acl';
-import { createRaftServer, type RaftServer } from '@tribune/raft-core';
+import type { ConsulFollower } from '@tribune/consul-rpc/follower';
+import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/raft-core';
 import { TokenUseReport } from '@tribune/replica';
 import type { Startable } from '@tribune/platform';
 import { addRelay, PROXY_SERVICES, vouchedSender, type GrpcServer, type MembershipApi } from '@tribune/protocol';
 import type { CompositionInput, DataPlane } from '../composition/composition';
 import { consulAgents, type ConsulAgents } from './consul-agents';
-import { consulPredecessor, continuesConsul } from '../host/consul-predecessor';
+import { consulPredecessor, continuesConsul, followsConsul } from '../host/consul-predecessor';
 import type { GatewayFederationPart } from './gateway-federation';
 import { raftOptionsOf } from '../options/raft-options';
 import { ownRpcAddress } from '../config/own-rpc';
@@ -40,6 +41,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   }));
   const { all, program } = config.pieces;
   let consul: ConsulAgents | undefined;
+  let follower: ConsulFollower | undefined;
   const server = createRaftServer(program?.options['raft-core'] ?? raftOptionsOf(config, identity), {
     ...{ ...ports, logger: program ? ports.logger : ports.logger.child('server') },
     membership,
@@ -48,13 +50,13 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       if (!all.includes('catalog-api')) return;
       relayProxies(grpc);
       catalog().serveAgents(grpc);
-      consul = consulAgentsOf(input, { ...clients, membership, catalog: catalog(), enrolment });
+      consul = consulAgentsOf(input, { ...clients, membership, catalog: catalog(), enrolment }, () => follower);
       grpc.addConsul(consul.take);
       enrolment.serve(grpc);
       federation?.serve(grpc, gossip.accept);
     },
     findToken: (secret) => catalog().findToken(secret),
-    ...(continuesConsul(config) && !program && { predecessor: consulPredecessor(identity.dataPath, config) }),
+    ...(continuesConsul(config) && !program && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
     onFatal,
   });
   const { state, journal, authority, view, access } = server;
@@ -116,6 +118,19 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   };
 }
 
+function predecessorOf(input: CompositionInput, created: (follower: ConsulFollower) => void): Predecessor {
+  const { config, identity } = input;
+  const predecessor = consulPredecessor(identity.dataPath, config);
+  return {
+    ...predecessor,
+    async follow() {
+      if (!followsConsul(config, identity.dataPath)) return undefined;
+      const { followerPlan } = require('./consul-follower') as typeof import('./consul-follower');
+      return followerPlan(input, predecessor, created);
+    },
+  };
+}
+
 /** The server, and what other agents learn when it runs. */
 function running({ config, ports, security }: CompositionInput, server: RaftServer, gossip: GossipPiece): Startable {
   let untrust = (): void => undefined;
@@ -147,14 +162,21 @@ interface ConsulNeeds extends Omit<DataPlane, 'access'> {
 }
 
 /** Client agents of Consul. */
-function consulAgentsOf({ config, ports }: CompositionInput, needs: ConsulNeeds): ConsulAgents {
+function consulAgentsOf(
+  { config, ports }: CompositionInput,
+  needs: ConsulNeeds,
+  follower: () => ConsulFollower | undefined,
+): ConsulAgents {
   const { access, catalog, enrolment } = needs;
-  return consulAgents({
-    ...{ ...ports, ...needs, datacenter: config.datacenter, logger: ports.logger.child('consul') },
-    isAllowedByDefault: (config.defaultIntentionPolicy ?? access.defaultPolicy) !== 'deny',
-    acceptHttp: (connection) => void catalog.accept(connection),
-    findToken: (secret) => catalog.findToken(secret),
-    catalogFor: (token) => catalog.api().catalogFor(token),
-    enrolment: enrolment.forStrangers,
-  });
+  return consulAgents(
+    {
+      ...{ ...ports, ...needs, datacenter: config.datacenter, logger: ports.logger.child('consul') },
+      isAllowedByDefault: (config.defaultIntentionPolicy ?? access.defaultPolicy) !== 'deny',
+      acceptHttp: (connection) => void catalog.accept(connection),
+      findToken: (secret) => catalog.findToken(secret),
+      catalogFor: (token) => catalog.api().catalogFor(token),
+      enrolment: enrolment.forStrangers,
+    },
+    follower,
+  );
 }

@@ -102,8 +102,8 @@ export type TakeConsul = (connection: Socket, first: number, caller: Caller) => 
 
 /** Of `PRI * HTTP/2.0`, with which every client of HTTP/2 begins. */
 const HTTP2 = 0x50;
-/** What client agents of Consul begin with: calls, streams of calls, a snapshot, gRPC; and a call after TLS without a certificate. */
-const CONSUL: ReadonlySet<number | undefined> = new Set([0x00, 0x04, 0x05, 0x08, 0x82]);
+/** What agents of Consul begin with: calls, Raft, streams of calls, a snapshot, gRPC; and a call after TLS without a certificate. */
+const CONSUL: ReadonlySet<number | undefined> = new Set([0x00, 0x01, 0x04, 0x05, 0x08, 0x82]);
 
 /** One listener; the only place where a grpc-js server is configured. Serves grpc.health.v1 and reflection besides. */
 export class GrpcServer implements Startable {

@@ -144,6 +144,12 @@ export class Raft {
     state.setLeader(undefined);
   }
 
+  /** Begins an election without waiting for the timeout, unless there is a leader or a real election is running. */
+  campaign(): void {
+    const { state } = this;
+    if (state.leaderId === undefined && state.role !== 'candidate' && state.mayCampaign) startPreVote(state);
+  }
+
   /** Monotonic time; must be set before each input. */
   timeIs(nowMs: number): void {
     this.state.nowMs = nowMs;

@@ -94,6 +94,9 @@ export class MaintainPeers implements Duty {
     const servers = this.members.servers();
     this.health.observe(status, servers);
     this.reportDuplicates(status, servers);
+    // After a cutover, the last server of Consul is still among the voters.
+    const former = status.peers.find(({ id }) => id !== status.id && this.members.isOnlyOfConsul(id));
+    if (former) return { kind: 'change', changes: [{ kind: 'remove', id: former.id }] };
     return nextStep(status, servers, this.gone, (isAlive) => this.votes.next(status, servers, isAlive));
   }
 

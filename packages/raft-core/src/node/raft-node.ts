@@ -274,6 +274,11 @@ export class RaftNode implements Startable {
     this.loop.wake();
   }
 
+  /** For a group that has just begun, whose servers know which of them is to lead. */
+  campaign(): void {
+    this.input((raft) => raft.campaign());
+  }
+
   /** All changes as one atomic step. Resolves when the final configuration is committed. */
   async changeMembership(changes: readonly MembershipChange[]): Promise<MembershipOutcome> {
     const { loop } = this;

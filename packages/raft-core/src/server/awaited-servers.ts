@@ -1,5 +1,5 @@
 import { messageOf, type Logger } from '@tribune/platform';
-import { serverOf, servingTags, waitingTags } from '@tribune/model';
+import { isFollower, serverOf, servingTags, waitingTags } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import type { NodeStatus } from '../node/outcomes';
 import type { LanMembers } from './lan-members';
@@ -19,6 +19,7 @@ export interface AwaitedServersCollaborators {
  */
 export class AwaitedServers {
   private hasLeader = false;
+  private hasFollowed = false;
   private isApart = false;
   private lastReason = '';
   private readonly reported = new Set<string>();
@@ -27,7 +28,10 @@ export class AwaitedServers {
 
   constructor(private readonly collaborators: AwaitedServersCollaborators) {}
 
-  start(): void {
+  /** A server that `hasFollowed` Consul's leader waits for nobody: Consul can no longer commit, and its agents need this server. */
+  start(hasFollowed = false): void {
+    this.hasFollowed = hasFollowed;
+    if (hasFollowed) for (const { name } of this.collaborators.members.consulServers()) this.reported.add(name);
     this.unfollow = this.collaborators.members.follow(() => this.compare());
     this.compare();
   }
@@ -68,7 +72,7 @@ export class AwaitedServers {
   }
 
   private consul(): ReturnType<LanMembers['consulServers']> {
-    return this.hasLeader || !this.isNew() ? [] : this.collaborators.members.consulServers();
+    return this.hasLeader || this.hasFollowed || !this.isNew() ? [] : this.collaborators.members.consulServers();
   }
 
   /** No leader has ever sent it an entry, whether it continues the state of a server of Consul or has none. */
@@ -111,8 +115,8 @@ export class AwaitedServers {
     this.telling = this.telling.then(async () => {
       try {
         const { tags } = await membership.localMember();
-        const next = this.isApart ? waitingTags(tags) : servingTags(tags);
-        if (next.role !== tags.role) await membership.setTags(next);
+        const next = this.isApart ? waitingTags(servingTags(tags)) : servingTags(tags);
+        if (next.role !== tags.role || isFollower({ tags })) await membership.setTags(next);
       } catch (error) {
         logger.warn('the other agents were not told whether this server waits', { reason: messageOf(error) });
       }

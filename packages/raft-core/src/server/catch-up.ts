@@ -24,6 +24,10 @@ export class CatchUp {
     return this.state ?? { ready: false, reason: this.awaited.reason() };
   }
 
+  get isReady(): boolean {
+    return this.state?.ready ?? false;
+  }
+
   start(): void {
     void this.run();
   }

@@ -76,6 +76,11 @@ export class LanMembers implements Startable {
     return [...this.consulByName.values()];
   }
 
+  /** Whether gossip knows this id as that of a server of Consul, alive or not, and of none of Tribune. */
+  isOnlyOfConsul(id: string): boolean {
+    return !this.serverById(id) && this.all().some((member) => member.tags.id === id && isOfConsul(member));
+  }
+
   /** The lowest level of this server and of those that have not left. */
   get lowestLevel(): number {
     return this.lowest;

@@ -1,7 +1,9 @@
 import type { StateMachine } from '@tribune/state-store';
-import { INDEX_MAX, type LogIndex, type Term } from '../core/message';
+import { INDEX_MAX, type LogIndex, type LogPosition, type SnapshotMeta, type Term } from '../core/message';
+import type { ByteChunks } from '../storage/snapshot-store';
+import type { FollowerPlan } from './following';
 import { configurationOf, RecoveryError } from './peers-file';
-import { beginAt, skippedIndexes, type RecoveryParts } from './recover-quorum';
+import { beginAt, skippedIndexes, skippedInTerm, type RecoveryParts } from './recover-quorum';
 
 /** What a server of another program, which this one replaces, has on its disk. */
 export interface PredecessorState {
@@ -18,6 +20,8 @@ export interface PredecessorState {
 }
 
 export interface Predecessor {
+  /** Defined if this server is to follow the predecessor's Raft group before it begins its own. */
+  follow(): Promise<FollowerPlan | undefined>;
   /** Moves its files out of the way, before this server has any. */
   setAside(): Promise<void>;
   /** Undefined if there is none, or if its state was taken over before. */
@@ -37,25 +41,52 @@ export async function continuePredecessor(
 ): Promise<void> {
   const state = await predecessor?.read();
   if (!state) return;
-  const { machine, term, index: lastIndex, peers } = state;
-  const configuration = configurationOf(peers.map(({ isVoter, ...peer }) => ({ ...peer, non_voter: !isVoter })));
-  if (!state.everPeers.has(id))
-    throw new RecoveryError(
-      `this server (${id}) is none of the former ones: ${peers.map((peer) => `${peer.id} at ${peer.address}`).join(', ')}`,
-    );
-  const index = lastIndex + skippedIndexes(id, configuration, term);
-  if (index > INDEX_MAX) throw new RecoveryError(`index ${index} would be too high`);
-  await snapshotStore.open();
-  const log = await logStore.open();
-  try {
-    // Otherwise a crash has come between this and the next step.
-    if (log.lastIndex === 0)
-      await beginAt({ index, term, configuration }, machine, { logStore, snapshotStore }, log.hardState.term);
-  } finally {
-    await logStore.close();
-  }
+  const { machine, term, index, peers } = state;
+  refuseStranger(id, state);
+  const first = { index, term, peers, chunks: machine.snapshot().chunks(), isAgreed: false };
+  const begun = await storeFirstState(id, first, { logStore, snapshotStore });
   await predecessor!.takenOver();
   if (state.leftOut !== undefined)
     logger.warn('the state is continued without some objects', { objects: state.leftOut });
-  logger.info('continues the state of the former servers', { index, configuration });
+  logger.info('continues the state of the former servers', { index: begun.index, configuration: begun.configuration });
+}
+
+/** Throws unless the predecessor had the id of this server. */
+export function refuseStranger(id: string, { peers, everPeers }: PredecessorState): void {
+  if (everPeers.has(id)) return;
+  throw new RecoveryError(
+    `this server (${id}) is none of the former ones: ${peers.map((peer) => `${peer.id} at ${peer.address}`).join(', ')}`,
+  );
+}
+
+/** The state with which the log of this server begins, and the end of the predecessor's log that it stands for. */
+export interface FirstState extends LogPosition {
+  readonly peers: PredecessorState['peers'];
+  readonly chunks: ByteChunks;
+  /** A majority has this very state. Otherwise each server brings its own, and the first election needs all of them. */
+  readonly isAgreed: boolean;
+}
+
+export const agreedIndexAfter = ({ index, term }: LogPosition): LogIndex => index + skippedInTerm(term);
+
+export async function storeFirstState(
+  id: string,
+  state: FirstState,
+  stores: Pick<RecoveryParts, 'logStore' | 'snapshotStore'>,
+): Promise<SnapshotMeta> {
+  const { term, peers, isAgreed } = state;
+  const given = configurationOf(peers.map(({ isVoter, ...peer }) => ({ ...peer, non_voter: !isVoter })));
+  const configuration = isAgreed ? { voters: given.voters, outgoing: [], learners: given.learners } : given;
+  const index = isAgreed ? agreedIndexAfter(state) : state.index + skippedIndexes(id, configuration, term);
+  if (index > INDEX_MAX) throw new RecoveryError(`index ${index} would be too high`);
+  const meta = { index, term, configuration };
+  await stores.snapshotStore.open();
+  const log = await stores.logStore.open();
+  try {
+    // Otherwise a crash has come between this and the next step.
+    if (log.lastIndex === 0) await beginAt(meta, state.chunks, stores, log.hardState.term);
+  } finally {
+    await stores.logStore.close();
+  }
+  return meta;
 }

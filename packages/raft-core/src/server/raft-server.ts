@@ -28,7 +28,8 @@ import type { CertificateAuthority, ServerAuthority } from '@tribune/authority';
 import { AwaitedServers } from './awaited-servers';
 import { CatchUp } from './catch-up';
 import { advertised, assertServerOptions } from './options';
-import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions } from './options';
+import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions, ServerParts } from './options';
+import type { Follower, FollowerPlan } from './following';
 import { LanMembers } from './lan-members';
 import { serverMetrics, type ServerMetrics } from './metrics';
 import { quarantine } from './quarantine';
@@ -96,6 +97,7 @@ class Server implements RaftServer {
   private readonly service: StateService;
   private core: ServerCore | undefined;
   private awaited: AwaitedServers | undefined;
+  private follower: Follower | undefined;
   private catchUp: CatchUp | undefined;
   private serving = false;
   private grpc: GrpcServer | undefined;
@@ -158,7 +160,8 @@ class Server implements RaftServer {
 
   /** A server without a log has no old tables: it may be the first of a new cluster, and must let operators join the others. */
   get canCheckTokens(): boolean {
-    const { core } = this;
+    const { core, follower } = this;
+    if (follower) return follower.isCurrent || (core?.hasCaughtUp ?? false);
     return core !== undefined && (core.hasCaughtUp || (core.node.isStarted && core.node.status().lastIndex === 0));
   }
 
@@ -179,7 +182,7 @@ class Server implements RaftServer {
   }
 
   readiness(): Readiness {
-    return this.catchUp?.readiness() ?? { ready: false, reason: 'this server is starting' };
+    return this.catchUp?.readiness() ?? { ready: false, reason: this.follower?.reason() ?? 'this server is starting' };
   }
 
   serve(grpc: GrpcServer): void {
@@ -223,7 +226,7 @@ class Server implements RaftServer {
         messageBytesMax: MESSAGE_BYTES_MAX,
         connectionsPerClientMax: () => this.options.rpcConnectionsPerClientMax ?? 0,
         accepted: metrics.connections,
-        isStarting: () => !this.readiness().ready,
+        isStarting: () => !this.catchUp?.isReady && !this.follower?.isCurrent,
       },
       collaborators.logger.child('rpc'),
     );
@@ -239,25 +242,47 @@ class Server implements RaftServer {
     });
     await members.start();
     const dataDir = options.dataDir ?? (this.temporaryDir = await mkdtemp(join(tmpdir(), 'tribune-')));
-    await collaborators.predecessor?.setAside();
-    await privateFolder(dataDir);
-    this.dataDir = dataDir;
-    // Raft answers its peers while the journal recovers from a crash.
-    void this.changes.start();
     const address = advertised(options.advertiseAddress, grpc.port);
-    const core = new ServerCore({
+    const parts: ServerParts = {
       ...{ options, collaborators, replicated, members, transport, metrics, access },
       limits: this.limits,
       seedEntries: () => this.options.seedEntries ?? [],
       ...{ dataDir, address },
+    };
+    const plan = await collaborators.predecessor?.follow();
+    return plan ? this.follow(plan, parts) : this.begin(parts);
+  }
+
+  private async follow(plan: FollowerPlan, parts: ServerParts): Promise<void> {
+    // Only servers that replace Consul's need it.
+    const { Following } = require('./following') as typeof import('./following');
+    const following = new Following(plan, parts, {
+      begin: (prepare) => this.begin(parts, prepare),
+      campaign: () => this.started().node.campaign(),
+      isReady: () => this.catchUp?.isReady ?? false,
     });
+    this.follower = following.follower;
+    await following.start();
+    this.core = following.idleCore;
+    this.serving = true;
+  }
+
+  private async begin(parts: ServerParts, prepare?: () => Promise<void>): Promise<void> {
+    const { collaborators, members, dataDir } = parts;
+    await collaborators.predecessor?.setAside();
+    await privateFolder(dataDir);
+    await prepare?.();
+    this.dataDir = dataDir;
+    // Raft answers its peers while the journal recovers from a crash.
+    void this.changes.start();
+    const core = new ServerCore(parts);
     await core.start();
     // Requests are accepted from now on: before, there is no state to answer from.
     this.core = core;
     this.serving = true;
     const { membership, logger } = collaborators;
     this.awaited = new AwaitedServers({ members, membership, logger, status: () => core.node.status() });
-    this.awaited.start();
+    this.awaited.start(this.follower !== undefined);
     this.catchUp = new CatchUp(core.fence, this.view, collaborators.clock, this.awaited);
     this.catchUp.start();
   }
@@ -267,6 +292,7 @@ class Server implements RaftServer {
     const { grpc } = this;
     if (!grpc) return;
     this.grpc = undefined;
+    await this.follower?.stop();
     this.serving = false;
     this.catchUp?.stop();
     this.awaited?.stop();
@@ -338,7 +364,7 @@ class Server implements RaftServer {
   }
 
   private async readJournal(...[query, token = '', signal]: Parameters<JournalApi['read']>): Promise<JournalPage> {
-    if (!this.serving) throw unavailable('the server is starting or stopping');
+    if (!this.serving || !this.dataDir) throw unavailable('the server is starting or stopping');
     await this.requestAccess.lookUp(token);
     await waitUntilApplied(query.throughRevision ?? 0, this.view, this.collaborators.clock);
     return this.changes.read(query, token, signal);
@@ -392,7 +418,8 @@ class Server implements RaftServer {
       renewLeases: (leases) => core().leases.renew(leases, () => indexOf(core().fence.getHere())),
       nameOf: (id) => this.members.serverById(id)?.name ?? '',
       addressOf: (id) => this.addressOf(id),
-      awaitedAddress: () => this.awaited?.address,
+      awaitedAddress: () => this.awaited?.address ?? this.follower?.leaderAddress,
+      followedContactMs: () => this.follower?.contactMs ?? Infinity,
       healthOf: (id) => core().health.of(id),
       datacenters: () => this.countDatacenters(),
     };

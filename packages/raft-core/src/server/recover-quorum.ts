@@ -4,7 +4,7 @@ import { isVoter } from '../core/membership';
 import { allowsElection, INDEX_MAX, TERM_MAX, type Configuration, type SnapshotMeta, type Term } from '../core/message';
 import { recover } from '../node/recovery';
 import type { LogStore } from '../storage/log-store';
-import type { SnapshotStore } from '../storage/snapshot-store';
+import type { ByteChunks, SnapshotStore } from '../storage/snapshot-store';
 import { PeersFile, RecoveryError } from './peers-file';
 
 export interface RecoveryParts {
@@ -55,7 +55,12 @@ async function replaceConfiguration(file: PeersFile, parts: RecoveryParts): Prom
     // The recovery was completed before, and the cluster has continued since.
     if (lastIndex > index) return;
     if (file.endsAt === undefined) await file.begin(index);
-    await beginAt({ index, term, configuration: file.configuration }, machine, { logStore, snapshotStore }, storedTerm);
+    await beginAt(
+      { index, term, configuration: file.configuration },
+      machine.snapshot().chunks(),
+      { logStore, snapshotStore },
+      storedTerm,
+    );
   } finally {
     await logStore.close();
   }
@@ -64,12 +69,11 @@ async function replaceConfiguration(file: PeersFile, parts: RecoveryParts): Prom
 /** The state becomes a snapshot, with an empty log behind it. */
 export async function beginAt(
   meta: SnapshotMeta,
-  machine: StateMachine,
+  chunks: ByteChunks,
   { logStore, snapshotStore }: Pick<RecoveryParts, 'logStore' | 'snapshotStore'>,
   storedTerm: Term,
 ): Promise<void> {
-  machine.skipTo(meta.index);
-  await snapshotStore.save(meta, machine.snapshot().chunks());
+  await snapshotStore.save(meta, chunks);
   await logStore.append({
     entries: [],
     reset: meta,
@@ -82,7 +86,9 @@ export async function beginAt(
 
 /** A learner cannot be elected, so it must always be behind: then it installs the leader's snapshot. */
 export const skippedIndexes = (id: string, configuration: Configuration, term: Term): number =>
-  isVoter(configuration, id) ? SKIPPED_INDEXES + term * INDEXES_PER_TERM : 0;
+  isVoter(configuration, id) ? skippedInTerm(term) : 0;
+
+export const skippedInTerm = (term: Term): number => SKIPPED_INDEXES + term * INDEXES_PER_TERM;
 
 /** All data on this disk, committed or not. */
 async function allOf({ id, logStore, snapshotStore, logger }: RecoveryParts) {

@@ -193,7 +193,7 @@ export class ServerCore {
   }
 }
 
-function storesOf({ options, dataDir, collaborators: { logger } }: ServerParts) {
+export function storesOf({ options, dataDir, collaborators: { logger } }: ServerParts) {
   return {
     logStore: new LevelLogStore({
       directory: join(dataDir, 'log'),

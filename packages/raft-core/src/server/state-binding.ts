@@ -60,6 +60,8 @@ export interface StateBindingParts {
   readonly addressOf: (id: string) => string | undefined;
   /** Of a server of Consul that this one waits for. */
   readonly awaitedAddress: () => string | undefined;
+  /** The time since this server has heard the leader of Consul, if it has followed one. */
+  readonly followedContactMs: () => number;
   /** Health of a server; known to the leader only. */
   readonly healthOf: (id: string) => RaftServerInfo['health'];
   /** How many are known. */
@@ -119,7 +121,7 @@ export class StateBinding implements StateApi {
       term,
       commitIndex,
       appliedIndex,
-      lastContactMs,
+      lastContactMs: Math.min(lastContactMs, this.parts.followedContactMs()),
       peers: peers.filter(({ suffrage }) => suffrage === 'voter').map(({ address }) => address),
     };
   }

@@ -1,4 +1,4 @@
-import { bool, choice, duration, int, objects, opaque, positive, text, textMap, texts } from './kinds';
+import { bool, choice, duration, int, objects, opaque, optionalBool, positive, text, textMap, texts } from './kinds';
 import { group, ignored, inert } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 
@@ -112,6 +112,7 @@ export const identityFields = {
   enable_debug: bool(false),
   experiments: ignored(texts(), 'there are no experiments'),
   snapshot_agent: opaque(),
+  follow_consul: optionalBool(),
   import_consul_state: bool(true),
   import_partial: bool(false),
   auto_reload_config: bool(false, {

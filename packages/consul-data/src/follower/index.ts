@@ -1,0 +1,10 @@
+/**
+ * What a server keeps while it follows the leader of Consul: the log on disk, and the converted state.
+ * @packageDocumentation
+ */
+export { entryFromMembers, peersFrom, type LogEntry, type RaftPeer } from '../folder/log-entry';
+export { listOfCounts } from '../state/consul-rows';
+export { openFollowerStore } from './adopt-log';
+export { ConvertedState, convertSnapshot } from './converted-state';
+export { isNewer, type FollowerStore, type Base, type Handover, type Position } from './follower-store';
+export { framedRecord, recordsIn, syncDirectory, type Publish } from './record-file';
