@@ -17,6 +17,8 @@ export {
 } from './archive/snapshot-archive';
 export { CONSUL_STATE_START, consulRecords } from './archive/consul-records';
 export { framed } from './archive/state-frames';
+export { entryRowOf } from './state/consul-config-entry';
+export { replicatedRow } from './state/replicated-rows';
 export { ConsulRows, listOfCounts } from './state/consul-rows';
 
 /** What a server of Consul has on its disk, for the server that takes its place. */

@@ -22,11 +22,19 @@ export function configEntryRequestOf(value: PackedValue): ConfigEntryRequest | s
   const [packedKind, packedRequest] = unpackFirst(bytesOf(new Map([['ConfigEntry', value]]), 'ConfigEntry'), 2);
   const name = String(packedKind);
   const request = membersOf(packedRequest, 'ConfigEntry');
-  const given = request.get('Entry') ?? null;
-  const members = membersOf(Buffer.isBuffer(given) ? unpackFirst(given, 1)[0] : given, 'ConfigEntry.Entry');
+  const members = entryMembers(request.get('Entry') ?? null);
   if (isOfOtherTenant(members)) return OTHER_TENANTS;
   const row = rowOf(name, members);
   return row ? { operation: textOf(request, 'Op'), row } : `configuration entries of kind ${name}`;
+}
+
+const entryMembers = (given: PackedValue): PackedMap =>
+  membersOf(Buffer.isBuffer(given) ? unpackFirst(given, 1)[0] : given, 'ConfigEntry.Entry');
+
+/** The row of an entry in an answer of Consul's servers. Undefined if it has no place here. */
+export function entryRowOf(kind: string, entry: PackedValue): EntryRow | undefined {
+  const members = entryMembers(entry);
+  return isOfOtherTenant(members) ? undefined : rowOf(kind, members);
 }
 
 function rowOf(name: string, members: PackedMap): EntryRow | undefined {

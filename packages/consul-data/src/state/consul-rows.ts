@@ -73,7 +73,7 @@ export function unsupportedName(type: number): string | undefined {
 }
 
 /** The rows of a record; a text names an object that has no place here. */
-function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta[] | string {
+export function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta[] | string {
   if (isOfOtherTenant(value)) return OTHER_TENANTS;
   switch (type) {
     case RECORD.register:

@@ -2,8 +2,14 @@ import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { quoteGo } from '@tribune/http-api';
 import { percentDecode, Query } from '@tribune/platform/http';
 import type { Meta } from '../structures/read-options';
+import { accessOperations } from './access-operations';
+import { catalogOperations } from './catalog-operations';
+import { entryOperations } from './entry-operations';
+import { keyOperations } from './key-operations';
+import { Refusal } from './operation';
 import { reads } from './reads';
 import { RemoteError, type RemoteCalls } from './remote-calls';
+import { replicationOperations } from './replication';
 
 /** A request of the HTTP API to a datacenter of Consul. */
 export interface Asked {
@@ -11,6 +17,12 @@ export interface Asked {
   readonly name: string;
   readonly query: Query;
   readonly token: string;
+  /** The names in `query`. */
+  readonly parameters: readonly string[];
+  /** The agent at which the client has asked. */
+  readonly agent: string;
+  readonly bytes: Buffer;
+  /** The same as text. */
   readonly body: string;
 }
 
@@ -36,27 +48,37 @@ export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): 
   const [path = '', parameters = ''] = (request.url ?? '').split(/\?(.*)/s);
   const found = readFor(request.method ?? 'GET', path);
   if (!found) return refused(501, notOffered(at.datacenter));
-  const asked = {
-    ...found,
-    query: Query.parse(parameters) ?? Query.EMPTY,
-    token: tokenOf(request),
-    body: await bodyOf(request),
-  };
   try {
+    const bytes = await bodyOf(request);
+    const asked = {
+      ...found,
+      query: Query.parse(parameters) ?? Query.EMPTY,
+      parameters: [...new URLSearchParams(parameters).keys()],
+      token: tokenOf(request),
+      agent: String(request.headers['x-tribune-agent'] ?? ''),
+      bytes,
+      body: bytes.toString(),
+    };
     const [meta, body] = await found.read(asked, at);
     return body === undefined
       ? { status: 404, headers: headersOf(meta), body: '' }
       : { status: 200, headers: { ...headersOf(meta), ...typeOf(body) }, body };
   } catch (error) {
+    if (error instanceof Refusal) return refused(error.status, error.message);
     if (error instanceof RemoteError) return refused(statusOf(error.message), error.message);
     throw error;
   }
 }
 
-/** Each has one part in braces at most, which can be absent. */
-const OPERATIONS = Object.entries(reads).map(
-  ([operation, read]) => [new RegExp(`^${operation.replace(/\/\{\w+\}/, '(?:/(.*))?')}$`, 's'), read] as const,
-);
+/** Each has one part in braces at most, which can be absent. The first that matches is taken. */
+const OPERATIONS = Object.entries({
+  ...reads,
+  ...keyOperations,
+  ...catalogOperations,
+  ...accessOperations,
+  ...entryOperations,
+  ...replicationOperations,
+}).map(([operation, read]) => [new RegExp(`^${operation.replace(/\/\{\w+\}/, '(?:/(.*))?')}$`, 's'), read] as const);
 
 function readFor(method: string, path: string): { readonly read: Read; readonly name: string } | undefined {
   for (const [operation, read] of OPERATIONS) {
@@ -69,7 +91,7 @@ function readFor(method: string, path: string): { readonly read: Read; readonly 
 }
 
 const notOffered = (datacenter: string): string =>
-  `Datacenter ${quoteGo(datacenter)} is run by Consul. Tribune can read its health, catalog and keys; ask its own agents for the rest`;
+  `Datacenter ${quoteGo(datacenter)} is run by Consul, and Tribune does not pass this request on: ask one of its own agents`;
 
 const refused = (status: number, text: string): Answer => ({
   ...{ status, body: text },
@@ -94,12 +116,14 @@ const typeOf = (body: string | Buffer): OutgoingHttpHeaders => ({
 
 const tokenOf = ({ headers }: IncomingMessage): string => String(headers['x-consul-token'] ?? '');
 
-async function bodyOf(request: IncomingMessage): Promise<string> {
+async function bodyOf(request: IncomingMessage): Promise<Buffer> {
   const pieces: Buffer[] = [];
   let length = 0;
   for await (const piece of request as AsyncIterable<Buffer>) {
     length += piece.length;
     if (length <= BODY_BYTES_MAX) pieces.push(piece);
   }
-  return Buffer.concat(pieces).toString();
+  if (length > BODY_BYTES_MAX)
+    throw new Refusal(413, `Request body(${length} bytes) too large, max size: ${BODY_BYTES_MAX} bytes`);
+  return Buffer.concat(pieces);
 }

@@ -47,7 +47,7 @@ type Json = Readonly<Record<string, unknown>>;
 type Content = string | Buffer | undefined;
 
 /** `members` are those of the request besides the ones that every read has. */
-const read =
+export const read =
   <Answer extends Meta>(
     method: string,
     request: Form<unknown>,
@@ -78,7 +78,8 @@ function membersOf({ query, token }: Asked): Json {
 /** Rows as this version has them, from the members of Consul's structures. */
 const rowsOf = <T>(type: Type<T>, given: unknown): readonly T[] =>
   decodeJson(encodeBody(given ?? []), list(type), false) ?? [];
-const instancesOf = (given: unknown): readonly CheckServiceNode[] => rowsOf(importedHealthRecord, given).map(healthOf);
+export const instancesOf = (given: unknown): readonly CheckServiceNode[] =>
+  rowsOf(importedHealthRecord, given).map(healthOf);
 
 const tagged = ({ name, query }: Asked): object => ({
   ServiceName: name,

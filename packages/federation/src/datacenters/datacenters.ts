@@ -91,10 +91,14 @@ export class Datacenters implements Startable, RemoteCatalogs {
     return this.servers.datacenters.some((one) => one !== this.options.datacenter);
   }
 
+  isOfConsul(datacenter: string): boolean {
+    return this.servers.isOfConsul(datacenter);
+  }
+
   /** A copy of the state of another datacenter, for who starts and stops it. */
   stateOf(datacenter: string, token: string): RemoteState {
     if (this.servers.isOfConsul(datacenter))
-      throw new Error(`the datacenter ${datacenter} is run by Consul: Tribune copies nothing from there`);
+      throw new Error(`the datacenter ${datacenter} is run by Consul: Tribune copies no keys from there`);
     return new RemoteState(
       connectState({ ...this.collaborators, ...this.reached(datacenter) }),
       token,

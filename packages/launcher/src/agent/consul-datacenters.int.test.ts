@@ -51,9 +51,35 @@ describe('a datacenter that is run by Consul', () => {
   it('answers with values, and says what is missing or not offered', async () => {
     expect(await ask('kv/a/b?raw')).toMatchObject({ status: 200, body: '\0value' });
     expect((await ask('kv/none')).status).toBe(404);
-    const refusal = await ask('session/list');
+    const refusal = await ask('coordinate/nodes');
     expect([refusal.status, refusal.body]).toEqual([501, expect.stringContaining('"dc1" is run by Consul')]);
     expect(refused).toEqual(['127.0.0.1:1']);
+  });
+
+  it('writes keys with their conditions, and refuses parameters that ask for something else', async () => {
+    const { ID } = JSON.parse((await ask('session/create', 'PUT', '{"node":"s1","NodeChecks":[]}')).body);
+    expect((await ask(`kv/w?acquire=${ID}&flags=18446744073709551615`, 'PUT', 'one')).body).toBe('true');
+    expect((await ask('kv/w?cas=1', 'PUT', 'two')).body).toBe('false');
+    expect((await ask('kv/w?dry-run', 'PUT', 'two')).status).toBe(400);
+    expect((await ask('kv/w', 'PUT', 'x'.repeat(2 << 20))).status).toBe(413);
+    expect(await server.get('/v1/kv/w')).toMatchObject([{ Value: 'b25l', Session: ID }]);
+    expect(JSON.parse((await ask('session/list')).body)).toEqual(await server.get('/v1/session/list'));
+    const failing = await ask('txn', 'PUT', '[{"KV":{"Verb":"check-not-exists","Key":"w"}}]');
+    expect([failing.status, JSON.parse(failing.body).Errors]).toMatchObject([409, [{ OpIndex: 0 }]]);
+    expect((await ask('kv/w', 'DELETE')).body).toBe('true');
+    expect((await ask('kv/w')).status).toBe(404);
+  });
+
+  it('writes configuration entries and intentions, and lists them for a secondary datacenter', async () => {
+    const put = (entry: object) => ask('config', 'PUT', JSON.stringify({ Kind: 'service-defaults', ...entry }));
+    expect((await put({ Name: 'web', Protocol: 'http' })).body).toBe('true');
+    expect((await put({ Name: 'db', ProtectionThreshold: 0.5 })).body).toContain('no setting ProtectionThreshold');
+    await ask('connect/intentions/exact?source=api&destination=web', 'PUT', '{"Action":"deny"}');
+    const { body } = await ask('internal/replication/config?kind=service-defaults&kind=service-intentions');
+    expect(JSON.parse(body).map(({ row }) => JSON.parse(row.value))).toMatchObject([
+      { Kind: 'service-defaults', Protocol: 'http' },
+      { Kind: 'service-intentions', Sources: [{ Name: 'api', Action: 'deny' }] },
+    ]);
   });
 
   it('tells of changes, and executes queries that it does not have', async () => {

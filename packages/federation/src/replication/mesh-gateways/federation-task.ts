@@ -1,8 +1,9 @@
 import { formatTime } from '@tribune/http-api';
-import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
 import { FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
 import { maxIndex, serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
+import { askForWhole } from '../../relay/whole-answer';
 import type { ServerWrites } from '../server-writes';
 import type { SingleTask } from '../single-tasks';
 
@@ -14,7 +15,7 @@ export interface FederationOptions {
 export interface FederationCollaborators {
   readonly view: View;
   readonly writes: ServerWrites;
-  readonly datacenters: Pick<Datacenters, 'stateOf'>;
+  readonly datacenters: Pick<Datacenters, 'stateOf' | 'agentFor' | 'isOfConsul'>;
   /** `acl.tokens.replication` */
   readonly token: () => string;
   readonly clock: Clock;
@@ -28,6 +29,8 @@ const PAUSE_MS = 5_000;
 /** Tells all datacenters where the mesh gateways of this one are: the primary stores it, and the others copy it from there. */
 export class FederationTask implements SingleTask {
   private failures = 0;
+  /** What a primary of Consul was told. Its copy comes back with other details, so it cannot be compared. */
+  private toldConsul = '';
   private names: { readonly index: number; readonly of: readonly string[] } = { index: -1, of: [] };
 
   constructor(
@@ -59,13 +62,15 @@ export class FederationTask implements SingleTask {
     const gateways = this.gatewaysIn(tables);
     if (known && JSON.stringify((JSON.parse(known.value) as FederationState).gateways) === JSON.stringify(gateways))
       return false;
+    const isOfConsul = this.collaborators.datacenters.isOfConsul(primaryDatacenter) && primaryDatacenter !== datacenter;
+    if (known && isOfConsul && this.toldConsul === JSON.stringify(gateways)) return false;
     const state: FederationState = { datacenter, gateways, updatedAt: formatTime(clock.wallMs()) };
     const command: Command = {
       ...{ type: 'entry-set', kind: FEDERATION_STATE, name: datacenter },
       value: JSON.stringify(state),
     };
     if (primaryDatacenter === datacenter) await writes.ask(command);
-    else await this.tell(command);
+    else await (isOfConsul ? this.tellConsul(state) : this.tell(command));
     this.failures = 0;
     return true;
   }
@@ -78,6 +83,17 @@ export class FederationTask implements SingleTask {
     } finally {
       primary.close();
     }
+  }
+
+  private async tellConsul(state: FederationState): Promise<void> {
+    const { datacenters, token } = this.collaborators;
+    const agent = datacenters.agentFor(this.options.primaryDatacenter);
+    if (!agent) throw new Error(`no server of ${this.options.primaryDatacenter} is known`);
+    const signal = withTimeLimit(new AbortController().signal, 2 * PAUSE_MS);
+    const question = { method: 'PUT', path: '/v1/internal/replication/gateways', body: JSON.stringify(state), signal };
+    const { status, body } = await askForWhole(agent, { ...question, headers: { 'X-Consul-Token': token() } }, 1 << 16);
+    if (status !== 200) throw new Error(String(body));
+    this.toldConsul = JSON.stringify(state.gateways);
   }
 
   private gatewaysIn(tables: ReadTables): readonly CheckServiceNode[] {

@@ -20,7 +20,7 @@ import type { ServerWrites } from '../server-writes';
 export interface IntermediateAuthorityCollaborators {
   readonly view: View;
   readonly writes: ServerWrites;
-  readonly datacenters: Pick<Datacenters, 'agentFor'>;
+  readonly datacenters: Pick<Datacenters, 'agentFor' | 'isOfConsul'>;
   /** `acl.tokens.replication` */
   readonly token: () => string;
   readonly clock: Clock;
@@ -71,12 +71,19 @@ export class IntermediateAuthority implements SingleTask {
     if (!agent) throw new Error(`no server of ${primaryDatacenter} is known`);
     const x509 = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
     const privateKey = await x509.newAuthorityKey(authoritySettings(configuration.config));
+    // Consul signs only a request that names the trust domain.
+    const request = datacenters.isOfConsul(primaryDatacenter)
+      ? { CSR: await x509.requestFor(privateKey, { uris: [`spiffe://${root.clusterId}.consul`] }) }
+      : { Datacenter: datacenter, PublicKey: x509.publicKeyOf(privateKey) };
     const { status, body } = await askJson(agent, {
       ...{ method: 'PUT', path: '/v1/internal/connect/intermediate', token: token() },
-      body: { Datacenter: datacenter, PublicKey: x509.publicKeyOf(privateKey) },
+      body: request,
     });
     if (status !== 200) throw new Error(body);
-    const { ClusterID: clusterId, Certificate: certificate } = JSON.parse(body) as Record<string, string>;
+    const { ClusterID: clusterId = root.clusterId, Certificate: certificate } = JSON.parse(body) as Record<
+      string,
+      string
+    >;
     const { generation } = configuration;
     const authority = { clusterId, privateKey, certificate, generation } as SigningAuthority;
     await writes.ask({ type: 'entry-set', ...SIGNING_AUTHORITY, value: JSON.stringify(authority) });

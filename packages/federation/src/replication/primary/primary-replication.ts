@@ -3,10 +3,10 @@ import { VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
-import type { RemoteState } from '../../datacenters/remote-state';
 import { ReplicationTask, type ReplicationPorts } from '../replication-task';
 import type { ServerWrites } from '../server-writes';
 import { ChangedEntries, type EntryName } from './changed-entries';
+import type * as ConsulCopyModule from './consul-copy';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
 import { indexesOf, type PrimaryStatus } from './status';
 import { copiedFrom } from '../kv/copier-collaborators';
@@ -20,9 +20,18 @@ export interface PrimaryReplicationOptions extends ReplicationRules {
 export interface PrimaryReplicationCollaborators extends ReplicationPorts<PrimaryStatus> {
   readonly view: View;
   readonly writes: ServerWrites;
-  readonly datacenters: Pick<Datacenters, 'stateOf'>;
+  readonly datacenters: Pick<Datacenters, 'stateOf' | 'agentFor' | 'isOfConsul'>;
   /** `acl.tokens.replication` */
   readonly token: () => string;
+}
+
+/** The rows of the primary, whichever program runs it. */
+interface PrimaryCopy {
+  readonly view: Pick<View, 'tables' | 'follow'>;
+  readonly token: string;
+  isCurrent(): boolean;
+  /** Throws if the token sees only a part of the rows. */
+  verify(): void;
 }
 
 /** Changes within this time are written together. */
@@ -51,19 +60,34 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
     const { datacenters, token } = this.collaborators;
     const secret = token();
     if (this.options.hasAccessControl && secret === '') throw new Error('it needs a token: acl.tokens.replication');
+    if (datacenters.isOfConsul(this.source)) return this.followConsul(secret, signal);
     const remote = datacenters.stateOf(this.source, secret);
-    await remote.follow(this.topics, signal, (connected) => this.follow(remote, connected));
+    const isCurrent = (): boolean => remote.view.disconnectedMs === 0;
+    const primary = { view: remote.view, token: secret, isCurrent, verify: () => requireAllRows(remote.view.tables) };
+    await remote.follow(this.topics, signal, (connected) => this.follow(primary, connected));
+  }
+
+  private async followConsul(secret: string, signal: AbortSignal): Promise<void> {
+    const { datacenters, clock } = this.collaborators;
+    const agent = datacenters.agentFor(this.source);
+    if (!agent) throw new Error(`no server of ${this.source} is known`);
+    // Only a migration has such a primary.
+    const { ConsulCopy } = require('./consul-copy') as typeof ConsulCopyModule;
+    const copy = new ConsulCopy(agent, secret, this.kinds, clock);
+    // The copy ends by itself when it is incomplete or outdated.
+    const primary = { view: copy.view, token: secret, isCurrent: () => true, verify: () => undefined };
+    await copy.follow(signal, (connected) => this.follow(primary, connected));
   }
 
   /** Ends when there is another token. */
-  private async follow(remote: RemoteState, signal: AbortSignal): Promise<void> {
+  private async follow(remote: PrimaryCopy, signal: AbortSignal): Promise<void> {
     const { view, clock, token } = this.collaborators;
     const changed = new ChangedEntries(this.kinds, [remote.view, view]);
     try {
       while (!signal.aborted && token() === remote.token) {
-        requireAllRows(remote.view.tables);
+        remote.verify();
         await this.each(changed.drain(), signal, (entry) => this.correct(entry, remote));
-        if (!signal.aborted && remote.view.disconnectedMs === 0) await this.succeeded(indexesOf(remote.view.tables));
+        if (!signal.aborted && remote.isCurrent()) await this.succeeded(indexesOf(remote.view.tables));
         await changed.next(clock, INTERVAL_MS, signal);
         await sleep(clock, GATHER_MS, signal);
       }
@@ -73,7 +97,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   }
 
   /** If the entry has changed here meanwhile, it is compared again. */
-  private async correct(entry: EntryName, remote: RemoteState): Promise<void> {
+  private async correct(entry: EntryName, remote: PrimaryCopy): Promise<void> {
     const { view, writes, logger, metrics } = this.collaborators;
     const correction = correctionOf(entry, remote.view.tables, view.tables, this.options);
     if (correction.kind === 'skip')
