@@ -10,6 +10,10 @@ export const migrate: Group = {
 
       $ tribune migrate check /etc/consul.d
 
+  Hand over from the last server of Consul to those of Tribune:
+
+      $ tribune migrate cutover
+
   Compare a snapshot from before the migration with the running cluster:
 
       $ tribune migrate verify before.snap
@@ -22,6 +26,10 @@ export const migrate: Group = {
     check: leaf(
       'Inspects a running Consul before its migration',
       () => (require('./check') as typeof import('./check')).migrateCheck,
+    ),
+    cutover: leaf(
+      'Hands the datacenter over from the last server of Consul',
+      () => (require('./cutover') as typeof import('./cutover')).migrateCutover,
     ),
     export: leaf(
       'Saves the state as a snapshot that Consul restores',

@@ -1,3 +1,4 @@
+import { isFollower } from '@tribune/model';
 import { withContext } from '../../errors/command-error';
 import type { HttpClient } from '../../http/http-client';
 
@@ -8,6 +9,8 @@ export interface RunningCluster {
   readonly datacenters: readonly string[];
   /** The names of the servers, with the leader last. */
   readonly servers: readonly string[];
+  /** Those of them that already run Tribune, and follow Consul's leader. */
+  readonly followers: readonly string[];
   readonly unhealthyServers: readonly string[];
   readonly clientAgents: number;
 }
@@ -31,6 +34,7 @@ export const inspectCluster = (client: HttpClient): Promise<RunningCluster> =>
       primary: replication?.SourceDatacenter || Config.PrimaryDatacenter || Config.Datacenter,
       datacenters,
       servers,
+      followers: alive.filter(({ Tags }) => isFollower({ tags: Tags ?? {} })).map(({ Name }) => Name),
       unhealthyServers: servers.filter((server) => !alive.some(({ Name }) => Name === server)),
       clientAgents: alive.filter(({ Tags }) => Tags?.['role'] === 'node').length,
     };
