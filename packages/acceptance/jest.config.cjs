@@ -3,7 +3,7 @@ const preset = require('../tooling/jest-preset.cjs')(__dirname);
 /**
  * Not part of `npm test`: tests that take minutes and need root and a compiler (`bin/soak.mjs`), a container engine
  * (`npm run test:containers`), other programs (`npm run test:clients`), Envoy (`npm run test:mesh`), a build of the previous release (`npm run test:upgrade`), or
- * root and a slow network (`npm run test:datacenters`), or root and HashiCorp's Helm chart (`npm run test:kubernetes`).
+ * root and a slow network (`npm run test:datacenters`), or root and HashiCorp's Helm chart (`npm run test:kubernetes`), or Consul (`npm run test:migration`).
  */
 const notHere = [
   ...(process.env.TRIBUNE_ROUNDS === undefined ? ['<rootDir>/test/soak/'] : []),
@@ -12,11 +12,12 @@ const notHere = [
   ...(process.env.TRIBUNE_ENVOY === undefined ? ['<rootDir>/test/mesh/'] : []),
   ...(process.env.TRIBUNE_PREVIOUS === undefined ? ['<rootDir>/test/upgrade/'] : []),
   ...(process.env.TRIBUNE_DATACENTERS === undefined ? ['<rootDir>/test/datacenters/'] : []),
+  ...(process.env.TRIBUNE_MIGRATION === undefined ? ['<rootDir>/test/migration/'] : []),
   ...(process.env.TRIBUNE_KUBERNETES === undefined ? ['<rootDir>/test/kubernetes/'] : []),
 ];
 
 /** Other programs are compiled first, and their own tests take minutes. */
-const takesLong = process.env.TRIBUNE_CLIENTS !== undefined || process.env.TRIBUNE_KUBERNETES !== undefined;
+const takesLong = ['CLIENTS', 'KUBERNETES', 'MIGRATION'].some((suite) => process.env[`TRIBUNE_${suite}`] !== undefined);
 const testTimeout = takesLong ? 3_600_000 : preset.testTimeout;
 
 module.exports = {

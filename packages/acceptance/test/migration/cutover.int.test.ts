@@ -1,0 +1,186 @@
+import { cpSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
+import { Applications } from '../../src/migration/applications';
+import { ProductionCluster } from '../../src/migration/production-cluster';
+
+const KEYS = Number(process.env.TRIBUNE_KEYS ?? 10_000);
+/** Consul's leader refuses or fails the writes that reach it in the instant of any change of leader. */
+const AT_LEADER_CHANGE = /leadership (transfer in progress|lost)|node is not the leader/;
+/** A server of Consul that shuts down ends the health queries that block at it with this error. */
+const AT_SHUTDOWN = /^blocking query: .*server is shutting down/;
+
+let cluster;
+let applications;
+async function start(keys, { withVault = false, settings = {} } = {}) {
+  cluster = await ProductionCluster.create();
+  await cluster.start(keys, settings);
+  applications = new Applications(cluster.clients);
+  await applications.start(withVault);
+  return cluster.leaderLast();
+}
+afterEach(async () => {
+  const stopped = applications?.stop();
+  await cluster?.dispose(expect.getState().currentTestName);
+  await stopped;
+});
+
+/** Prints the figures of a step, and expects that applications have not noticed it. */
+async function expectUnnoticed(step) {
+  await applications.haveWritten();
+  const seen = applications.observations();
+  process.stderr.write(`${step}: ${JSON.stringify(seen)}\n`);
+  expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text))).toEqual([]);
+  expect(seen.failedWrites.filter((text) => !AT_LEADER_CHANGE.test(text))).toEqual([]);
+  expect(await applications.lostLocks()).toEqual([]);
+}
+
+/** All servers run Tribune, vote, and have every acknowledged write. */
+async function expectMigrated(servers = cluster.servers) {
+  await Promise.all(servers.map((server) => server.isReady()));
+  await cluster.hasVoters(servers.length);
+  await applications.haveWritten();
+  for (const server of servers) expect(await applications.lostWrites(server)).toEqual([]);
+  expect(servers.map(({ output }) => output).join()).not.toContain('state divergence');
+}
+
+/** Without leaving, a server keeps its vote, so this is quicker. */
+async function replace(...servers) {
+  for (const server of servers) {
+    await server.stop('SIGTERM');
+    await server.startTribune().follows();
+  }
+}
+
+const transfer = (from, to) =>
+  cluster.raft().then((servers) => {
+    const { ID } = servers.find(({ Node }) => Node === to.name);
+    return from.api('POST', `/v1/operator/raft/transfer-leader?id=${ID}`);
+  });
+
+test('check, cutover, verify, more writes, rollback, verify', async () => {
+  const [first, second, last] = await start(KEYS, { withVault: true });
+  const [client] = cluster.clients;
+  const [before, after, rollback] = ['before.snap', 'after.snap', 'rollback'].map((name) => join(cluster.folder, name));
+  expect(await last.tribuneCommand('migrate', 'check', join(last.agent.folder, 'agent.json'))).toContain('cutover');
+  await last.consulCommand('snapshot', 'save', before);
+
+  for (const server of [first, second]) {
+    await expect(last.tribuneCommand('migrate', 'cutover')).rejects.toThrow('does not follow');
+    await server.leave();
+    await server.startTribune().follows();
+  }
+  await expectUnnoticed('two servers are replaced');
+  await eventually('the readiness', () => last.tribuneCommand('migrate', 'cutover', '-dry-run'));
+  expect(await last.tribuneCommand('migrate', 'cutover')).toContain('The cutover is complete');
+  await last.stop('SIGTERM');
+  await expectUnnoticed(`the cutover with ${KEYS} keys`);
+  last.startTribune();
+  await expectMigrated();
+  await expectUnnoticed('the last server is replaced');
+  const ignored = ['-ignore-prefix=load/', '-ignore-prefix=vault/'];
+  expect(await client.tribuneCommand('migrate', 'verify', ...ignored, before)).toContain('no differences');
+
+  await client.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'later', Protocol: 'grpc' });
+  await applications.haveWritten();
+  await applications.stop();
+  await first.tribuneCommand('migrate', 'export', '-raft-dir', rollback);
+  await first.tribuneCommand('snapshot', 'save', after);
+  await Promise.all(cluster.servers.map((server) => server.stop('SIGTERM')));
+  for (const server of cluster.servers) {
+    const raft = join(server.agent.dataFolder, 'raft');
+    renameSync(raft, `${raft}.tribune`);
+    cpSync(rollback, raft, { recursive: true });
+    server.startConsul();
+  }
+  expect(await applications.lostWrites(client)).toEqual([]);
+  expect(await client.api('GET', '/v1/config/service-defaults/later')).toMatchObject({ Protocol: 'grpc' });
+  expect(await first.tribuneCommand('migrate', 'verify', after)).toContain('no differences');
+});
+
+test('new servers follow, one of them from a snapshot, and `consul leave` of the last old one hands over', async () => {
+  const settings = { raft_snapshot_threshold: 100, raft_snapshot_interval: '5s', raft_trailing_logs: 200 };
+  const [first, second, last] = await start(1_000, { settings });
+  await eventually('a compacted log', async () => last.output.includes('compacting logs'));
+  const added = [];
+  for (const address of [14, 15, 16])
+    added.push((await cluster.addServer(address, { follow_consul: true })).startTribune());
+  await Promise.all(added.map((server) => server.follows()));
+  expect(last.output).toContain('installing snapshot');
+  // The leader leaves first, and may offer its office to a follower.
+  for (const server of [last, first]) await server.leave();
+  await expectUnnoticed('two old servers have left');
+  expect(added.map(({ output }) => output).join()).not.toContain('accepted the cutover');
+  await second.leave();
+  await expectMigrated(added);
+  await expectUnnoticed('the last old server has left');
+});
+
+test('an abort before the cutover leaves Consul with every write', async () => {
+  const [first, second, last] = await start(1_000);
+  await replace(first, second);
+  for (const server of [second, first]) {
+    await server.leave();
+    rmSync(join(server.agent.dataFolder, 'raft.follower'), { recursive: true });
+    server.startConsul();
+    await cluster.hasVoters(3);
+  }
+  await expectUnnoticed('the abort');
+  await last.stop();
+  expect(await applications.lostWrites(first)).toEqual([]);
+});
+
+test('all servers are stopped, and a majority of them starts as Tribune', async () => {
+  const [first, second, last] = await start(1_000);
+  await Promise.all(cluster.servers.map((server) => server.stop()));
+  await Promise.all([first, second].map((server) => server.startTribune().isReady()));
+  last.startTribune();
+  await expectMigrated();
+});
+
+describe('no write is lost when a server is killed', () => {
+  test("a follower, Consul's leader, and then its last server", async () => {
+    const [first, second, last] = await start(1_000);
+    await replace(first);
+    await first.stop();
+    await applications.haveWritten();
+    await first.startTribune().follows();
+    await last.stop();
+    await applications.haveWritten();
+    await last.startTribune().follows();
+    applications.observations();
+    await second.stop();
+    await applications.haveWritten();
+    const seen = applications.observations();
+    process.stderr.write(`the last server of Consul is killed: ${JSON.stringify(seen)}\n`);
+    second.startTribune();
+    await expectMigrated();
+    expect(await applications.lostLocks()).toEqual([]);
+  });
+
+  // The steps are too short to be hit from outside exactly, so some kills come after a delay.
+  describe.each(['the successor', 'the other follower'])('%s', (victim) => {
+    test.each([
+      ['in the election', 0],
+      ['while the state is sent', 60],
+      ['when a majority has accepted', /accepted the cutover/],
+      ["when Tribune's Raft begins", /continues the state/],
+    ])('%s', async (_step, moment) => {
+      const [first, second, last] = await start(KEYS);
+      await replace(first, second);
+      await transfer(last, first);
+      if (typeof moment === 'number') await sleep(moment);
+      else await eventually('the step', async () => moment.test(first.currentOutput));
+      const killed = victim === 'the successor' ? first : second;
+      await killed.stop();
+      await sleep(3_000);
+      killed.startTribune();
+      await applications.haveWritten();
+      // If Consul has gone on, this is the cutover.
+      await last.stop('SIGTERM');
+      last.startTribune();
+      await expectMigrated();
+    });
+  });
+});
