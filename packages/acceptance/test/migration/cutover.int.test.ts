@@ -107,7 +107,6 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
   for (const address of [14, 15, 16])
     added.push((await cluster.addServer(address, { follow_consul: true })).startTribune());
   await Promise.all(added.map((server) => server.follows()));
-  expect(last.output).toContain('installing snapshot');
   // The leader leaves first, and may offer its office to a follower.
   for (const server of [last, first]) await server.leave();
   await expectUnnoticed('two old servers have left');

@@ -14,6 +14,8 @@ export interface RelaySource {
   upstream(): string | undefined;
   /** Whether the converted state is good enough for stale reads. */
   isCurrent(): boolean;
+  /** Whether the datacenter has peers. The converted state lacks their services and CAs, which they send again after the cutover. */
+  hasPeers(): boolean;
   /** Whether Tribune's own leader answers now. */
   isComplete(): boolean;
   /** The answer to `Status.RaftStats`, by which Consul's Autopilot judges this server. */
@@ -50,8 +52,10 @@ export class CallRelay implements Detour {
   async takes(connection: Socket, protocol: number): Promise<boolean> {
     const { source } = this;
     if (protocol === PROTOCOL.grpc) {
-      // Streams are served from the converted state, so that they last through the cutover.
-      if (await this.until(() => source.isCurrent() || source.isComplete())) return false;
+      // Streams are served from the converted state, so that they last through the cutover. If not, the agent takes another server.
+      const isServed = (): boolean => source.isComplete() || (source.isCurrent() && !source.hasPeers());
+      await this.until(() => isServed() || (source.isCurrent() && source.upstream() !== undefined));
+      if (isServed()) return false;
       connection.destroy();
       return true;
     }
@@ -66,7 +70,8 @@ export class CallRelay implements Detour {
     const { source, clock } = this;
     if (call.method === 'Status.RaftStats') return packed(new MsgpackWriter(), source.raftStats()).finish();
     if (call.method === 'Status.Ping') return call.answerHere(call.request);
-    const isStale = memberOf(call.request, 'AllowStale') === true;
+    const isOfPeer = String(memberOf(call.request, 'PeerName') ?? '') !== '';
+    const isStale = memberOf(call.request, 'AllowStale') === true && !isOfPeer;
     for (const untilMs = clock.monotonicMs() + HOLD_MS; clock.monotonicMs() < untilMs; await this.wait()) {
       if (source.isComplete()) return call.answerHere(call.request);
       const upstream = source.upstream();
@@ -128,10 +133,9 @@ export class CallRelay implements Detour {
     return link;
   }
 
-  private async until(condition: () => boolean): Promise<boolean> {
+  private async until(condition: () => boolean): Promise<void> {
     const untilMs = this.clock.monotonicMs() + HOLD_MS;
     while (!condition() && this.clock.monotonicMs() < untilMs) await this.wait();
-    return condition();
   }
 
   /** All calls that wait share one timer. */

@@ -2,6 +2,7 @@ import { rename, rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { listOfCounts, syncDirectory, type FollowerStore } from '@tribune/consul-data/follower';
+import { PEERING } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { Detour } from '../detour';
 import { Applier } from './applier';
@@ -67,6 +68,7 @@ export class ConsulFollower {
     const source = {
       upstream: () => this.upstream(),
       isCurrent: () => this.isCurrent,
+      hasPeers: () => host.machine.view.tables.entries.ofKind(PEERING).length > 0,
       isComplete: () => host.isReady(),
       raftStats: () => this.raftStats(),
     };

@@ -83,6 +83,17 @@ describe('Raft peers', () => {
     expect(world.members.serverById('b-id', '127.0.0.1:2')?.name).toBe('b');
   });
 
+  it('lose the last server of Consul after a cutover', async () => {
+    await world.join(server('a', 1));
+    const former = server('b', 2);
+    world.pool.set({ ...former, tags: { ...former.tags, build: '1.22.7:abc' } });
+    group.peers = [voter('a-id', 1), voter('b-id', 2), voter('unknown-id', 3)];
+    await world.settle();
+    duty.begin();
+    await world.settle(1_000);
+    expect(voters()).toEqual(['a-id', 'unknown-id']);
+  });
+
   it('are added as learners, and become voters when they have caught up', async () => {
     await world.join(server('a', 1));
     duty.begin();
