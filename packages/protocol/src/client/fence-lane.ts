@@ -35,6 +35,6 @@ export class FenceLane {
   private streamTo(server: ChosenServer): FenceStream {
     if (this.stream?.isOpen && this.stream.server === server) return this.stream;
     this.close();
-    return (this.stream = new FenceStream(server, this.answerMs, this.clock));
+    return (this.stream = new FenceStream(server, this.answerMs + server.patienceMs, this.clock));
   }
 }

@@ -48,7 +48,9 @@ export class ProposeStream {
   ) {
     this.call = server.stub.propose(server.metadata);
     callDirectly(this.call);
-    this.openTimer = clock.setTimer(OPEN_TIMEOUT_MS, () => this.close('the server does not answer'));
+    this.openTimer = clock.setTimer(OPEN_TIMEOUT_MS + server.patienceMs, () =>
+      this.close('the server does not answer'),
+    );
     this.call.on('metadata', () => this.open());
     this.call.on('data', ({ results, closing }: Received<StateProto['ProposeResults']>) => {
       for (const result of results) this.settle(String(result.id), proposeResultFromWire(result));

@@ -12,6 +12,8 @@ export interface ChosenServer<Stub extends Client = StateStub> {
   readonly address: string;
   readonly stub: Stub;
   readonly metadata: Metadata;
+  /** The server may take this much longer to respond than one of a small datacenter. */
+  readonly patienceMs: number;
 }
 
 /** A server that does not respond (paused, out of memory) is replaced after the sum of both at most. Servers use shorter times. */
@@ -19,9 +21,11 @@ export const CLIENT_KEEPALIVE: Keepalive = { timeMs: 3_000, timeoutMs: 3_000 };
 const SERVER_KEEPALIVE: Keepalive = { timeMs: 1_000, timeoutMs: 2_000 };
 
 /** The servers of a large datacenter pause for longer, and it takes them longer to accept all agents again. */
-const keepaliveAmong = (agents: number): Keepalive => ({
-  timeMs: CLIENT_KEEPALIVE.timeMs + Math.min(agents, 5_000),
-  timeoutMs: CLIENT_KEEPALIVE.timeoutMs + Math.min(2 * agents, 10_000),
+const patienceAmong = (agents: number): number => Math.min(2 * agents, 10_000);
+
+const patientKeepalive = (patienceMs: number): Keepalive => ({
+  timeMs: CLIENT_KEEPALIVE.timeMs + Math.round(patienceMs / 2),
+  timeoutMs: CLIENT_KEEPALIVE.timeoutMs + patienceMs,
 });
 
 /** Uses one server while it works and is listed. After a failure, chooses the one whose last failure is the oldest. */
@@ -106,11 +110,13 @@ export class ServerChoice<Stub extends Client = StateStub> {
     const metadata = new Metadata();
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
     const { security, forwarded, service = 'tribune.state.v1.State' } = this.options;
-    const { agentCount, keepalive = forwarded ? SERVER_KEEPALIVE : keepaliveAmong(agentCount?.() ?? 0) } = this.options;
+    const patienceMs = patienceAmong(this.options.agentCount?.() ?? 0);
+    const { keepalive = forwarded ? SERVER_KEEPALIVE : patientKeepalive(patienceMs) } = this.options;
     return {
       address,
       stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),
       metadata,
+      patienceMs,
     };
   }
 

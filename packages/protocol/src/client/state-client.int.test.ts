@@ -18,6 +18,7 @@ class FakeServer {
   fences = 0;
   /** Answers each command at once with its position as revision. */
   answers = true;
+  acceptsAfterMs = 0;
   releaseFence: (() => void) | undefined;
   private revision = 0;
   private readonly pending: { call: Call; id: string | number }[] = [];
@@ -30,7 +31,7 @@ class FakeServer {
     this.grpc.add('tribune.state.v1.State', {
       propose: (call: Call) => {
         this.calls.push(call);
-        call.sendMetadata(new Metadata());
+        setTimeout(() => call.sendMetadata(new Metadata()), this.acceptsAfterMs);
         call.on('data', (batch: Batch) => this.receive(call, batch));
         call.on('end', () => this.pending.some((each) => each.call === call) || call.end());
         call.on('error', () => undefined);
@@ -97,7 +98,7 @@ describe('the state client', () => {
   let client: StateClient;
 
   /** Nobody gives up unless a test is about that, however long the event loop stands still. */
-  const connect = (holdMs = 60_000): StateClient =>
+  const connect = (holdMs = 60_000, agents = 0): StateClient =>
     connectState({
       security: 'plain',
       servers: () => addresses,
@@ -105,6 +106,7 @@ describe('the state client', () => {
       random: systemRandom,
       logger: silentLogger,
       holdMs,
+      agentCount: () => agents,
     });
   const propose = (text: string) => client.propose(Buffer.from(text), '', ownChange('n'));
 
@@ -227,6 +229,14 @@ describe('the state client', () => {
     expect(second.received).toEqual(['a']);
     for (const socket of sockets) socket.destroy();
     mute.close();
+  });
+
+  it('stays with a slow server in a large datacenter', async () => {
+    client.close();
+    client = connect(60_000, 5_000);
+    first.acceptsAfterMs = 2_200;
+    expect((await propose('a')).kind).toBe('applied');
+    expect([first.received, second.calls]).toEqual([['a'], []]);
   });
 
   it('refuses more than its queue holds, and takes more when there is room', async () => {

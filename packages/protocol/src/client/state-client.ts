@@ -35,12 +35,10 @@ export type StateClient = StateApi & {
 
 /** Without a leader, servers wait up to 7 s before they answer. After this time and a margin, the server is treated as failed. */
 const ANSWER_MARGIN_MS = 3_000;
-/** If thousands of agents changed servers at once during a slow election, their handshakes would prolong it. */
-const PATIENCE_MS_PER_AGENT = 4;
 
 /** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
 export function connectState(options: StateClientOptions): StateClient {
-  const { clock, random, logger, servers, security, forwarded = false, holdMs = 7_000, agentCount = () => 0 } = options;
+  const { clock, random, logger, servers, security, forwarded = false, holdMs = 7_000, agentCount } = options;
   const choice = new ServerChoice({ servers, security, forwarded, agentCount }, clock);
   const lane = new ProposeLane(choice, { holdMs, proposalsMax: 16_384, bytesMax: 64 << 20 }, clock);
   const answerMs = 7_000 + ANSWER_MARGIN_MS;
@@ -66,7 +64,8 @@ export function connectState(options: StateClientOptions): StateClient {
     feed(signal, token) {
       const server = choice.get();
       if (!server) throw noServers();
-      const patienceMs = agentCount() * PATIENCE_MS_PER_AGENT * random.next();
+      // If thousands of agents changed servers at once during a slow election, their handshakes would prolong it.
+      const patienceMs = server.patienceMs * (1 + random.next());
       return new GrpcFeedStream(server, { choice, clock, signal, token, patienceMs });
     },
     status: async () => wire.statusFromWire(await caller.ask('status', {}, 'repeatable')),
@@ -109,8 +108,8 @@ class Caller {
     mode,
     token,
   ) =>
-    this.call(method, mode, ({ stub, metadata }) =>
-      callUnary(stub, method, request, this.limits.answerMs, withToken(metadata, token)),
+    this.call(method, mode, ({ stub, metadata, patienceMs }) =>
+      callUnary(stub, method, request, this.limits.answerMs + patienceMs, withToken(metadata, token)),
     );
 
   async call<Response>(

@@ -106,7 +106,7 @@ class ServerTunnel implements Tunnel {
   private async attempt(server: ChosenServer<TunnelStub>): Promise<Duplex> {
     const { clock, acceptMs = 3_000, refused } = this.options;
     try {
-      const connection = await connect(this.choice, server, clock, acceptMs);
+      const connection = await connect(this.choice, server, clock, acceptMs + server.patienceMs);
       this.accepting = server;
       return connection;
     } catch (error) {
