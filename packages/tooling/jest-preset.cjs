@@ -2,6 +2,9 @@
 const path = require('node:path');
 const swc = require('./swc.cjs');
 
+// No test may reach the metadata service of the machine that runs it, and neither may the programs that tests start.
+process.env.TRIBUNE_CLOUD_METADATA = 'off';
+
 module.exports = (packageDir) => ({
   displayName: path.basename(packageDir),
   // The same for all, so that they share compiled files.

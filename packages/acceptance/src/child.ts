@@ -76,7 +76,9 @@ export class Child {
 
 /** TRIBUNE_ variables of the tests would be unknown options of a service. */
 const withoutOptions = (environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
-  Object.fromEntries(Object.entries(environment).filter(([name]) => !name.startsWith('TRIBUNE_')));
+  Object.fromEntries(
+    Object.entries(environment).filter(([name]) => !name.startsWith('TRIBUNE_') || name === 'TRIBUNE_CLOUD_METADATA'),
+  );
 
 /** Resident memory of a process in MiB, from /proc or `ps`. */
 export function residentMiB(pid: number): number {

@@ -79,6 +79,7 @@ export {
 } from './metrics/metrics';
 export { withinMemory } from './memory/memory-limit';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
+export { CLOUD_METADATA_VARIABLE } from './remote/metadata-variable';
 export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning } from './memory/v8-flags';
 export { processMemory } from './memory/process-memory';
 export { RecentLatency } from './metrics/recent-latency';

@@ -1,14 +1,5 @@
-import {
-  askAws,
-  endpointFrom,
-  environmentOf,
-  findCredentials,
-  hashOf,
-  regionalEndpoint,
-  signedHeaders,
-  textOf,
-  withRetries,
-} from '@tribune/platform/aws';
+import { askSigned, endpointFrom, environmentOf, findCredentials, regionalEndpoint } from '@tribune/platform/aws';
+import { textOf } from '@tribune/platform/remote';
 import { messageOf, sleep, systemClock } from '@tribune/platform';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -20,23 +11,16 @@ const PAUSES_MS: readonly number[] = [200, 500, 1_000, 3_000, ...Array.from({ le
 export class PcaClient {
   constructor(private readonly region: string) {}
 
-  ask(operation: string, members: Members): Promise<Members> {
-    return withRetries(() => this.askOnce(operation, members));
-  }
-
-  private async askOnce(operation: string, members: Members): Promise<Members> {
+  async ask(operation: string, members: Members): Promise<Members> {
     const { env } = process;
-    const url = new URL(endpointFrom(env, 'ACM_PCA') || regionalEndpoint('acm-pca', this.region));
-    const body = JSON.stringify(members);
-    const headers = {
-      'content-type': 'application/x-amz-json-1.1',
-      'content-length': String(Buffer.byteLength(body)),
-      'x-amz-target': `ACMPrivateCA.${operation}`,
-    };
-    const credentials = await findCredentials({ ...environmentOf(env, 'tribune'), region: this.region }, env);
-    const unsigned = { method: 'POST', host: url.host, path: url.pathname, query: {}, headers, bodyHash: hashOf(body) };
-    const signed = signedHeaders(unsigned, credentials, { region: this.region, service: 'acm-pca' }, new Date());
-    return JSON.parse((await textOf(await askAws({ method: 'POST', url, headers: signed, body }))) || '{}') as Members;
+    const { region } = this;
+    const url = new URL(endpointFrom(env, 'ACM_PCA') || regionalEndpoint('acm-pca', region));
+    const headers = { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': `ACMPrivateCA.${operation}` };
+    const credentials = await findCredentials({ ...environmentOf(env, 'tribune'), region }, env);
+    const call = { url, headers, body: JSON.stringify(members) };
+    return JSON.parse(
+      (await textOf(await askSigned(call, credentials, { region, service: 'acm-pca' }))) || '{}',
+    ) as Members;
   }
 
   /** Asks until the answer is there. */

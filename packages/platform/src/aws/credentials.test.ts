@@ -15,12 +15,11 @@ Region=cn-north-1
 aws_access_key_id = old
 aws_secret_access_key = secret
 [profile admin]
-role_arn = arn:aws:iam::1:role/admin
-source_profile = default
+mfa_serial = arn:aws:iam::1:mfa/admin
 aws_access_key_id = a
 aws_secret_access_key = b
 [profile vault]
-credential_process = aws-vault export
+sso_session = company
 `;
 writeFileSync(files.AWS_CONFIG_FILE, config.replaceAll('\n', '\r\n'));
 writeFileSync(files.AWS_SHARED_CREDENTIALS_FILE, '[shop]\naws_access_key_id = new');
@@ -44,8 +43,8 @@ test('the keys of a profile come from both files', async () => {
 });
 
 test.each([
-  ['admin', 'role_arn'],
-  ['vault', 'credential_process'],
+  ['admin', 'mfa_serial'],
+  ['vault', 'sso_session'],
 ])('the profile %s is refused for its %s', (profile, setting) =>
   expect(credentialsOf(profile)).rejects.toThrow(
     `the AWS profile "${profile}" uses ${setting}, which is not supported`,

@@ -3,10 +3,11 @@
  * @packageDocumentation
  */
 export { iamEndpoint, isAwsHost, regionalEndpoint } from './partitions';
-export { endpointFrom, environmentOf, findCredentials, type AwsRole, type AwsSettings } from './credentials';
-export { withRetries } from './retries';
-export { decodedXml } from './xml-text';
-export { askAws, elementIn, textOf, type AwsRequest } from './request';
+export { configuredRegion, endpointFrom, environmentOf, findCredentials, type AwsSettings } from './credentials';
+export { machineRegion } from './machine';
+export { askAws } from './request';
+export type { AwsRole } from './roles';
+export { askSigned, FORM, type AwsCall } from './signed-request';
 export {
   EMPTY_HASH,
   encodedQuery,

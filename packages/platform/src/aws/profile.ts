@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from '../remote/request';
 
 /** The settings of one profile in AWS's shared `config` and `credentials` files. */
 export interface AwsProfile {
@@ -10,9 +9,8 @@ export interface AwsProfile {
   readonly settings: ReadonlyMap<string, string>;
 }
 
-/** Reads the profile that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
-export function readProfile(env: Environment): AwsProfile {
-  const name = env['AWS_PROFILE'] || 'default';
+/** Reads a profile, by default the one that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
+export function readProfile(env: Environment, name = env['AWS_PROFILE'] || 'default'): AwsProfile {
   const config = textOf(env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'));
   const credentials = textOf(env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'));
   const settings = [
@@ -37,7 +35,7 @@ function section(text: string, title: string): readonly (readonly [string, strin
   let current = '';
   for (const line of text.split('\n').map((one) => one.trim())) {
     current = /^\[(.*?)\]/.exec(line)?.[1]?.trim().replace(/\s+/g, ' ') ?? current;
-    const [, key, value] = /^(\w+)\s*=\s*(\S+)/.exec(line) ?? [];
+    const [, key, value] = /^(\w+)\s*=\s*(\S.*?)(?:\s+[#;].*)?$/.exec(line) ?? [];
     if (current === title && key !== undefined) settings.push([key.toLowerCase(), value!]);
   }
   return settings;

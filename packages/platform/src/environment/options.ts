@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { CodedError } from '../errors/coded-error';
 import { fileErrorText } from '../errors/file-error';
 import { V8_TUNING_VARIABLE } from '../memory/v8-flags';
+import { CLOUD_METADATA_VARIABLE } from '../remote/metadata-variable';
 
 /** One option of a standalone service: `--grpc-address` on the command line, `TRIBUNE_GRPC_ADDRESS` in the environment. */
 export interface OptionSpec {
@@ -79,7 +80,7 @@ function isMalformed(value: string, format: OptionSpec['format']): boolean {
 const SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_/;
 
 function unknownVariables(options: readonly string[], environment: NodeJS.ProcessEnv): string[] {
-  const known = new Set([...options.map(environmentName), V8_TUNING_VARIABLE]);
+  const known = new Set([...options.map(environmentName), V8_TUNING_VARIABLE, CLOUD_METADATA_VARIABLE]);
   return Object.entries(environment)
     .filter(([name]) => name.startsWith('TRIBUNE_') && !known.has(name))
     .filter(([name, value = '']) => !SERVICE_LINK.test(name) && !/^(tcp|udp|sctp):/.test(value))

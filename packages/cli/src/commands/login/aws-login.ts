@@ -1,7 +1,6 @@
 import { readLimited } from '@tribune/platform';
 import {
   askAws,
-  elementIn,
   environmentOf,
   findCredentials,
   hashOf,
@@ -11,6 +10,7 @@ import {
   type AwsCredentials,
   type SignatureScope,
 } from '@tribune/platform/aws';
+import { elementIn } from '@tribune/platform/remote';
 import { CommandError } from '../../errors/command-error';
 import type { AwsFlags } from './aws-flags';
 

@@ -4,19 +4,16 @@ import { rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import {
   askAws,
-  decodedXml,
-  elementIn,
   EMPTY_HASH,
   encodedQuery,
   endpointFrom,
   environmentOf,
   findCredentials,
   signedHeaders,
-  textOf,
-  withRetries,
   type AwsCredentials,
   type AwsRole,
 } from '@tribune/platform/aws';
+import { decodedXml, elementIn, textOf, withRetries } from '@tribune/platform/remote';
 import { objectUrl, type BucketAddress } from './s3-url';
 import { snapshotNames, type SnapshotStore } from './snapshot-store';
 

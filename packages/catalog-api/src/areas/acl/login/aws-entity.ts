@@ -1,4 +1,4 @@
-import { decodedXml } from '@tribune/platform/aws';
+import { decodedXml } from '@tribune/platform/remote';
 
 /** A role or user of Amazon's IAM, as its answers name it. */
 export interface AwsEntity {

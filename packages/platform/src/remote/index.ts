@@ -1,0 +1,9 @@
+/**
+ * Requests to the services of cloud providers.
+ * @packageDocumentation
+ */
+export { askMetadata, type MetadataRequest } from './metadata';
+export { askRemote, jsonOf, textOf, type Environment, type RemoteRequest } from './request';
+export { withRetries } from './retries';
+export { TemporarySecrets, type Temporary } from './temporary-secrets';
+export { decodedXml, elementIn, elementsIn } from './xml-text';

@@ -1,0 +1,21 @@
+import { CLOUD_METADATA_VARIABLE } from './metadata-variable';
+import { askRemote, textOf, type RemoteRequest } from './request';
+
+export interface MetadataRequest extends Pick<RemoteRequest, 'method' | 'headers'> {
+  /** The cloud's own address of the service, such as `http://169.254.169.254`. */
+  readonly usual: string;
+  /** The address that the environment sets instead. */
+  readonly override: string | undefined;
+  readonly path: string;
+}
+
+/** Outside of its cloud nothing responds at the usual address, so the wait is short. */
+const SILENCE_MS = 2_000;
+
+/** Asks the metadata service of the machine or container, never through a proxy. */
+export async function askMetadata({ usual, override, path, ...request }: MetadataRequest): Promise<string> {
+  if (!override && process.env[CLOUD_METADATA_VARIABLE] === 'off') throw new Error(`${CLOUD_METADATA_VARIABLE} is off`);
+  const base = (override || usual).replace(/\/+$/, '');
+  const url = new URL(`${/^https?:\/\//.test(base) ? base : `http://${base}`}${path}`);
+  return textOf(await askRemote({ ...request, url, silenceMs: SILENCE_MS, isDirect: true }));
+}

@@ -1,0 +1,30 @@
+export interface Temporary<T> {
+  readonly value: T;
+  /** The wall time at which it expires. A secret without one (NaN) is not kept. */
+  readonly expiresMs: number;
+}
+
+/** A secret is renewed this long before it expires, so that an upload can end with it. */
+const MARGIN_MS = 300_000;
+const SECRETS_MAX = 32;
+
+/** Keeps credentials that a service has issued until shortly before they expire. */
+export class TemporarySecrets<T> {
+  private readonly kept = new Map<string, Temporary<T>>();
+
+  /** @param source everything that decides which secret `issue` returns */
+  async get(source: readonly unknown[], issue: () => Promise<Temporary<T>>): Promise<T> {
+    const key = JSON.stringify(source);
+    const kept = this.kept.get(key);
+    if (kept && Date.now() < kept.expiresMs - MARGIN_MS) return kept.value;
+    try {
+      const issued = await issue();
+      if (this.kept.size >= SECRETS_MAX) this.kept.clear();
+      this.kept.set(key, issued);
+      return issued.value;
+    } catch (error) {
+      if (kept && Date.now() < kept.expiresMs) return kept.value;
+      throw error;
+    }
+  }
+}
