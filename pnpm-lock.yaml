@@ -297,6 +297,9 @@ importers:
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -376,6 +379,15 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+
+  packages/cloud:
+    dependencies:
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/config-entry:
     dependencies:
@@ -606,6 +618,9 @@ importers:
       '@tribune/client-limits':
         specifier: workspace:*
         version: link:../client-limits
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry

@@ -39,6 +39,8 @@ async function startAgent(flags: readonly string[], environment: Record<string, 
 }
 
 test.each(['inline', 'processes'])('a copy of the bundle runs an agent (layout %s)', async (layout) => {
+  // An agent without cloud auto-join must not load its code.
+  rmSync(join(folder, 'dist/part-cloud.js'));
   const { agent, address, grpcPort } = await startAgent([`-layout=${layout}`]);
   await eventually('a write', async () => {
     const answer = await fetch(`${address}/v1/kv/key`, { method: 'PUT', body: 'value' });

@@ -87,7 +87,7 @@ test('check names the holders of locks and the steps, and accepts a configuratio
 });
 
 test.each([
-  ['retry_join = ["provider=none"]', 'retry_join: cloud auto-join'],
+  ['retry_join = ["provider=none"]', 'retry_join: the provider "none" is not supported'],
   ['datacentre = "a"', 'bad.hcl:3'],
 ])('check exits with 2 for %s and for objects that would not be imported', async (line, blocker) => {
   const [config, snapshot] = [agent.path('bad.hcl'), agent.path('enterprise.snap')];

@@ -1,4 +1,5 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { ObjectStoreMock } from '@tribune/cloud/testing';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { S3Mock } from './s3-mock';
@@ -63,6 +64,32 @@ test('snapshots in a bucket are rotated and restored', async () => {
   expect(nothing.stderr).toContain('There is no snapshot in s3://backups/empty');
 });
 
+test.each([
+  ['gs://backups', ['-google-bucket=backups']],
+  ['azure://shop/backups', ['-azure-blob-account-name=shop', '-azure-blob-container-name=backups']],
+])('snapshots in %s are retried, rotated, listed and restored', async (place, flags) => {
+  const store = await new ObjectStoreMock().start();
+  const tribune = async (...words) => {
+    const terminal = new FakeTerminal({ env: { ...store.environment, CONSUL_HTTP_ADDR: agent.address } });
+    return { code: await run(['snapshot', ...words], terminal), stdout: terminal.stdout };
+  };
+  try {
+    store.objects.set('consul-of-another-program.snap', Buffer.alloc(1));
+    store.failures = 1;
+    for (const text of ['1', '2', '3', '4']) {
+      await agent.run('kv', 'put', 'a', text);
+      expect(await tribune('agent', '-interval=0', '-retain=3', ...flags)).toMatchObject({ code: 0 });
+    }
+    expect(store.objects.size).toBe(4);
+    expect((await tribune('list', place)).stdout.match(/consul-\d+\.snap/g)).toHaveLength(3);
+    await agent.run('kv', 'put', 'a', '5');
+    expect(await tribune('restore', place)).toMatchObject({ code: 0 });
+    expect(await value()).toBe('4');
+  } finally {
+    store.stop();
+  }
+});
+
 test('a busy bucket is asked again, and retention leaves subdirectories and other names alone', async () => {
   const others = ['dr/consul-20261201.snap', 'dr/consul-dc2/consul-1000000000000000000.snap'];
   for (const key of others) s3.objects.set(key, Buffer.from('other'));
@@ -121,6 +148,8 @@ test('wrong settings are refused by name', async () => {
   writeFileSync(`${folder}/a.json`, '{"server": true}');
   writeFileSync(`${folder}/b.json`, '{"snapshot_agent": {"snapshot": {"retain": "many"}}}');
   expect((await once(`-config-dir=${folder}`)).stderr).toBe('snapshot.retain must be a whole number, not "many"\n');
-  expect((await once('-google-bucket=b')).stderr).toMatch(/^google_storage.bucket is not supported/);
+  expect((await once('-google-bucket=b', '-aws-s3-bucket=b')).stderr).toMatch(
+    / cannot be combined with google_storage/,
+  );
   expect((await agent.run('snapshot', 'agent', '-interval=soon')).stderr).toMatch(/^snapshot.interval must be/);
 });

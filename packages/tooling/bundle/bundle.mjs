@@ -42,6 +42,7 @@ const SERVICES = {
 const SHARED = [
   'acl',
   'catalog-api',
+  'cloud',
   'config-entry',
   'consul-data',
   'launcher',

@@ -6,6 +6,7 @@ import { build } from 'esbuild';
 const PARTS = {
   re2: /^re2js$/,
   jose: /^jose$/,
+  cloud: /^@tribune\/cloud$/,
   asn1: /^asn1js$/,
   pprof: /^pprof-format$/,
   'envoy-types': /^\.\/definitions\.json$/,

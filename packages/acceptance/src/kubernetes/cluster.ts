@@ -71,6 +71,11 @@ export class KubernetesCluster {
     return started;
   }
 
+  /** The path of the administrator's kubeconfig file. */
+  get kubeconfig(): string {
+    return join(this.folder, 'kubeconfig');
+  }
+
   /** Resolves with what it prints. */
   async helm(...args: readonly string[]): Promise<string> {
     const env = { ...process.env, ...this.helmEnvironment };

@@ -11,7 +11,7 @@ import { oneLine } from '../output/printable';
 export const snapshotInspect = command({
   usage: 'snapshot inspect [options] FILE',
   about: `  Displays information about a snapshot of Tribune or Consul. FILE can also be a
-  pipe, a server's own file in its data directory, or a directory or s3:// place
+  pipe, a server's own file in its data directory, or a directory or a bucket
   as for "tribune snapshot restore".
 
   To inspect the file "backup.snap":

@@ -243,6 +243,10 @@ export const commands: Group['commands'] = {
     'Records a debugging archive for operators',
     () => (require('./debug/debug') as typeof import('./debug/debug')).debug,
   ),
+  discover: leaf(
+    'Prints the addresses that cloud auto-join finds',
+    () => (require('./discover') as typeof import('./discover')).discover,
+  ),
   event: leaf('Fire a new event', () => (require('./event') as typeof import('./event')).event),
   events: leaf(
     'Shows what has changed and who did it',

@@ -19,7 +19,7 @@ function routes(own: string, known: Readonly<Record<string, readonly CheckServic
       ...{ type: 'entry-set', kind: FEDERATION_STATE, name: datacenter },
       value: JSON.stringify({ datacenter, gateways, updatedAt: '' }),
     });
-  const options = { datacenter: own, primaryDatacenter: 'dc1', primaryGateways: ['first.example:443'] };
+  const options = { datacenter: own, primaryDatacenter: 'dc1', primaryGateways: () => ['first.example:443'] };
   return new GatewayRoutes(options, () => h.tables);
 }
 

@@ -7,7 +7,7 @@ export interface GatewayRoutesOptions {
   readonly datacenter: string;
   readonly primaryDatacenter: string;
   /** `host:port` of gateways of the primary datacenter, for the first contact. */
-  readonly primaryGateways: readonly string[];
+  readonly primaryGateways: () => readonly string[];
 }
 
 /** Where the servers of other datacenters are reached when nothing but mesh gateways connects them. */
@@ -27,7 +27,7 @@ export class GatewayRoutes {
     const { datacenter: own, primaryDatacenter, primaryGateways } = this.options;
     const near = this.gateways(own, false);
     if (datacenter !== primaryDatacenter) return this.stateOf(datacenter) ? near : [];
-    return [...new Set([...near, ...this.gateways(primaryDatacenter, true), ...primaryGateways])];
+    return [...new Set([...near, ...this.gateways(primaryDatacenter, true), ...primaryGateways()])];
   }
 
   private gateways(datacenter: string, isRemote: boolean): readonly string[] {

@@ -27,7 +27,8 @@ import type { AgentIdentity } from '../options/identity';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
 import { Daily } from './daily';
-import { joinPool } from './join';
+import { discoveryFindings } from '../config/discovery-query';
+import { joinPool, rejoinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
 import { ownApi, type ApiAddress } from '../composition/own-api';
 import { advertisedRpcHost } from '../config/own-rpc';
@@ -194,6 +195,7 @@ export class Agent {
     await this.supervisor.start();
     const joins = this.config.pieces.here.includes('gossip') && !this.hooks.owner;
     if (this.stopping.signal.aborted || !joins) return;
+    for (const { key, message } of discoveryFindings(this.config)) this.ports.logger.warn(`${key}: ${message}`);
     void this.join('lan', this.config.joinLan);
     const { serfWan, joinWan, gatewayFederation } = this.config;
     const addresses = [...joinWan.addresses, ...(gatewayFederation?.join ?? [])];
@@ -287,20 +289,17 @@ export class Agent {
   }
 
   private async join(pool: 'lan' | 'wan', plan: AgentConfig['joinLan']): Promise<void> {
-    const { clock, logger } = this.ports;
+    const { clock, random, logger } = this.ports;
     const { config } = this;
     const own =
       pool === 'lan'
         ? { host: config.advertiseHost, port: config.serfLan.port }
         : { host: config.advertiseWanHost, port: config.serfWan!.port };
     const joined = (): void => (pool === 'lan' ? this.hooks.onJoined() : undefined);
-    const failure = await joinPool(
-      pool,
-      plan,
-      { membership: this.composition.membership, clock, logger, own, joined },
-      this.stopping.signal,
-    );
-    if (failure !== undefined) this.hooks.onFatal(new Error(failure));
+    const collaborators = { membership: this.composition.membership, clock, random, logger, own, joined };
+    const failure = await joinPool(pool, plan, collaborators, this.stopping.signal);
+    if (failure === undefined) await rejoinPool(pool, plan, collaborators, this.stopping.signal);
+    else this.hooks.onFatal(new Error(failure));
   }
 
   private async leaveOnce(): Promise<void> {

@@ -1,7 +1,7 @@
 import { parseFlags } from '../config/load/flags';
+import { discoveryFindings } from '../config/discovery-query';
 import { loadConfig } from '../config/load-config';
 import { ConfigError, problemLine } from '../config/schema/problem';
-import { isCloudAddress } from './join';
 
 /** What `tribune migrate check` needs to know about the configuration of one agent. */
 export interface ConfigInspection {
@@ -14,11 +14,11 @@ export interface ConfigInspection {
 
 export function inspectConfig(paths: readonly string[]): ConfigInspection {
   try {
-    const { keys, warnings, grpc, grpcTls } = loadConfig({ ...parseFlags([]), paths });
-    const joins = { retry_join: keys.retry_join, retry_join_wan: keys.retry_join_wan };
-    const problems = Object.entries(joins)
-      .filter(([, addresses]) => addresses.some(isCloudAddress))
-      .map(([key]) => `${key}: cloud auto-join (provider=...) is not supported`);
+    const config = loadConfig({ ...parseFlags([]), paths });
+    const { keys, warnings, grpc, grpcTls } = config;
+    const problems = discoveryFindings(config).flatMap(({ key, message, isProblem }) =>
+      isProblem ? [`${key}: ${message}`] : [],
+    );
     return { problems, warnings, lacksPeeringPort: keys.server && grpc.length > 0 && grpcTls.length === 0 };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

@@ -1,6 +1,14 @@
+import * as cloud from '@tribune/cloud';
+import { seededRandom } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
 import type { JoinPlan } from '../config/agent-config';
-import { joinPool } from './join';
+import { joinPool, rejoinPool } from './join';
+
+jest.mock('@tribune/cloud', () => ({ ...jest.requireActual('@tribune/cloud'), discover: jest.fn() }));
+const discover = jest.mocked(cloud.discover);
+beforeEach(() => void discover.mockReset());
+
+const QUERY = 'provider=digitalocean tag_name=server api_token=hush';
 
 const plan = (given: Partial<JoinPlan>): JoinPlan => ({
   addresses: [],
@@ -67,23 +75,59 @@ test('reports nothing when there is nothing to join', async () => {
   expect(joined).not.toHaveBeenCalled();
 });
 
-test('a cloud provider is a failed attempt; other addresses are still joined', async () => {
-  const { tried, clock, collaborators } = pool(1);
-  const stopping = new AbortController();
-  const onlyCloud = joinPool('lan', plan({ addresses: ['provider=aws tag_key=x'] }), collaborators, stopping.signal);
-  await clock.elapse(0);
-  expect(tried).toEqual([]);
-  expect(collaborators.logger.records).toMatchObject([
-    {
-      message: 'Join cluster failed, will retry',
-      fields: { errors: ['cloud auto-join (provider=...) is not supported'] },
-    },
-  ]);
-  stopping.abort();
-  expect(await onlyCloud).toBeUndefined();
-  const both = plan({ addresses: ['provider=aws tag_key=x', 'a'] });
-  expect(await joinPool('lan', both, collaborators, new AbortController().signal)).toBeUndefined();
+test('a query that fails is logged without its secret, and other addresses are still joined', async () => {
+  const { tried, collaborators } = pool(1);
+  discover.mockRejectedValue(new Error('401'));
+  expect(
+    await joinPool('lan', plan({ addresses: [QUERY, 'a'] }), collaborators, new AbortController().signal),
+  ).toBeUndefined();
   expect(tried).toEqual([['a']]);
+  expect(collaborators.logger.records[0]).toMatchObject({
+    message: 'Cannot discover address',
+    fields: { query: 'provider=digitalocean tag_name=server api_token=hidden', error: '401' },
+  });
+});
+
+test('each attempt asks again, less often while the cloud refuses, and an empty result is no success', async () => {
+  const { tried, clock, joined, collaborators } = pool(1);
+  discover.mockRejectedValue(new Error('429'));
+  const outcome = joinPool('lan', plan({ addresses: [QUERY] }), collaborators, new AbortController().signal);
+  await clock.elapse(22_500);
+  expect(discover).toHaveBeenCalledTimes(5);
+  discover.mockResolvedValueOnce([]).mockResolvedValue(['10.0.0.1', '10.0.0.2']);
+  await clock.elapse(1_000);
+  expect(joined).not.toHaveBeenCalled();
+  await clock.elapse(8_000);
+  expect([await outcome, tried]).toEqual([undefined, [['10.0.0.2']]]);
+  expect(joined).toHaveBeenCalledTimes(1);
+});
+
+test('an agent asks again only while no server is alive', async () => {
+  const { tried, clock, collaborators } = pool(1);
+  const member = (name, tags) => ({
+    name,
+    address: '10.0.0.2',
+    port: 8301,
+    status: 'alive',
+    tags: { dc: 'dc1', ...tags },
+  });
+  const [own, server] = [member('own', { role: 'node' }), member('s1', { role: 'consul', port: '8300', id: 's1' })];
+  const membership = { ...collaborators.membership, localMember: async () => own, members: async () => [own, server] };
+  const stopping = new AbortController();
+  discover.mockResolvedValue(['10.0.0.3']);
+  const ended = rejoinPool(
+    'lan',
+    plan({ addresses: [QUERY] }),
+    { ...collaborators, membership, random: seededRandom(1) },
+    stopping.signal,
+  );
+  await clock.elapse(60_000);
+  expect(discover).not.toHaveBeenCalled();
+  server.status = 'failed';
+  await clock.elapse(7_500);
+  expect(tried[0]).toEqual(['10.0.0.3']);
+  stopping.abort();
+  await ended;
 });
 
 test('a stop ends the attempts', async () => {

@@ -1,7 +1,10 @@
-import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { serverOf, type Member } from '@tribune/model';
+import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { MembershipApi, Pool } from '@tribune/protocol';
 import { parseHostPort } from '../config/build/addresses';
 import type { HostPort, JoinPlan } from '../config/agent-config';
+import { isDiscoveryQuery } from '../config/discovery-query';
+import { discoverAddresses } from '../host/discovery';
 
 export interface JoinCollaborators {
   readonly membership: Pick<MembershipApi, 'join'>;
@@ -16,9 +19,10 @@ export interface JoinCollaborators {
 /** Why the agent must stop, or undefined. */
 export type JoinFailure = string | undefined;
 
-const CLOUD = /^\s*provider=/;
+/** While a cloud's API fails, as it does under its rate limit, the interval doubles up to this factor. */
+const BACKOFF_MAX = 8;
 
-/** Tries to join until one address answers or `retry_max` is reached. */
+/** Tries to join until one address answers or `retry_max` is reached. Each attempt runs the queries among the addresses again. */
 export async function joinPool(
   pool: Pool,
   plan: JoinPlan,
@@ -26,24 +30,75 @@ export async function joinPool(
   signal: AbortSignal,
 ): Promise<JoinFailure> {
   const { clock, logger, own, joined } = collaborators;
-  const others = plan.addresses.filter((address) => !isOwn(address, own));
-  const isListed = others.length < plan.addresses.length;
   const cluster = pool.toUpperCase();
-  if (isListed) joined();
-  if (others.length === 0) return undefined;
+  const hasQueries = plan.addresses.some(isDiscoveryQuery);
+  let [hasReported, backoff] = [false, 1];
+  const report = (): void => {
+    if (!hasReported) joined();
+    hasReported = true;
+  };
   for (let attempt = 1; !signal.aborted; attempt++) {
+    const { addresses, hasFailed } = hasQueries
+      ? await discoverAddresses(plan.addresses, logger)
+      : { addresses: plan.addresses, hasFailed: false };
+    const others = addresses.filter((address) => !isOwn(address, own));
+    if (others.length < addresses.length) report();
+    if (others.length === 0 && !hasFailed && (hasReported || !hasQueries)) return undefined;
     const { joined: nodes, errors } = await join(pool, others, collaborators);
     if (nodes > 0) {
       logger.info('Join cluster completed. Synced with initial agents', { cluster, num_agents: nodes, attempt });
-      if (!isListed) joined();
+      report();
       return undefined;
     }
     if (plan.attemptsMax > 0 && attempt >= plan.attemptsMax) return `max join retry exhausted (${pool}), exiting`;
     if (signal.aborted) break;
-    logger.warn('Join cluster failed, will retry', { cluster, retryInMs: plan.intervalMs, errors });
-    await sleep(clock, plan.intervalMs, signal);
+    // Addresses that are known are tried at the usual interval.
+    const retryInMs = plan.intervalMs * (others.length === 0 ? backoff : 1);
+    backoff = hasFailed ? Math.min(2 * backoff, BACKOFF_MAX) : 1;
+    logger.warn('Join cluster failed, will retry', { cluster, retryInMs, errors });
+    await sleep(clock, retryInMs, signal);
   }
   return undefined;
+}
+
+export interface RejoinCollaborators extends Omit<JoinCollaborators, 'joined'> {
+  readonly membership: Pick<MembershipApi, 'join' | 'members' | 'localMember'>;
+  readonly random: Random;
+}
+
+/** The members are counted no more often than this, whatever `retry_interval` says. */
+const CHECK_MS_MIN = 5_000;
+
+/**
+ * Runs the queries of a plan again whenever no other server is alive, as after all servers were replaced by machines with new
+ * addresses. Gossip itself retries only the addresses that it knows.
+ */
+export async function rejoinPool(
+  pool: Pool,
+  plan: JoinPlan,
+  collaborators: RejoinCollaborators,
+  signal: AbortSignal,
+): Promise<void> {
+  if (!plan.addresses.some(isDiscoveryQuery)) return;
+  const { clock, random, membership } = collaborators;
+  for (;;) {
+    // The agents of a datacenter lose their servers together, but must not all ask the cloud at once.
+    await sleep(clock, Math.max(plan.intervalMs, CHECK_MS_MIN) * (0.5 + random.next()), signal);
+    if (signal.aborted) return;
+    if (await hasOtherServer(pool, membership).catch(() => true)) continue;
+    await joinPool(pool, { ...plan, attemptsMax: 1 }, { ...collaborators, joined: () => undefined }, signal);
+  }
+}
+
+/** In the WAN pool, only a server of another datacenter counts. An agent that has left needs none. */
+async function hasOtherServer(pool: Pool, membership: RejoinCollaborators['membership']): Promise<boolean> {
+  const [own, members] = await Promise.all([membership.localMember(), membership.members(pool)]);
+  const isOther = (member: Member): boolean =>
+    pool === 'lan' ? member.name !== own.name : member.tags.dc !== own.tags.dc;
+  return (
+    own.status !== 'alive' ||
+    members.some((one) => one.status === 'alive' && serverOf(one) !== undefined && isOther(one))
+  );
 }
 
 function isOwn(address: string, own: HostPort): boolean {
@@ -52,13 +107,6 @@ function isOwn(address: string, own: HostPort): boolean {
 }
 
 async function join(pool: Pool, addresses: readonly string[], { membership }: JoinCollaborators) {
-  const reachable = addresses.filter((address) => !CLOUD.test(address));
-  const errors = addresses.length > reachable.length ? ['cloud auto-join (provider=...) is not supported'] : [];
-  if (reachable.length === 0) return { joined: 0, errors };
-  return membership.join(pool, reachable).then(
-    (outcome) => ({ joined: outcome.joined, errors: [...errors, ...outcome.errors] }),
-    (error: unknown) => ({ joined: 0, errors: [...errors, messageOf(error)] }),
-  );
+  if (addresses.length === 0) return { joined: 0, errors: ['no address was discovered'] };
+  return membership.join(pool, addresses).catch((error: unknown) => ({ joined: 0, errors: [messageOf(error)] }));
 }
-
-export const isCloudAddress = (address: string): boolean => CLOUD.test(address);

@@ -38,6 +38,14 @@ test('lists all problems and exits with 1', async () => {
   );
 });
 
+test('refuses a provider that does not exist, and warns of an argument that is ignored', async () => {
+  const joining = (query) => file('join.hcl', `data_dir = "/d" bind_addr = "127.0.0.1" retry_join_wan = ["${query}"]`);
+  expect(await runValidate([joining('provider=k8s namespce=a')])).toBe(0);
+  expect(printed.error).toBe('retry_join_wan: the argument namespce is ignored; did you mean namespace?\n');
+  expect(await runValidate([joining('host=a provider=vsphere')])).toBe(1);
+  expect(printed.error).toMatch(/join.hcl: retry_join_wan: the provider "vsphere" is not supported: .* or exec=/);
+});
+
 test('files can be of another extension, folders are read whole, and no argument is an error', async () => {
   expect(
     await runValidate(['-config-format', 'hcl', file('good.conf', 'data_dir = "/d" bind_addr = "127.0.0.1"')]),

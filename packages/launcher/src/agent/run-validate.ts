@@ -1,3 +1,4 @@
+import { discoveryFindings } from '../config/discovery-query';
 import type { Manual } from '../config/load/agent-manual';
 import type { Flags } from '../config/load/flags';
 import { parseFlags } from '../config/load/flags';
@@ -28,14 +29,16 @@ export async function runValidate(argv: readonly string[]): Promise<number> {
   const { flags, paths } = separate(argv.filter((one) => !/^--?quiet(=\w+)?$/.test(one)));
   if (paths.length === 0) return say(process.stderr, 'Must specify at least one config file or directory\n', 1);
   try {
-    const { warnings, keys } = loadConfig({ ...flags, paths });
-    // A server starts with such a block, because it does its other work without snapshots.
-    const problems = snapshotAgentProblems(keys.snapshot_agent).map(({ key, message }) => ({
-      key,
-      message,
-      source: paths.join(', '),
-    }));
-    if (problems.length > 0) throw new ConfigError(problems);
+    const config = loadConfig({ ...flags, paths });
+    const findings = discoveryFindings(config);
+    // An agent starts in spite of these, because it does its other work without snapshots, and may have other addresses to join.
+    const problems = [
+      ...snapshotAgentProblems(config.keys.snapshot_agent),
+      ...findings.filter(({ isProblem }) => isProblem),
+    ];
+    if (problems.length > 0)
+      throw new ConfigError(problems.map(({ key, message }) => ({ key, message, source: paths.join(', ') })));
+    const warnings = [...config.warnings, ...findings.map(({ key, message }) => `${key}: ${message}`)];
     for (const warning of quiet ? [] : warnings) say(process.stderr, `${warning}\n`, 0);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

@@ -16,7 +16,12 @@ test.each([
     { snapshot: { interval: '1d' } },
     'snapshot_agent.snapshot.interval: expected a duration such as "1h" or "24h", got "1d"',
   ],
-  [{ google_storage: { bucket: 'b' } }, 'use a directory or an S3-compatible store'],
+  [
+    { google_storage: { bucket: 'b' }, aws_storage: { s3_bucket: 'b' } },
+    'cannot be combined with google_storage.bucket',
+  ],
+  [{ azure_blob_storage: { container_name: 'b' } }, 'needs account_name'],
+  [{ azure_blob_storage: { environment: 'mars' } }, 'expected AZUREPUBLICCLOUD'],
 ])('%j is named', (block, line) => {
   expect(snapshotAgentProblems(block).map(({ key, message }) => `${key}: ${message}`)).toEqual([
     expect.stringContaining(line),

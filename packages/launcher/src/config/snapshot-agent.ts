@@ -16,8 +16,10 @@ const count: Check = (text) => (/^\d+$/.test(text) ? undefined : 'expected a who
 const bool: Check = (text) => (/^(true|false)$/.test(text) ? undefined : 'expected true or false');
 const duration: Check = (text) =>
   text === '0' || (parseGoDuration(text) ?? -1) >= 0 ? undefined : 'expected a duration such as "1h" or "24h"';
-const unsupported: Check = (text) =>
-  text === '' ? undefined : 'expected nothing: use a directory or an S3-compatible store';
+const azureCloud: Check = (text) =>
+  /^(AZURE(PUBLIC|USGOVERNMENT|CHINA)CLOUD)?$/i.test(text)
+    ? undefined
+    : 'expected AZUREPUBLICCLOUD, AZUREUSGOVERNMENTCLOUD or AZURECHINACLOUD';
 
 const group = (name: string, check: Check, keys: string): (readonly [string, Check])[] =>
   keys.split(/\s+/).map((key) => [name === '' ? key : `${name}.${key}`, check]);
@@ -36,14 +38,31 @@ const KEYS = new Map([
   ...group('aws_storage', any, 'access_key_id secret_access_key session_token'),
   ...group('aws_storage', any, 'role_arn role_session_name web_identity_token_file sts_endpoint'),
   ...group('aws_storage', bool, 's3_force_path_style s3_server_side_encryption s3_enable_kms'),
-  ...group('azure_blob_storage', any, 'account_name account_key environment'),
-  ...group('azure_blob_storage', unsupported, 'container_name'),
-  ...group('google_storage', unsupported, 'bucket'),
+  ...group('azure_blob_storage', any, 'account_name account_key container_name'),
+  ...group('azure_blob_storage', azureCloud, 'environment'),
+  ...group('google_storage', any, 'bucket'),
 ]);
 
 /** Checks the block `snapshot_agent`. */
 export function snapshotAgentProblems(block: unknown): readonly SnapshotAgentProblem[] {
-  return [...snapshotAgentSettings(block)].flatMap(([place, text]): SnapshotAgentProblem[] => {
+  const settings = snapshotAgentSettings(block);
+  return [...keyProblems(settings), ...storeProblems(settings)];
+}
+
+/** These settings each choose a store. */
+const STORES = ['aws_storage.s3_bucket', 'azure_blob_storage.container_name', 'google_storage.bucket'];
+
+function storeProblems(settings: ReadonlyMap<string, string>): readonly SnapshotAgentProblem[] {
+  const [first, second] = STORES.filter((place) => settings.get(place));
+  const problem = (message: string): readonly SnapshotAgentProblem[] => [
+    { key: `snapshot_agent.${first}`, message, isUnknown: false },
+  ];
+  if (second !== undefined) return problem(`cannot be combined with ${second}`);
+  return first === STORES[1] && !settings.get('azure_blob_storage.account_name') ? problem('needs account_name') : [];
+}
+
+function keyProblems(settings: ReadonlyMap<string, string>): readonly SnapshotAgentProblem[] {
+  return [...settings].flatMap(([place, text]): SnapshotAgentProblem[] => {
     const key = `snapshot_agent.${place}`;
     const check = place.startsWith('login.meta.') ? any : KEYS.get(place);
     if (!check) return [{ key, message: unknown(place), isUnknown: true }];

@@ -1,8 +1,9 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileErrorText, joinHostPort, type IssuedCertificate, makeFolder } from '@tribune/platform';
+import { fileErrorText, joinHostPort, type IssuedCertificate, type Logger, makeFolder } from '@tribune/platform';
 import type { AgentConfig } from '../config/agent-config';
 import { parseHostPort } from '../config/build/addresses';
+import { discoverAddresses } from '../host/discovery';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
 
 /** What the servers gave this agent. Secret. */
@@ -29,7 +30,7 @@ export async function receiveConfig(
   const options = { datacenter: config.datacenter, node: config.nodeName, dnsNames, ipAddresses };
   const requests = new CertificateRequests({ ...options, tls: config.tls.internalRpc }, collaborators);
   const { answer, issued } = await requests.ask(
-    async () => serversOf(config),
+    () => serversOf(config, logger),
     signal,
     (api, request) => api.configure(introToken(config), request),
   );
@@ -49,8 +50,9 @@ function introToken({ autoConfig: { introToken: given, introTokenFile } }: Agent
   }
 }
 
-function serversOf({ autoConfig, serverRpc: { port } }: AgentConfig): readonly string[] {
-  return autoConfig.serverAddresses.flatMap((address) => {
+async function serversOf({ autoConfig, serverRpc: { port } }: AgentConfig, logger: Logger): Promise<readonly string[]> {
+  const { addresses } = await discoverAddresses(autoConfig.serverAddresses, logger);
+  return addresses.flatMap((address) => {
     const server = parseHostPort(address, port);
     return server ? [joinHostPort(server.host, server.port)] : [];
   });

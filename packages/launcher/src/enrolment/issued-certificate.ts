@@ -1,8 +1,9 @@
-import { joinHostPort, type IssuedCertificate, type Startable } from '@tribune/platform';
+import { joinHostPort, type IssuedCertificate, type Logger, type Startable } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import type { AgentConfig } from '../config/agent-config';
 import { parseHostPort } from '../config/build/addresses';
+import { discoverAddresses } from '../host/discovery';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';
 
@@ -24,7 +25,7 @@ export function issuedCertificate(
   const requests = new CertificateRequests({ ...options, tls: config.tls.internalRpc }, collaborators);
   const servers = async (): Promise<readonly string[]> => {
     const known = await liveServers(membership, config.datacenter);
-    return known.length > 0 ? known : joinedHosts(config);
+    return known.length > 0 ? known : joinedHosts(config, collaborators.logger);
   };
   return new CertificateRenewal(first, {
     ...collaborators,
@@ -42,8 +43,9 @@ async function liveServers(membership: Pick<MembershipApi, 'members'>, datacente
 }
 
 /** As in Consul: the hosts of `retry_join`, with the port of server RPC. */
-function joinedHosts({ joinLan, serverRpc: { port } }: AgentConfig): readonly string[] {
-  return joinLan.addresses.flatMap((address) => {
+async function joinedHosts({ joinLan, serverRpc: { port } }: AgentConfig, logger: Logger): Promise<readonly string[]> {
+  const { addresses } = await discoverAddresses(joinLan.addresses, logger);
+  return addresses.flatMap((address) => {
     const host = parseHostPort(address, port)?.host;
     return host === undefined ? [] : [joinHostPort(host, port)];
   });

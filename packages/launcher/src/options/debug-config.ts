@@ -1,6 +1,7 @@
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort, type TlsSettings } from '@tribune/platform';
 import type { AgentConfig, HostPort, ListenAddress } from '../config/agent-config';
+import { shownEntry } from '../config/discovery-query';
 import { taggedAddressesOf } from './identity';
 
 type Shown = Readonly<Record<string, unknown>>;
@@ -124,10 +125,10 @@ function membership({ gossip, joinLan, joinWan, ...config }: AgentConfig): Shown
     RejoinAfterLeave: config.keys.rejoin_after_leave,
     RetryJoinIntervalLAN: duration(joinLan.intervalMs),
     RetryJoinIntervalWAN: duration(joinWan.intervalMs),
-    RetryJoinLAN: joinLan.addresses,
+    RetryJoinLAN: joinLan.addresses.map(shownEntry),
     RetryJoinMaxAttemptsLAN: joinLan.attemptsMax,
     RetryJoinMaxAttemptsWAN: joinWan.attemptsMax,
-    RetryJoinWAN: joinWan.addresses,
+    RetryJoinWAN: joinWan.addresses.map(shownEntry),
     SkipLeaveOnInt: config.skipLeaveOnInterrupt,
   };
 }

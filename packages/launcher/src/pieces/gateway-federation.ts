@@ -2,9 +2,12 @@ import type { Socket } from 'node:net';
 import { GatewayDialer, GatewayRoutes } from '@tribune/federation';
 import type { FarConnection } from '@tribune/gossip';
 import { GOSSIP_PROTOCOLS } from '@tribune/model';
+import { joinHostPort } from '@tribune/platform';
 import type { GrpcServer } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
+import { parseHostPort } from '../config/build/addresses';
+import { DiscoveredList } from '../host/discovery';
 import { dnsOptionsOf } from '../options/dns-options';
 
 export interface GatewayFederationPart {
@@ -22,7 +25,9 @@ export function gatewayFederation(
 ): GatewayFederationPart | undefined {
   const { datacenter, primaryDatacenter, gatewayFederation: settings } = config;
   if (!settings || security.internalRpc === 'plain') return undefined;
-  const routes = new GatewayRoutes({ ...settings, datacenter, primaryDatacenter }, tables);
+  const listed = new DiscoveredList(settings.primaryGateways, config.keys.primary_gateways_interval, ports);
+  const primaryGateways = (): readonly string[] => listed.addresses.flatMap(withPort);
+  const routes = new GatewayRoutes({ datacenter, primaryDatacenter, primaryGateways }, tables);
   const { domain } = dnsOptionsOf(config);
   return {
     routes,
@@ -32,4 +37,12 @@ export function gatewayFederation(
         grpc.addProtocol(GOSSIP_PROTOCOLS[kind], (socket) => accept(socket, kind));
     },
   };
+}
+
+/** Most clouds name no port. */
+const GATEWAY_PORT = 443;
+
+function withPort(address: string): readonly string[] {
+  const parsed = parseHostPort(address, GATEWAY_PORT);
+  return parsed ? [joinHostPort(parsed.host, parsed.port)] : [];
 }

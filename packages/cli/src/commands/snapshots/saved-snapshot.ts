@@ -5,6 +5,7 @@ import { join, posix } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError, withContext } from '../../errors/command-error';
+import { bucketStoreAt } from './bucket-store';
 import { s3Environment, S3Store, type S3Settings } from './s3-store';
 import { clustersIn, type SnapshotCluster } from './snapshot-clusters';
 import { ageText, contentsOf, type SnapshotContents } from './snapshot-contents';
@@ -15,8 +16,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** Works with a snapshot as a local file. `name` is undefined if the source was the file itself. */
 type Use<T> = (path: string, name: string | undefined) => Promise<T>;
 
+const BUCKET = /^(s3|gs|azure):\/\//;
+
 export interface SnapshotSource {
-  /** A file, a pipe, a directory, or `s3://bucket/prefix` with or without the name of a snapshot. */
+  /** A file, a pipe, a directory, or a bucket (`s3://`, `gs://`, `azure://`) with or without the name of a snapshot. */
   readonly place: string;
   readonly env: Environment;
   /** Is told which snapshot of a store was chosen, and why. */
@@ -24,9 +27,9 @@ export interface SnapshotSource {
 }
 
 export async function withSavedSnapshot<T>({ place, env, tell }: SnapshotSource, use: Use<T>): Promise<T> {
-  if (place.startsWith('s3://') && place.endsWith('.snap')) {
+  if (BUCKET.test(place) && place.endsWith('.snap')) {
     const name = decodeURIComponent(posix.basename(place));
-    return withStored(bucketAt(posix.dirname(place), env), name, (path) => use(path, name));
+    return withStored(await bucketAt(posix.dirname(place), env), name, (path) => use(path, name));
   }
   const store = await storeAt(place, env);
   if (store) return withChosen(store, { place, env, tell }, use);
@@ -44,7 +47,7 @@ export async function withSavedSnapshot<T>({ place, env, tell }: SnapshotSource,
 
 /** Undefined if the place is neither a directory nor a bucket. */
 export async function storeAt(place: string, env: Environment): Promise<SnapshotStore | undefined> {
-  if (place.startsWith('s3://')) return bucketAt(place, env);
+  if (BUCKET.test(place)) return bucketAt(place, env);
   return (await stat(place).catch(() => undefined))?.isDirectory() ? new FolderStore(place) : undefined;
 }
 
@@ -100,7 +103,10 @@ async function withChosen<T>(store: SnapshotStore, { place, tell }: SnapshotSour
 const described = ({ name, cluster, keys, entries }: Candidate): string =>
   `${name} (age: ${ageText(savedAtMs(name))}, cluster: ${cluster}, keys: ${keys}, entries: ${entries})`;
 
-function bucketAt(place: string, env: Environment): S3Store {
+const bucketAt = (place: string, env: Environment): Promise<SnapshotStore> =>
+  withContext(`Error opening ${place}`, async () => bucketStoreAt(place, tmpdir(), env) ?? s3StoreAt(place, env));
+
+function s3StoreAt(place: string, env: Environment): S3Store {
   const { hostname: bucket, pathname } = new URL(place);
   return new S3Store(bucketSettings(bucket, decodeURIComponent(pathname), env), tmpdir(), env);
 }

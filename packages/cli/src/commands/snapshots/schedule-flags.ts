@@ -41,7 +41,7 @@ export const settingFlags = {
   ),
   'local-scratch-path': setting(
     'snapshot.local_scratch_path',
-    'Folder for a snapshot on its way to S3. The default is that of the system for temporary files.',
+    'Folder for a snapshot on its way to a bucket. The default is that of the system for temporary files.',
   ),
   'local-path': setting('local_storage.path', 'Folder for the snapshots. The default is the current one.'),
   'aws-s3-bucket': setting('aws_storage.s3_bucket', 'Bucket for the snapshots, which are not kept in a folder then.'),
@@ -71,7 +71,7 @@ export const settingFlags = {
   'aws-s3-kms-key': setting('aws_storage.s3_kms_key', 'Key of AWS KMS, in the place of the default one.'),
   'aws-access-key-id': setting(
     'aws_storage.access_key_id',
-    'Without it, the credentials are those of the environment, of ~/.aws/credentials, or of the role of the container.',
+    'Without it, the credentials are those of the environment, of ~/.aws/credentials, or of the role of the container or instance.',
   ),
   'aws-secret-access-key': setting('aws_storage.secret_access_key', 'Belongs to -aws-access-key-id.'),
   'aws-session-token': setting('aws_storage.session_token', 'Belongs to temporary credentials.'),
@@ -82,11 +82,20 @@ export const settingFlags = {
     'File with the token that proves who this is.',
   ),
   'aws-sts-endpoint': setting('aws_storage.sts_endpoint', 'URL that gives credentials for that role.', 'url'),
-  'azure-blob-container-name': setting('azure_blob_storage.container_name', 'Not supported.'),
-  'google-bucket': setting(
-    'google_storage.bucket',
-    'Not supported. Google Cloud Storage is S3-compatible with the endpoint https://storage.googleapis.com.',
+  'azure-blob-account-name': setting('azure_blob_storage.account_name', 'Storage account of Azure.'),
+  'azure-blob-account-key': setting(
+    'azure_blob_storage.account_key',
+    'Key of that account. Without it, the identity of the machine is used.',
   ),
+  'azure-blob-container-name': setting(
+    'azure_blob_storage.container_name',
+    'Container of that account for the snapshots.',
+  ),
+  'azure-blob-environment': setting(
+    'azure_blob_storage.environment',
+    'AZUREPUBLICCLOUD, which is the default, AZUREUSGOVERNMENTCLOUD or AZURECHINACLOUD.',
+  ),
+  'google-bucket': setting('google_storage.bucket', 'Bucket of Google Cloud Storage for the snapshots.'),
   'login-auth-method': setting('login.auth_method', 'Auth method that gives a token for these requests.'),
   'login-bearer-token': setting('login.bearer_token', 'Token of the other system for that method.'),
   'login-bearer-token-file': setting('login.bearer_token_file', 'File with that token.'),

@@ -5,6 +5,7 @@ import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError } from '../../errors/command-error';
 import type { FlagValues } from '../../flags/flag';
+import type { BucketSettings } from './bucket-store';
 import { settingFlags, type scheduleFlags } from './schedule-flags';
 import { s3Environment, type S3Settings } from './s3-store';
 
@@ -23,6 +24,7 @@ export interface ScheduleSettings {
   readonly scratchPath: string;
   readonly localPath: string;
   readonly s3: S3Settings | undefined;
+  readonly bucket: BucketSettings | undefined;
   readonly login: { readonly method: string; readonly token: string; readonly file: string; readonly meta: Given };
   /** What the flags for the HTTP API would say. */
   readonly api: Given;
@@ -39,6 +41,8 @@ const API_FLAGS: Readonly<Record<string, string>> = {
   key_file: 'client-key',
   tls_server_name: 'tls-server-name',
 };
+
+const STORES = ['aws_storage.s3_bucket', 'azure_blob_storage.container_name', 'google_storage.bucket'];
 
 /** Flags win over files, later files over earlier ones. */
 export function readScheduleSettings(
@@ -65,8 +69,8 @@ export function readScheduleSettings(
     if (value !== undefined) given.set(place, value);
   }
   const text = (place: string, otherwise = ''): string => String(given.get(place) || otherwise);
-  for (const place of ['azure_blob_storage.container_name', 'google_storage.bucket'])
-    if (text(place) !== '') throw new CommandError(`${place} is not supported: use a folder or an S3-compatible store`);
+  const [first, second] = STORES.filter((place) => text(place) !== '');
+  if (second !== undefined) throw new CommandError(`${first} cannot be combined with ${second}`);
   const isOn = (place: string): boolean => text(place) === 'true';
   const meta = Object.fromEntries([...given].flatMap(([place, value]) => metaOf(place, value)));
   const count = (place: string, otherwise: number): number => countOf(place, given.get(place) ?? otherwise);
@@ -80,6 +84,7 @@ export function readScheduleSettings(
     scratchPath: text('snapshot.local_scratch_path'),
     localPath: text('local_storage.path', '.'),
     s3: text('aws_storage.s3_bucket') === '' ? undefined : s3Settings(text, isOn, env),
+    bucket: bucketSettings(text),
     login: {
       method: text('login.auth_method'),
       token: text('login.bearer_token'),
@@ -91,6 +96,16 @@ export function readScheduleSettings(
       ...(isOn('snapshot.stale') && { stale: true }),
     },
   };
+}
+
+function bucketSettings(text: (place: string) => string): BucketSettings | undefined {
+  const bucket = text('google_storage.bucket');
+  if (bucket !== '') return { cloud: 'google', bucket };
+  const own = (name: string): string => text(`azure_blob_storage.${name}`);
+  const [account, container] = [own('account_name'), own('container_name')];
+  if (container === '') return undefined;
+  if (account === '') throw new CommandError('azure_blob_storage.container_name needs account_name');
+  return { cloud: 'azure', account, container, key: own('account_key'), environment: own('environment') };
 }
 
 function s3Settings(

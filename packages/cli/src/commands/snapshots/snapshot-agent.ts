@@ -9,6 +9,7 @@ import { printJson } from '../../json/exact-json';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
+import { BucketStore } from './bucket-store';
 import { S3Store } from './s3-store';
 import { scheduleFlags } from './schedule-flags';
 import { readScheduleSettings, type ScheduleSettings } from './schedule-settings';
@@ -58,8 +59,13 @@ export const snapshotAgent = command({
   },
 });
 
-async function storeOf({ s3, scratchPath, localPath }: ScheduleSettings, { env }: Terminal): Promise<SnapshotStore> {
+async function storeOf(
+  { s3, bucket, scratchPath, localPath }: ScheduleSettings,
+  { env }: Terminal,
+): Promise<SnapshotStore> {
   if (s3) return new S3Store(s3, scratchPath || tmpdir(), env);
+  if (bucket)
+    return withContext('Error opening the bucket', async () => new BucketStore(bucket, scratchPath || tmpdir(), env));
   return withContext('Error opening the folder for snapshots', () => new FolderStore(localPath).open());
 }
 

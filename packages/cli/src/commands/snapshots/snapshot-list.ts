@@ -21,7 +21,7 @@ export const snapshotList = command({
   async run({ flags, args, terminal }) {
     const place = fileOf(args);
     const store = await storeAt(place, terminal.env);
-    if (!store) throw new CommandError(`${place} is neither a directory nor an s3:// place`);
+    if (!store) throw new CommandError(`${place} is neither a directory nor a bucket (s3://, gs://, azure://)`);
     const all = (await clustersAt(store))
       .flatMap((cluster) => cluster.snapshots.map((name) => ({ name, cluster: cluster.name })))
       .sort((a, b) => (a.name < b.name ? 1 : -1));

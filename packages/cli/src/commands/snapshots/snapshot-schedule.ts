@@ -8,6 +8,7 @@ import { foregroundClock } from '../../terminal/foreground-clock';
 import { LockStore } from '../lock/lock-store';
 import { Mutex } from '../lock/mutex';
 import { download, readVerified } from '../snapshot';
+import { bucketPlace } from './bucket-store';
 import type { ScheduleSettings } from './schedule-settings';
 import { clustersIn } from './snapshot-clusters';
 import type { SnapshotService } from './snapshot-service';
@@ -47,8 +48,8 @@ export async function saveSnapshot({ settings, client, store, log }: SnapshotSch
 }
 
 /** Returns the place as `snapshot list` and `snapshot restore` take it. The web UI reads it from the check's output. */
-const placeOf = ({ s3, localPath }: ScheduleSettings): string =>
-  s3 ? `s3://${s3.bucket}/${s3.prefix}` : resolve(localPath);
+const placeOf = ({ s3, bucket, localPath }: ScheduleSettings): string =>
+  s3 ? `s3://${s3.bucket}/${s3.prefix}` : bucket ? bucketPlace(bucket) : resolve(localPath);
 
 /** Those of another cluster stay: after a total loss, they are all that is left of it. */
 async function expired(store: SnapshotStore, saved: string, retain: number): Promise<readonly string[]> {

@@ -30,7 +30,7 @@ export const clusterFields = {
   start_join_wan: retired(texts({ flag: 'join-wan', help: 'An older name of -retry-join-wan.' }), 'retry_join_wan'),
   retry_join: texts({
     flag: 'retry-join',
-    help: 'Address of an agent to join at start time with retries enabled. Can be specified multiple times.',
+    help: 'Address of an agent to join at start time with retries enabled, or a query such as "provider=aws …" (see "tribune discover"). Can be specified multiple times.',
   }),
   retry_join_wan: texts({
     flag: 'retry-join-wan',

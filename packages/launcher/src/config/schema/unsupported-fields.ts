@@ -27,7 +27,7 @@ export const unsupportedFields = {
     flag: 'primary-gateway',
     help: 'host:port of a mesh gateway in the primary datacenter, for the first contact.',
   }),
-  primary_gateways_interval: inert(duration('30s')),
+  primary_gateways_interval: duration('30s'),
   xds: group({ update_max_per_second: inert(float(250)) }),
   config_entries: group({ bootstrap: objects() }),
   federation_state_anti_entropy_sync_interval: inert(opaque()),

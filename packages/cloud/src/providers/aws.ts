@@ -1,0 +1,51 @@
+import {
+  askSigned,
+  configuredRegion,
+  endpointFrom,
+  environmentOf,
+  findCredentials,
+  machineRegion,
+  regionalEndpoint,
+} from '@tribune/platform/aws';
+import { messageOf } from '@tribune/platform/coded-error';
+import { textOf, type Environment } from '@tribune/platform/remote';
+import { missing, notAmong, type Provider } from '../discovery/provider';
+import type { Arguments } from '../discovery/query';
+import { ADDRESS_TYPES, instanceAddresses, type AwsApi } from './aws-ec2';
+import { taskAddresses } from './aws-ecs';
+
+/** Finds EC2 instances or ECS tasks with a tag. */
+export const aws: Provider = {
+  names: [
+    ...'region tag_key tag_value addr_type service ecs_cluster ecs_family endpoint'.split(' '),
+    ...'access_key_id secret_access_key session_token'.split(' '),
+  ],
+  problem: (given) =>
+    missing(given, 'tag_key', 'tag_value') ??
+    notAmong(given, 'service', ['ec2', 'ecs']) ??
+    notAmong(given, 'addr_type', given['service'] === 'ecs' ? ['private_v4'] : ADDRESS_TYPES),
+  async find(given, env) {
+    const service = given['service'] || 'ec2';
+    return (service === 'ecs' ? taskAddresses : instanceAddresses)(await apiOf(service, given, env), given);
+  },
+};
+
+async function apiOf(service: string, given: Arguments, env: Environment): Promise<AwsApi> {
+  const { access_key_id: accessKeyId = '', secret_access_key: secretAccessKey = '', session_token = '' } = given;
+  const region = given['region'] || (await regionOf(env));
+  const own = { accessKeyId, secretAccessKey, sessionToken: session_token };
+  const credentials = await findCredentials({ ...environmentOf(env, 'tribune'), region, credentials: own }, env);
+  const url = new URL(
+    given['endpoint'] || endpointFrom(env, service.toUpperCase()) || regionalEndpoint(service, region),
+  );
+  return async (headers, body) => textOf(await askSigned({ url, headers, body }, credentials, { region, service }));
+}
+
+/** As in Consul, the machine's own region applies. The environment counts only where the machine has none. */
+async function regionOf(env: Environment): Promise<string> {
+  let reason = 'it names none';
+  const own = await machineRegion(env).catch((error: unknown) => void (reason = messageOf(error)));
+  const region = own || configuredRegion(env);
+  if (region) return region;
+  throw new Error(`the region is unknown: give region= (metadata service: ${reason})`);
+}
