@@ -31,7 +31,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The certificate authority of {{ $labels.job }} expires in {{ $value | humanizeDuration }}"
-          description: Services get no certificates after that. Replace the root as in "Certificates of services" in docs/mesh.md; if it belongs to Vault, the log of the leader says why it was not renewed.
+          description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/mesh.md; if it belongs to Vault, the log of the leader says why it was not renewed.
 
       - alert: TribuneVoterMissing
         expr: max by (job) (tribune_raft_core_voters) > count by (job) (tribune_raft_core_voters)
@@ -73,7 +73,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.job }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}"
-          description: GET /v1/internal/replication tells why. See "Several datacenters" in docs/datacenters.md.
+          description: GET /v1/internal/replication tells why. See "Replication lag" in docs/datacenters.md.
 
       - alert: TribuneDiskNearlyFull
         expr: tribune_raft_disk_free_bytes < 2 * tribune_raft_disk_required_bytes
