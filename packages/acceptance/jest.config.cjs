@@ -7,6 +7,8 @@ const preset = require('../tooling/jest-preset.cjs')(__dirname);
  */
 const notHere = [
   ...(process.env.TRIBUNE_ROUNDS === undefined ? ['<rootDir>/test/soak/'] : []),
+  // `npm run test:executable` needs root and qemu-user.
+  ...(process.env.TRIBUNE_EXECUTABLES === undefined ? ['<rootDir>/test/executable/'] : []),
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),
   ...(process.env.TRIBUNE_ENVOY === undefined ? ['<rootDir>/test/mesh/'] : []),

@@ -14,7 +14,7 @@ const command = join(root, 'node_modules/.bin/tribune');
 const INSTALL_MS_MAX = 10 * 60_000;
 
 /** Fail fast without a network (npm's defaults wait for minutes), and use cached packages without asking the registry. */
-const NPM_SETTINGS = {
+export const NPM_SETTINGS = {
   npm_config_fetch_retries: '1',
   npm_config_fetch_retry_mintimeout: '1000',
   npm_config_fetch_retry_maxtimeout: '1000',

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
-// `npm run package`: makes the npm packages, the Debian packages and the archives in dist/packages, for x64 and arm64. Words choose
-// some of them: `npm run package -- npm x64`. The same commit always gives the same files.
+// `npm run package`: makes the single executables, archives, and npm, Debian and RPM packages in dist/packages, for x64 and arm64, with
+// their checksums and an SBOM. Words choose some of them: `npm run package -- npm x64`. The same commit always gives the same files,
+// except for V8's code cache in the executables and RPMs.
 import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,6 +21,8 @@ async function makers(build) {
     import('../package/debian-package.mjs'),
     import('../package/portable-archive.mjs'),
   ]);
+  const { executable } = await import('../executable/executable.mjs');
+  const { consulRpm, rpmPackage } = await import('../package/rpm-package.mjs');
   return [
     { words: ['npm'], make: () => npmPackage(build) },
     ...LIBRARIES.map((name) => ({ words: [name], make: () => libraryPackage(name, build) })),
@@ -27,7 +30,10 @@ async function makers(build) {
     ...['x64', 'arm64'].flatMap((arch) => [
       { words: ['deb', arch], make: () => debianPackage(build, arch) },
       { words: ['archive', arch], make: () => portableArchive(build, arch) },
+      { words: ['executable', arch], needsLinux: true, make: () => executable(build, arch) },
+      { words: ['rpm', arch], needsLinux: true, make: () => rpmPackage(build, arch) },
     ]),
+    { words: ['rpm', 'consul'], make: () => consulRpm(build) },
   ];
 }
 
@@ -44,9 +50,13 @@ function writeAll(wanted) {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   let sums = '';
-  for (const { make } of wanted) {
-    const { name, content } = make();
-    writeFileSync(join(folder, name), content);
+  for (const { words, needsLinux, make } of wanted) {
+    if (needsLinux && process.platform !== 'linux') {
+      console.error(`Skipped ${words.join(' ')}: it can be made only on Linux.`);
+      continue;
+    }
+    const { name, content, mode } = make();
+    writeFileSync(join(folder, name), content, { mode });
     sums += `${createHash('sha256').update(content).digest('hex')}  ${name}\n`;
     console.log(`dist/packages/${name} (${(content.length / 2 ** 20).toFixed(1)} MiB)`);
   }
@@ -55,7 +65,9 @@ function writeAll(wanted) {
 
 setUp();
 try {
-  writeAll(chosen(await makers(buildInfo()), process.argv.slice(2)));
+  const build = buildInfo();
+  const { sbom } = await import('../package/sbom.mjs');
+  writeAll([...chosen(await makers(build), process.argv.slice(2)), { make: () => sbom(build) }]);
 } catch (error) {
   console.error(error.message);
   process.exitCode = 1;

@@ -17,9 +17,13 @@ export function buildInfo() {
   const epoch = Number(process.env.SOURCE_DATE_EPOCH || seconds);
   if (!Number.isSafeInteger(epoch) || epoch < 0)
     throw new Error(`SOURCE_DATE_EPOCH must be a number of seconds, not ${process.env.SOURCE_DATE_EPOCH}`);
+  const revision = process.env.TRIBUNE_REVISION || `${commit}${changes}`;
+  const isRelease = changes === '' && git('tag', '--points-at', 'HEAD', '--list', `v${version}`) === `v${version}`;
   return {
     version,
-    revision: process.env.TRIBUNE_REVISION || `${commit}${changes}`,
+    // Only the build of a release's tag has the plain version. Others add their commit, as build metadata of Semantic Versioning.
+    fullVersion: isRelease ? version : `${version}+${revision.replace(/[^\dA-Za-z]+/g, '.') || 'unknown'}`,
+    revision,
     epoch,
     date: new Date(epoch * 1000).toISOString().replace('.000Z', 'Z'),
   };

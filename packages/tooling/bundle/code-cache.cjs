@@ -10,7 +10,8 @@ const { load, writeCodeCaches } = require(join(process.argv[2], 'load-bundle.js'
 load('start');
 const { runCommandLine } = load('command');
 
-const TIMEOUT_MS = 30_000;
+/** This is enough for an emulated processor, too. */
+const TIMEOUT_MS = 120_000;
 const POLL_MS = 20;
 const folder = mkdtempSync(join(tmpdir(), 'tribune-code-cache-'));
 process.env.CONSUL_HTTP_ADDR = `unix://${join(folder, 'http')}`;

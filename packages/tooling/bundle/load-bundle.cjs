@@ -2,7 +2,6 @@
 // another version of Node, a start takes a few tenths of a second longer, and an agent that goes on running writes it.
 require('./signals.js');
 const { closeSync, existsSync, fstatSync, openSync, readSync, renameSync, writeFileSync } = require('node:fs');
-const { createRequire } = require('node:module');
 const { join } = require('node:path');
 const { setFlagsFromString } = require('node:v8');
 const { Script } = require('node:vm');
@@ -49,6 +48,9 @@ function readCodeCache(name, digest) {
  * in every thread from then on (`M_MMAP_THRESHOLD` in mallopt(3)). It does not learn from buffers above 32 MiB. What is not written costs nothing.
  */
 function readOnce(path) {
+  // The single executable has its files in memory already.
+  const embedded = module.embedded?.(path);
+  if (embedded) return embedded;
   const file = openSync(path);
   const { size } = fstatSync(file);
   const content = Buffer.allocUnsafeSlow(Math.max(size, UNLEARNED_BYTES)).subarray(0, size);
@@ -73,6 +75,6 @@ function evaluate(name, filename) {
   const script = new Script(source.latin1Slice(), { filename, cachedData });
   if (!cachedData || script.cachedDataRejected) setTimeout(writeIfAllowed, WRITE_AFTER_MS).unref();
   const module = { exports: {} };
-  script.runInThisContext()(module.exports, createRequire(filename), module, filename, __dirname);
+  script.runInThisContext()(module.exports, require, module, filename, __dirname);
   return { script, digest: Buffer.from(digest), exports: module.exports };
 }

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
 /** The files of one package, in memory: what is in them does not depend on the machine that makes it. */
@@ -30,6 +30,20 @@ export class FileTree {
     for (const file of tree.files())
       this.#files.set(posix.join(folder, file.path), { ...file, path: posix.join(folder, file.path) });
     return this;
+  }
+
+  without(pattern) {
+    for (const path of this.#files.keys()) if (pattern.test(path)) this.#files.delete(path);
+    return this;
+  }
+
+  write(directory) {
+    for (const { path, content, mode, linkpath } of this.files()) {
+      const target = posix.join(directory, path);
+      mkdirSync(posix.dirname(target), { recursive: true });
+      if (linkpath) symlinkSync(linkpath, target);
+      else writeFileSync(target, content, { mode });
+    }
   }
 
   files() {

@@ -35,19 +35,21 @@ function covers(folder, platform) {
   return processors.split('+').some((processor) => `${system}-${processor}` === platform);
 }
 
-/** The licences of the npm packages in the bundle, which have to go with it. */
-export function thirdPartyLicences() {
+/** Returns the directories of the npm packages in the bundle. */
+export function bundledPackages() {
   const names = readdirSync(dist).filter((name) => name.endsWith('.js.map'));
   const maps = names.map((name) => JSON.parse(readFileSync(join(dist, name), 'utf8')));
   const sources = maps.flatMap((map) => map.sources);
   const folders = new Set(sources.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+(?=\/)/.exec(path)?.[0] ?? []));
-  return [...folders]
-    .map((folder) => join(dist, folder))
-    .filter((folder) => existsSync(join(folder, 'package.json')))
-    .map(licenceOf)
-    .sort()
-    .join('\n');
+  // koffi is copied, so no source map names it.
+  const koffi = join(dist, 'native/koffi');
+  return [...Array.from(folders, (folder) => join(dist, folder)), koffi].filter((folder) =>
+    existsSync(join(folder, 'package.json')),
+  );
 }
+
+/** The licences of the npm packages in the bundle, which have to go with it. */
+export const thirdPartyLicences = () => bundledPackages().map(licenceOf).sort().join('\n');
 
 function licenceOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
@@ -62,10 +64,10 @@ const command = () => createRequire(import.meta.url)(join(root, 'packages/cli'))
 export const manualFile = ({ version, date }) => command().manPage({ version, date: date.slice(0, 10) });
 
 /** Where bash, zsh and fish look for the completion of a command, below `share`. */
-export function completionFiles(name) {
+export function completionFiles(name, zshDirectory = 'vendor-completions') {
   return new FileTree()
     .add(`bash-completion/completions/${name}`, `complete -o default -C tribune ${name}\n`)
-    .add(`zsh/vendor-completions/_${name}`, zshScript(name))
+    .add(`zsh/${zshDirectory}/_${name}`, zshScript(name))
     .add(`fish/vendor_completions.d/${name}.fish`, command().fishScript(name, 'tribune'));
 }
 
