@@ -22,10 +22,12 @@ FROM ${NODE_IMAGE} AS base
 ARG TOOLS="ca-certificates curl jq wget"
 RUN if [ -n "${TOOLS}" ]; then apt-get update && apt-get install --yes --no-install-recommends ${TOOLS}; fi \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt /var/log/dpkg.log
-# The user and folders of the `consul` image, and Tribune's own.
+# The user and folders of the `consul` image, and Tribune's own. Every user may create files in the data directories, so that a
+# container can run with any user id, as on OpenShift.
 RUN groupadd --non-unique --gid 1000 consul \
  && useradd --non-unique --uid 1000 --gid 1000 --no-create-home consul \
- && install -d -o 1000 -g 1000 /tribune /tribune/config /tribune/data /consul /consul/config /consul/data \
+ && install -d -o 1000 -g 1000 /tribune /tribune/config /consul /consul/config \
+ && install -d -o 1000 -g 1000 -m 1777 /tribune/data /consul/data \
  && ln -s /usr/lib/tribune/tribune.js /usr/bin/tribune \
  && ln -s tribune /usr/bin/consul
 COPY deploy/docker/ /usr/local/bin/

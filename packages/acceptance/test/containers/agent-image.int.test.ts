@@ -86,6 +86,12 @@ describe('the agent image, started as the consul image', () => {
     );
   });
 
+  it('runs with any user id', async () => {
+    const container = await run({ command: SERVER, options: ['--user=54321:54321'] });
+    await container.healthy();
+    expect(await container.exec('stat', '--format=%u', '/consul/data/node-id')).toBe('54321');
+  });
+
   it('stops gracefully, reloads, and reaps processes that check scripts leave behind', async () => {
     const script =
       '{"enable_script_checks": true, "check": {"id": "s", "name": "s", "interval": "1s", "args": ["sh", "-c", "sleep 0.1 & exit 0"]}}';
