@@ -1,22 +1,21 @@
 #!/usr/bin/env node
-// `npm run release -- 1.2.3`: tests, sets the version everywhere, dates the section "Unreleased" of the changelog, commits and
-// tags. Nothing is pushed or published.
+// `npm run release -- 1.2.3`: tests, sets the version everywhere, dates the section "Unreleased" of the changelog, commits, tags, and makes
+// the artefacts of the tag. `npm run release -- v1.2.3` only makes those of an existing tag. Nothing is pushed or published.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, setUp } from './setup.mjs';
+import { makeArtefacts } from '../release/artefacts.mjs';
+import { datedChangelog } from '../release/changelog.mjs';
+import { check, ReleaseError } from '../release/release-error.mjs';
+import { install, root } from './installation.mjs';
 
-const USAGE = `Usage: npm run release -- X.Y.Z [--dry-run] [--skip-tests]
+const USAGE = `Usage: npm run release -- X.Y.Z [--dry-run] [--skip-tests] [--skip-images]   tags a version and makes its artefacts
+       npm run release -- vX.Y.Z [--dry-run] [--skip-images]                 makes the artefacts of an existing tag
 
   --dry-run      only says what would change
-  --skip-tests   for a commit whose tests have passed elsewhere`;
-const UNRELEASED = '## [Unreleased]\n';
-
-class ReleaseError extends Error {}
-
-function check(condition, message) {
-  if (!condition) throw new ReleaseError(message);
-}
+  --skip-tests   for a commit whose tests have passed elsewhere
+  --skip-images  for a machine without Docker or Podman`;
+const FLAGS = ['--dry-run', '--skip-tests', '--skip-images'];
 
 const git = (...argv) => execFileSync('git', argv, { cwd: root, encoding: 'utf8' }).trim();
 const read = (path) => readFileSync(join(root, path), 'utf8');
@@ -24,9 +23,10 @@ const read = (path) => readFileSync(join(root, path), 'utf8');
 function options(argv) {
   const [version, ...others] = argv.filter((one) => !one.startsWith('--'));
   const flags = argv.filter((one) => one.startsWith('--'));
-  const isKnown = flags.every((flag) => ['--dry-run', '--skip-tests'].includes(flag));
+  const isKnown = flags.every((flag) => FLAGS.includes(flag));
   check(version !== undefined && others.length === 0 && isKnown, USAGE);
-  return { version, isDryRun: flags.includes('--dry-run'), skipsTests: flags.includes('--skip-tests') };
+  const [isDryRun, skipsTests, skipsImages] = FLAGS.map((flag) => flags.includes(flag));
+  return { version, isDryRun, skipsTests, skipsImages };
 }
 
 /** New contents of all files that state the version, by path. */
@@ -46,16 +46,8 @@ function changedFiles(version) {
   ];
   return [
     ...edits.map(([path, text]) => [path, read(path).replace(text, version)]),
-    ['CHANGELOG.md', datedChangelog(version)],
+    ['CHANGELOG.md', datedChangelog(read('CHANGELOG.md'), JSON.parse(read('package.json')).version, version)],
   ];
-}
-
-function datedChangelog(version) {
-  const [before, after] = read('CHANGELOG.md').split(UNRELEASED);
-  check(after !== undefined, `CHANGELOG.md has no section "${UNRELEASED.trim()}".`);
-  const isEmpty = !/^- /m.test(after.split('\n## ')[0]);
-  check(!isEmpty, 'The section "Unreleased" of CHANGELOG.md is empty. Write there what users will notice.');
-  return `${before}${UNRELEASED}\n## [${version}] - ${new Date().toISOString().slice(0, 10)}\n${after}`;
 }
 
 async function checkVersion(version) {
@@ -71,20 +63,31 @@ function test() {
   check(status === 0, 'The tests do not pass. Nothing was changed.');
 }
 
-async function release({ version, isDryRun, skipsTests }) {
-  setUp();
+function fromTag(tag, { isDryRun, skipsImages }) {
+  check(git('tag', '--list', tag) === tag, `There is no tag ${tag}.`);
+  const { version } = JSON.parse(git('show', `${tag}:package.json`));
+  check(tag === `v${version}`, `The tag ${tag} is of a commit with the version ${version}.`);
+  if (isDryRun) return `Would make the artefacts of ${tag} in release/${tag}.`;
+  makeArtefacts(version, { skipsImages });
+  return `The artefacts of ${tag} are in release/${tag}. Nothing was published; git push --follow-tags pushes the tag.`;
+}
+
+async function release({ version, isDryRun, skipsTests, skipsImages }) {
+  if (version.startsWith('v')) return fromTag(version, { isDryRun, skipsImages });
+  install('all');
   await checkVersion(version);
   check(git('status', '--porcelain') === '', 'There are changes that are not committed. Commit or discard them first.');
   const files = changedFiles(version);
   if (isDryRun) {
     const paths = files.map(([path]) => `  ${path}\n`).join('');
-    return `Would${skipsTests ? '' : ' run the tests,'} change these files, commit them, and tag the commit v${version}:\n${paths}`;
+    return `Would${skipsTests ? '' : ' run the tests,'} change these files, commit them, tag the commit v${version}, and make its artefacts:\n${paths}`;
   }
   if (!skipsTests) test();
   for (const [path, content] of files) writeFileSync(join(root, path), content);
   git('commit', '--all', '--quiet', '--message', `release: ${version}`);
   git('tag', '--annotate', `v${version}`, '--message', `Tribune ${version}`);
-  return `Committed and tagged v${version}. To publish it: git push --follow-tags; npm run package; npm run images`;
+  console.error(`Committed and tagged v${version}.`);
+  return fromTag(`v${version}`, { skipsImages });
 }
 
 try {

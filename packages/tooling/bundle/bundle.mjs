@@ -70,8 +70,9 @@ const ABSENT = ['@nestjs/microservices', '@nestjs/websockets', '@nestjs/platform
 /** Bundles when a source has changed. */
 export async function makeBundle() {
   if (!isFresh()) await replaceBundle();
-  const { revision, date } = buildInfo();
-  writeFileSync(join(output, 'build.json'), `${JSON.stringify({ revision, date })}\n`);
+  makeCodeCache();
+  const { fullVersion: version, revision, date } = buildInfo();
+  writeFileSync(join(output, 'build.json'), `${JSON.stringify({ version, revision, date })}\n`);
 }
 
 async function replaceBundle() {
@@ -83,7 +84,14 @@ async function replaceBundle() {
   copyFiles(folder);
   rmSync(output, { recursive: true, force: true });
   renameSync(folder, output);
+}
+
+/** A code cache fits one version of Node, so a build with another version makes it again. */
+function makeCodeCache() {
+  const record = join(output, 'node-version.code-cache');
+  if (existsSync(record) && readFileSync(record, 'utf8') === process.version) return;
   execFileSync(process.execPath, [join(here, 'code-cache.cjs'), output], { stdio: ['ignore', 2, 2] });
+  writeFileSync(record, process.version);
 }
 
 function isFresh() {

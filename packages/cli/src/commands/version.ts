@@ -1,4 +1,4 @@
-import { BUILD, CONSUL_VERSION, TRIBUNE_VERSION } from '@tribune/platform/version';
+import { BUILD, CONSUL_VERSION } from '@tribune/platform/version';
 import { text } from '../flags/flag';
 import { printJson } from '../json/exact-json';
 import { command } from './command';
@@ -23,7 +23,7 @@ const REVISION = BUILD.revision === '' ? '' : `Revision ${BUILD.revision}\n`;
 
 /** Scripts take the Consul version from the first line, so nothing else stands there. */
 const asText = (): string => `Consul v${CONSUL_VERSION}
-Implementation Tribune v${TRIBUNE_VERSION}
+Implementation Tribune v${BUILD.version}
 ${REVISION}Build Date ${BUILD.date}
 Protocol ${RPC.Default} spoken by default, understands ${RPC.Min} to ${RPC.Max} (agent will automatically use protocol >${RPC.Default} when speaking to compatible agents)
 `;
@@ -36,7 +36,7 @@ const asJson = (): string =>
       Revision: BUILD.revision,
       Prerelease: '',
       BuildDate: BUILD.date,
-      Implementation: { Name: 'Tribune', Version: TRIBUNE_VERSION },
+      Implementation: { Name: 'Tribune', Version: BUILD.version },
       RPC,
     },
     '   ',

@@ -1,4 +1,4 @@
-import { CONSUL_VERSION, TRIBUNE_VERSION } from '@tribune/platform';
+import { BUILD, CONSUL_VERSION } from '@tribune/platform';
 import type { AgentConfig, ListenAddress } from '../config/agent-config';
 
 /** The block that Consul prints before its log. */
@@ -6,7 +6,7 @@ export function banner(config: AgentConfig, nodeId: string): string {
   const isServer = config.mode === 'server';
   const ports = `HTTP: ${portOf(config.http)}, HTTPS: ${portOf(config.https)}, gRPC: ${portOf(config.grpc)}, gRPC-TLS: ${portOf(config.grpcTls)}, DNS: ${portOf(config.dns)}`;
   const lines: [string, string][] = [
-    ['Version', `'${TRIBUNE_VERSION}' (compatible with Consul ${CONSUL_VERSION})`],
+    ['Version', `'${BUILD.version}' (compatible with Consul ${CONSUL_VERSION})`],
     ['Node ID', `'${nodeId}'`],
     ['Node name', `'${config.nodeName}'`],
     ['Datacenter', `'${config.datacenter}' (Segment: '${isServer ? '<all>' : config.segment}')`],

@@ -12,6 +12,8 @@ export const TRIBUNE_VERSION = (require('../../package.json') as { readonly vers
 export const CONSUL_VERSION = '2.1.0';
 
 export interface Build {
+  /** The version of a release, or that of the last release followed by `+` and the commit. */
+  readonly version: string;
   /** The Git commit; `+CHANGES` follows when there were others. Empty if unknown. */
   readonly revision: string;
   /** When that commit was made, in RFC 3339. */
@@ -19,7 +21,7 @@ export interface Build {
 }
 
 /** As in Consul, the date of an unknown build is one that nobody takes for real. */
-const UNKNOWN: Build = { revision: '', date: '1970-01-01T00:00:01Z' };
+const UNKNOWN: Build = { version: TRIBUNE_VERSION, revision: '', date: '1970-01-01T00:00:01Z' };
 
 /** From `build.json`, which `npm run build` puts beside the bundle. Packages that run without the bundle have none. */
 export const BUILD: Build = readBuild(join(__dirname, 'build.json'));

@@ -44,7 +44,9 @@ export class AgentSelfController {
 
   @Serves('GET /v1/agent/version')
   version(): Reply {
-    return json({ SHA: BUILD.revision, BuildDate: BUILD.date, HumanVersion: this.options.version, FIPS: '' });
+    // Consul names its editions in the same place, as in `1.22.7+ent`.
+    const HumanVersion = `${this.options.version}+tribune.${BUILD.version.replace('+', '.')}`;
+    return json({ SHA: BUILD.revision, BuildDate: BUILD.date, HumanVersion, FIPS: '' });
   }
 
   @Serves('GET /v1/agent/metrics')

@@ -1,5 +1,5 @@
 import { formatGoDuration, sortedMap } from '@tribune/http-api';
-import { BUILD, TRIBUNE_VERSION } from '@tribune/platform';
+import { BUILD } from '@tribune/platform';
 import type { CatalogApiOptions } from '../../http/options';
 
 /** Members whose values are redacted, at any depth. Consul prints `hidden` too. */
@@ -26,7 +26,7 @@ export function debugConfigJson(options: CatalogApiOptions): Record<string, unkn
     Revision: BUILD.revision,
     ServerMode: options.server,
     SessionTTLMin: formatGoDuration(options.sessionTtlMinNs),
-    TribuneVersion: TRIBUNE_VERSION,
+    TribuneVersion: BUILD.version,
     TxnMaxReqLen: options.limits.txnMaxReqLen,
     Version: options.version,
   };

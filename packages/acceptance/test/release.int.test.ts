@@ -1,0 +1,40 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { AgentProcess } from '../src/agent-process';
+import { ROOT, TRIBUNE } from '../src/child';
+
+test('the command and the agent name the same build', async () => {
+  const printed = execFileSync(process.execPath, [TRIBUNE, 'version', '-format=json'], { encoding: 'utf8' });
+  const { Version, Revision, Implementation } = JSON.parse(printed);
+  const agent = await (await AgentProcess.create('version', {})).start('-dev').ready();
+  try {
+    expect(await agent.http.json('/v1/agent/version')).toMatchObject({
+      SHA: Revision,
+      HumanVersion: `${Version}+tribune.${Implementation.Version.replace('+', '.')}`,
+    });
+  } finally {
+    await agent.dispose();
+  }
+});
+
+function dated(heading, current, version) {
+  const changelog = `## [Unreleased]\n\n### ${heading}\n\n- A change.\n\n## [${current}]\n\n### Breaking\n\n- An old one.\n`;
+  const script = `import { datedChangelog } from './changelog.mjs'; console.log(datedChangelog(...process.argv.slice(1)));`;
+  const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8' };
+  return spawnSync(process.execPath, ['--input-type=module', '-e', script, changelog, current, version], options);
+}
+
+test.each([
+  ['Added', '0.1.0', '0.1.1'],
+  ['Breaking', '0.1.0', '0.2.0'],
+  ['Breaking', '1.4.0', '2.0.0'],
+])('changes under %s can be released after %s as %s', (heading, current, version) => {
+  expect(dated(heading, current, version).stdout).toContain(`## [Unreleased]\n\n## [${version}] - `);
+});
+
+test.each([
+  ['0.1.0', '0.1.1'],
+  ['1.4.0', '1.5.0'],
+])('breaking changes cannot be released after %s as %s', (current, version) => {
+  expect(dated('Breaking', current, version).stderr).toContain('lists changes under "Breaking", so the version cannot');
+});
