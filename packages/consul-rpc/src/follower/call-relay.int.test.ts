@@ -36,7 +36,13 @@ beforeEach(async () => {
     });
   });
   await once(consul.listen(0, '127.0.0.1'), 'listening');
-  state = { upstream: `127.0.0.1:${consul.address().port}`, isCurrent: true, isComplete: false, hasPeers: false };
+  state = {
+    upstream: `127.0.0.1:${consul.address().port}`,
+    isCurrent: true,
+    isComplete: false,
+    hasPeers: false,
+    isConsulServer: false,
+  };
   const source = Object.fromEntries(Object.keys(state).map((name) => [name, () => state[name]]));
   relay = new CallRelay(source, 'plain', systemClock);
 });
@@ -89,9 +95,9 @@ test('answers the blocking queries that wait at Consul when the cutover has happ
   expect(await query).toBe('here0');
 });
 
-test("leaves streams to Consul's servers if the datacenter has peers", async () => {
+test.each(['hasPeers', 'isConsulServer'])("leaves gRPC to Consul's servers if %s", async (reason) => {
   const connection = { destroy: () => (connection.isDestroyed = true) };
   expect(await relay.takes(connection, PROTOCOL.grpc)).toBe(false);
-  state.hasPeers = true;
+  state[reason] = true;
   expect([await relay.takes(connection, PROTOCOL.grpc), connection.isDestroyed]).toEqual([true, true]);
 });

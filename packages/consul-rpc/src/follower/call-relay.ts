@@ -16,6 +16,8 @@ export interface RelaySource {
   isCurrent(): boolean;
   /** Whether the datacenter has peers. The converted state lacks their services and CAs, which they send again after the cutover. */
   hasPeers(): boolean;
+  /** Whether a server of Consul has this IP address. */
+  isConsulServer(host: string): boolean;
   /** Whether Tribune's own leader answers now. */
   isComplete(): boolean;
   /** The answer to `Status.RaftStats`, by which Consul's Autopilot judges this server. */
@@ -53,7 +55,10 @@ export class CallRelay implements Detour {
     const { source } = this;
     if (protocol === PROTOCOL.grpc) {
       // Streams are served from the converted state, so that they last through the cutover. If not, the agent takes another server.
-      const isServed = (): boolean => source.isComplete() || (source.isCurrent() && !source.hasPeers());
+      // Consul's servers send their own gRPC calls to any server, and one of those is the transfer that begins the cutover.
+      const needsConsul = (): boolean =>
+        source.hasPeers() || source.isConsulServer((connection.remoteAddress ?? '').replace(/^::ffff:/, ''));
+      const isServed = (): boolean => source.isComplete() || (source.isCurrent() && !needsConsul());
       await this.until(() => isServed() || (source.isCurrent() && source.upstream() !== undefined));
       if (isServed()) return false;
       connection.destroy();

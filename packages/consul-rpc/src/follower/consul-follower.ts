@@ -2,7 +2,7 @@ import { rename, rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { listOfCounts, syncDirectory, type FollowerStore } from '@tribune/consul-data/follower';
-import { PEERING } from '@tribune/model';
+import { isOfConsul, PEERING } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { Detour } from '../detour';
 import { Applier } from './applier';
@@ -69,6 +69,8 @@ export class ConsulFollower {
       upstream: () => this.upstream(),
       isCurrent: () => this.isCurrent,
       hasPeers: () => host.machine.view.tables.entries.ofKind(PEERING).length > 0,
+      isConsulServer: (address: string) =>
+        host.servers().some((one) => one.address === address && one.status === 'alive' && isOfConsul(one)),
       isComplete: () => host.isReady(),
       raftStats: () => this.raftStats(),
     };
