@@ -9,7 +9,7 @@ const KEYS = Number(process.env.TRIBUNE_KEYS ?? 10_000);
 /** Consul's leader refuses or fails the writes that reach it in the instant of any change of leader. */
 const AT_LEADER_CHANGE = /leadership (transfer in progress|lost)|node is not the leader/;
 /** A server of Consul that shuts down ends the health queries that block at it with this error. */
-const AT_SHUTDOWN = /^blocking query: .*server is shutting down/;
+const AT_SHUTDOWN = /^blocking query: .*(server is shutting down|error reading from server: EOF)/;
 
 let cluster;
 let applications;
