@@ -12,7 +12,7 @@ async function cluster({
   delayMs = 1,
   ids = ['a', 'b', 'c'],
   ofLast = {} as Partial<RaftNodeOptions>,
-  patience = 1,
+  patience = () => 1,
 } = {}) {
   const clock = new SimClock();
   const receivers = new Map<string, PeerReceiver>();
@@ -35,7 +35,7 @@ async function cluster({
         ...{ logStore: new MemoryLogStore(), snapshotStore: new MemorySnapshotStore() },
         ...{ transport, clock, stateMachine: new JournalMachine(), random: seededRandom(i), logger: silentLogger },
         nextTurn: queueMicrotask,
-        patience: () => patience,
+        patience,
       },
     );
   });
@@ -272,8 +272,11 @@ it('a message that breaks an invariant stops the server (R23)', async () => {
 });
 
 describe('servers with a large state (R29)', () => {
-  it('keep a leader that is silent for three seconds', async () => {
-    const { nodes, leader, silent, pass } = await cluster({ patience: 10 });
+  it('keep a leader that is silent for three seconds, also if the state has grown during its term', async () => {
+    let factor = 1;
+    const { nodes, leader, silent, pass } = await cluster({ patience: () => factor });
+    factor = 10;
+    await pass(1_000);
     const { id, term } = leader.status();
     silent.add(id);
     await pass(3_000);
@@ -283,12 +286,12 @@ describe('servers with a large state (R29)', () => {
   });
 
   it('replace a leader that stays silent', async () => {
-    const { failOver } = await cluster({ patience: 10 });
-    expect(await failOver()).toBeLessThan(9_000);
+    const { failOver } = await cluster({ patience: () => 10 });
+    expect(await failOver()).toBeLessThan(6_000);
   });
 
   it('replace a leader whose connections have closed as quickly as others do', async () => {
-    const { leader, receivers, failOver } = await cluster({ patience: 10 });
+    const { leader, receivers, failOver } = await cluster({ patience: () => 10 });
     const { id } = leader.status();
     for (const [other, receiver] of receivers) if (other !== id) receiver.peerClosed(id);
     expect(await failOver()).toBeLessThan(400);

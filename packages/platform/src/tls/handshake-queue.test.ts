@@ -62,10 +62,10 @@ test('while the process starts they get almost none of it, and keep their places
 
 test('those that have waited too long are dropped without a handshake', async () => {
   const { connect, begun, elapsedMs } = listener();
-  const outcomes = await connect(2_000);
-  expect(begun.length).toBeLessThan(1_400);
-  expect(outcomes.filter((one) => one === 'dropped')).toHaveLength(2_000 - begun.length);
-  expect(elapsedMs()).toBeLessThan(20_100);
+  const outcomes = await connect(5_000);
+  expect(begun.length).toBeLessThan(4_100);
+  expect(outcomes.filter((one) => one === 'dropped')).toHaveLength(5_000 - begun.length);
+  expect(elapsedMs()).toBeLessThan(60_100);
 });
 
 test('closing drops those that wait', async () => {

@@ -16,8 +16,8 @@ const BURST_MS = 100;
 /** After this time, other work gets a turn of the event loop. */
 const TURN_MS = 8;
 const WAITING_MAX = 16_384;
-/** Clients of gRPC give up after this time. One that is refused earlier only adds another connection to the load. */
-const WAIT_MS_MAX = 20_000;
+/** Clients give up before this time. One that is refused earlier only adds another connection to the load. */
+const WAIT_MS_MAX = 60_000;
 /** The share is checked again after this time. */
 const PAUSE_MS_MAX = 250;
 

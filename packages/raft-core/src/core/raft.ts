@@ -87,14 +87,14 @@ export class Raft {
 
   /** Ticks until something is due. Those before it may come together, before the next input. */
   get ticksToSpare(): number {
-    const { leadership, leaderId, electionElapsed, electionTicks, electionTimeout } = this.state;
+    const { leadership, leaderId, electionElapsed, electionTicks, electionTimeout, graceTicks } = this.state;
     if (leadership) {
       const untilHeartbeat = this.config.heartbeatTicks - leadership.heartbeatElapsed;
       if (leadership.quickest.isBusy) return Math.min(untilHeartbeat, LATE_TICKS);
       return leadership.progress.size === 0 ? Infinity : untilHeartbeat;
     }
     if (leaderId === undefined) return 1;
-    return (electionElapsed < electionTicks ? electionTicks : electionTimeout) - electionElapsed;
+    return (electionElapsed < electionTicks ? electionTicks : electionTimeout + graceTicks) - electionElapsed;
   }
 
   /** Ticks that are to be left out from now on (R25). Each rest is told once. */
@@ -137,7 +137,7 @@ export class Raft {
     state.tickElection();
     if (state.leadership) return tickLeader(state);
     tickReadRequests(state);
-    if (state.electionElapsed < state.electionTimeout) return;
+    if (state.electionElapsed < state.electionTimeout + state.graceTicks) return;
     // The only voter waits for its own disk: another election would only raise the term.
     if (state.isSoleVoter && state.role === 'candidate') return;
     if (state.mayCampaign) return startPreVote(state);

@@ -142,7 +142,13 @@ export class RaftState {
 
   /** The current lower limit of the election timeout. */
   get electionTicks(): number {
-    return this.config.electionTicks * Math.max(this.backoff.factor, this.leaderId === undefined ? 1 : this.patience);
+    return this.config.electionTicks * this.backoff.factor + this.graceTicks;
+  }
+
+  /** A leader gets this much more time than the election timeout that was drawn (R29). */
+  get graceTicks(): number {
+    if (this.leaderId === undefined) return 0;
+    return this.config.electionTicks * Math.max(0, this.patience - this.backoff.factor);
   }
 
   /** The only member. */
@@ -248,7 +254,7 @@ export class RaftState {
 
   /** Random in [1, 2) election timeouts; immediate for the only voter. */
   private drawElectionTimeout(): void {
-    const { electionTicks } = this;
+    const electionTicks = this.config.electionTicks * this.backoff.factor;
     this.electionTimeout =
       this.isSoleVoter && !this.respectsLeases ? 1 : electionTicks + this.random.integer(electionTicks);
   }

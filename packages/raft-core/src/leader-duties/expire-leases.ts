@@ -37,6 +37,8 @@ export class ExpireLeases implements Duty {
   /** Time that this process has seen pass. */
   private countedMs = 0;
   private tickedAtMs = 0;
+  /** No TTL begins to run before this much time is counted. */
+  private graceEndMs = 0;
 
   constructor(private readonly collaborators: DutyCollaborators) {}
 
@@ -45,8 +47,8 @@ export class ExpireLeases implements Duty {
     this.term++;
     this.tickedAtMs = clock.monotonicMs();
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
-    const graceMs = reconnectGraceMs(view.tables);
-    for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance, graceMs);
+    this.graceEndMs = this.countedMs + reconnectGraceMs(view.tables);
+    for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services']);
     this.wake();
   }
@@ -112,14 +114,17 @@ export class ExpireLeases implements Duty {
     if (row) this.arm(row);
   }
 
-  private arm(instance: ServiceInstance, graceMs = 0): void {
+  private arm(instance: ServiceInstance): void {
     if (!instance.lease) return;
     const key = keyOf(instance);
     // The end of this lease is in the log already, or of an earlier one, which changes nothing.
     if (this.ending.get(key) === instance.lease.id) return;
     this.ending.delete(key);
     this.overdue.delete(key);
-    this.deadlines.set(key, this.nowMs() + graceMs + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs));
+    this.deadlines.set(
+      key,
+      Math.max(this.nowMs(), this.graceEndMs) + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs),
+    );
     this.wake();
   }
 

@@ -26,15 +26,15 @@ describe('sessions with a TTL', () => {
     expect(duty.active).toBe(0);
   });
 
-  it('get a second more from a new leader for each hundred agents, until they are renewed', async () => {
+  it('get a second more from a new leader for each hundred agents, also if they are renewed meanwhile', async () => {
     addAgents(world, 350);
     for (const id of [A, B]) world.apply(sessionCommand(id, { ttl: '10s' }));
     duty.begin();
     await duty.renew(B, confirmed);
     await world.settle(22_999);
-    expect(ended()).toEqual([B]);
+    expect(ended()).toEqual([]);
     await world.settle(1);
-    expect(ended()).toEqual([B, A]);
+    expect(ended()).toEqual([A, B]);
   });
 
   const confirmed = async (): Promise<number> => world.machine.revision;

@@ -18,14 +18,16 @@ export class ExpireSessions implements Duty {
   private readonly timers = new Map<string, Timer>();
   /** Their invalidation was proposed. */
   private readonly ending = new Set<string>();
+  /** No TTL begins to run before this time. */
+  private graceEndMs = 0;
   private unfollow: (() => void) | undefined;
 
   constructor(private readonly collaborators: DutyCollaborators) {}
 
   begin(): void {
-    const { view } = this.collaborators;
-    const graceMs = reconnectGraceMs(view.tables);
-    for (const session of view.tables.sessions.rows()) this.arm(session, graceMs);
+    const { view, clock } = this.collaborators;
+    this.graceEndMs = clock.monotonicMs() + reconnectGraceMs(view.tables);
+    for (const session of view.tables.sessions.rows()) this.arm(session);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['sessions']);
   }
 
@@ -69,7 +71,8 @@ export class ExpireSessions implements Duty {
     }
   }
 
-  private arm(session: Session, graceMs = 0): void {
+  private arm(session: Session): void {
+    const graceMs = Math.max(0, this.graceEndMs - this.collaborators.clock.monotonicMs());
     const delayMs = expiryMs(session);
     if (delayMs !== undefined) this.schedule(session, delayMs + graceMs);
   }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Metrics, type Timer } from '@tribune/platform';
+import { Metrics, sleep, type Timer } from '@tribune/platform';
 import { SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
 import type { LanMembers, MemberChange } from '../server/lan-members';
@@ -68,8 +68,11 @@ export class ReconcileMembers implements Duty {
 
   private async work(): Promise<void> {
     this.working = true;
-    while (this.waiting.size > 0 && this.leading)
+    while (this.waiting.size > 0 && this.leading) {
       await Promise.all(this.takeGroup().map((change) => this.reconcile(change)));
+      // Members that need no write wait for nothing, and thousands of them would keep the event loop from heartbeats.
+      if (this.waiting.size > GROUP_MAX) await sleep(this.collaborators.clock, 0);
+    }
     this.working = false;
   }
 

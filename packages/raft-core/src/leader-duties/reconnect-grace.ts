@@ -6,8 +6,8 @@ const AGENTS_PER_SECOND = 100;
 const GRACE_MS_MAX = 60_000;
 
 /**
- * The time that a new leader adds to the TTLs of sessions and leases. After the loss of servers, an agent cannot renew them until
- * it is its turn to reconnect.
+ * For this time a new leader lets no TTL of a session or lease run. After the loss of servers, an agent cannot renew them until
+ * it is its turn to reconnect, and the reconnections of others slow every renewal.
  */
 export function reconnectGraceMs({ checks }: ReadTables): number {
   const agents = checks.ofService('').filter(({ checkId }) => checkId === SERF_HEALTH_CHECK_ID).length;

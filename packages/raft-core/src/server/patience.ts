@@ -4,7 +4,7 @@ import type { ReadTables } from '@tribune/state-store';
 const CLIENTS_PER_STEP = 1_000;
 const INSTANCES_PER_STEP = 25_000;
 const KEYS_PER_STEP = 250_000;
-/** The election timeout is then about that of Consul's default `raft_multiplier`. */
+/** The election timeout is then still shorter than with Consul's default `raft_multiplier`. */
 const FACTOR_MAX = 10;
 
 /**
