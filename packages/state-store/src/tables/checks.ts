@@ -22,6 +22,8 @@ export interface ReadChecks extends ReadTable<HealthCheck> {
 
 /** Limit of cached lists of checks; all are dropped when there are more. */
 const LISTS_MAX = 65_536;
+/** The empty lists of removed instances stay until then, so a small table has a lower limit. */
+const listsMaxFor = (checks: number): number => Math.min(2_048 + 2 * checks, LISTS_MAX);
 
 export class CheckTable implements ReadChecks, Table<HealthCheck> {
   /**
@@ -57,7 +59,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     const instance = nameKey(node) + SEPARATOR + nameKey(serviceId) + SEPARATOR;
     const known = this.instanceLists.get(instance);
     if (known) return known;
-    if (this.instanceLists.size >= LISTS_MAX) this.instanceLists.clear();
+    if (this.instanceLists.size >= listsMaxFor(this.size)) this.instanceLists.clear();
     const found = this.byInstance.collect(instance);
     this.instanceLists.set(instance, found);
     return found;
