@@ -12,6 +12,8 @@ const RELEASES = [
   '486b0c02ea10d188ad0f01a9d767695aad2ebcb8',
   '23d30dcaad8c25978f1150d947c282f2ed0a678b',
   'e53981506de9fa5f2975f617f51e76c08789faed',
+  // From here on, client agents' files and snapshots' metadata also suit Consul, and followers of Consul keep its log.
+  '1780752c1e54cbc6907db7414f4783213e6e5a54',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
