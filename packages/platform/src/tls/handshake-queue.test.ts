@@ -38,14 +38,16 @@ function listener(isStarting = () => false) {
 }
 
 test('a few clients do not wait', async () => {
-  const { connect, elapsedMs } = listener();
+  const { queue, connect, elapsedMs } = listener();
   await connect(20);
+  expect(queue.congestedAtMs).toBe(-Infinity);
   expect(elapsedMs()).toBe(100);
 });
 
 test('thousands of clients get a third of the time, the newest first', async () => {
-  const { connect, begun, elapsedMs } = listener();
+  const { queue, connect, begun, elapsedMs } = listener();
   await connect(1_000);
+  expect(queue.congestedAtMs).toBeGreaterThan(elapsedMs() - 1_000);
   expect((1_000 * 5) / elapsedMs()).toBeCloseTo(1 / 3, 1);
   expect(begun.slice(0, 3)).toEqual([0, 999, 998]);
 });

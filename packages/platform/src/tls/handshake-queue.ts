@@ -16,6 +16,8 @@ const BURST_MS = 100;
 /** After this time, other work gets a turn of the event loop. */
 const TURN_MS = 8;
 const WAITING_MAX = 16_384;
+/** Fewer clients get their turns within a second. */
+const CONGESTED_MIN = 64;
 /** Clients give up before this time. One that is refused earlier only adds another connection to the load. */
 const WAIT_MS_MAX = 60_000;
 /** The share is checked again after this time. */
@@ -26,6 +28,8 @@ const PAUSE_MS_MAX = 250;
  * none for starting up and for heartbeats. The newest client goes first, because older ones may have given up.
  */
 export class HandshakeQueue {
+  /** The last time at which many clients were waiting. */
+  congestedAtMs = -Infinity;
   /** The oldest comes first. */
   private readonly waiting: { readonly handshake: Handshake; readonly sinceMs: number }[] = [];
   private budgetMs = BURST_MS;
@@ -58,6 +62,7 @@ export class HandshakeQueue {
     this.dropOlderThan(nowMs - WAIT_MS_MAX);
     this.isBusy = this.waiting.length > 0;
     if (!this.isBusy) return;
+    if (this.waiting.length >= CONGESTED_MIN) this.congestedAtMs = nowMs;
     if (this.budgetMs <= 0)
       return void this.clock.setTimer(Math.min(1 - this.budgetMs / share, PAUSE_MS_MAX), () => this.next());
     this.waiting.pop()!.handshake.begin();

@@ -57,6 +57,10 @@ export class ConnectionGate {
     ];
   }
 
+  get congestedAtMs(): number {
+    return this.queue.congestedAtMs;
+  }
+
   accept(socket: Socket): void {
     const { security, acceptsPlain, acceptsConsul } = this.options;
     const allowsPlain = acceptsPlain && !security.settings.verifyIncoming;

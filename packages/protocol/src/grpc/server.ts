@@ -136,6 +136,11 @@ export class GrpcServer implements Startable {
     return this.bound;
   }
 
+  /** When many clients last waited for their TLS handshakes, on the monotonic clock. */
+  get congestedAtMs(): number {
+    return this.gate?.congestedAtMs ?? -Infinity;
+  }
+
   /** Registers a service; call before `start`. */
   add(name: ServiceName, implementation: UntypedServiceImplementation, access: Access = {}): this {
     const { server, agent, stranger, peer } = this.services;

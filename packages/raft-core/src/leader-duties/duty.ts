@@ -14,6 +14,8 @@ export interface DutyCollaborators {
   readonly view: View;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** When clients last had to wait for their connections to this server, on the monotonic clock. @default never */
+  readonly congestedAtMs?: () => number;
   /**
    * Resolves with the result. Expected refusals are values; it does not throw. `message` tells the reader of the history why
    * the rows have changed.

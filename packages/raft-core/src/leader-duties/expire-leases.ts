@@ -4,7 +4,7 @@ import { LEASED_NODE, type HealthCheck, type LeaseKey, type LeaseRenewal, type S
 import { hasExpiredLease, type Delta } from '@tribune/state-store';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
-import { reconnectGraceMs } from './reconnect-grace';
+import { ReconnectGrace } from './reconnect-grace';
 
 const TICK_MS = 200;
 /** A longer time between two ticks does not count: this process did not run, and heard no renewal. */
@@ -37,17 +37,18 @@ export class ExpireLeases implements Duty {
   /** Time that this process has seen pass. */
   private countedMs = 0;
   private tickedAtMs = 0;
-  /** No TTL begins to run before this much time is counted. */
-  private graceEndMs = 0;
+  private readonly grace: ReconnectGrace;
 
-  constructor(private readonly collaborators: DutyCollaborators) {}
+  constructor(private readonly collaborators: DutyCollaborators) {
+    this.grace = new ReconnectGrace(collaborators);
+  }
 
   begin(): void {
     const { view, clock } = this.collaborators;
     this.term++;
     this.tickedAtMs = clock.monotonicMs();
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
-    this.graceEndMs = this.countedMs + reconnectGraceMs(view.tables);
+    this.grace.begin();
     for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services']);
     this.wake();
@@ -121,10 +122,7 @@ export class ExpireLeases implements Duty {
     if (this.ending.get(key) === instance.lease.id) return;
     this.ending.delete(key);
     this.overdue.delete(key);
-    this.deadlines.set(
-      key,
-      Math.max(this.nowMs(), this.graceEndMs) + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs),
-    );
+    this.deadlines.set(key, this.nowMs() + (this.isExpired(instance) ? CRITICAL_MS : instance.lease.ttlMs));
     this.wake();
   }
 
@@ -145,10 +143,17 @@ export class ExpireLeases implements Duty {
   private tick(): void {
     this.countedMs = this.nowMs();
     this.tickedAtMs = this.collaborators.clock.monotonicMs();
-    for (const key of this.deadlines.passed(this.countedMs)) this.overdue.add(key);
+    for (const key of this.deadlines.passed(this.countedMs)) this.runOut(key);
     this.propose();
     this.timer = undefined;
     this.wake();
+  }
+
+  private runOut(key: string): void {
+    const ttlMs = this.collaborators.view.tables.services.get(LEASED_NODE, key)?.lease?.ttlMs ?? 0;
+    const leftMs = this.grace.leftMs(ttlMs);
+    if (leftMs > 0) this.deadlines.set(key, this.countedMs + leftMs);
+    else this.overdue.add(key);
   }
 
   /** Without leases nothing runs. */

@@ -37,6 +37,23 @@ describe('sessions with a TTL', () => {
     expect(ended()).toEqual([A, B]);
   });
 
+  it.each([
+    [50_000, 70_000],
+    [Infinity, 320_000],
+  ])(
+    'outlast clients that queue for their connections until %d ms after the election',
+    async (queueEndMs, expiryMs) => {
+      const startMs = world.clock.monotonicMs();
+      const congestedAtMs = () => Math.min(world.clock.monotonicMs(), startMs + queueEndMs);
+      world.apply(sessionCommand(A, { ttl: '10s' }));
+      new ExpireSessions({ ...world.collaborators, congestedAtMs }).begin();
+      await world.settle(expiryMs - 1);
+      expect(ended()).toEqual([]);
+      await world.settle(1);
+      expect(ended()).toEqual([A]);
+    },
+  );
+
   const confirmed = async (): Promise<number> => world.machine.revision;
 
   it('continue when they are renewed', async () => {

@@ -3,7 +3,7 @@ import type { Timer } from '@tribune/platform';
 import type { Session } from '@tribune/model';
 import type { Delta } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';
-import { reconnectGraceMs } from './reconnect-grace';
+import { ReconnectGrace } from './reconnect-grace';
 
 /** The TTL is a lower bound: like Consul's, the leader waits twice as long. */
 const TTL_MULTIPLIER = 2;
@@ -18,15 +18,16 @@ export class ExpireSessions implements Duty {
   private readonly timers = new Map<string, Timer>();
   /** Their invalidation was proposed. */
   private readonly ending = new Set<string>();
-  /** No TTL begins to run before this time. */
-  private graceEndMs = 0;
+  private readonly grace: ReconnectGrace;
   private unfollow: (() => void) | undefined;
 
-  constructor(private readonly collaborators: DutyCollaborators) {}
+  constructor(private readonly collaborators: DutyCollaborators) {
+    this.grace = new ReconnectGrace(collaborators);
+  }
 
   begin(): void {
-    const { view, clock } = this.collaborators;
-    this.graceEndMs = clock.monotonicMs() + reconnectGraceMs(view.tables);
+    const { view } = this.collaborators;
+    this.grace.begin();
     for (const session of view.tables.sessions.rows()) this.arm(session);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['sessions']);
   }
@@ -72,9 +73,8 @@ export class ExpireSessions implements Duty {
   }
 
   private arm(session: Session): void {
-    const graceMs = Math.max(0, this.graceEndMs - this.collaborators.clock.monotonicMs());
     const delayMs = expiryMs(session);
-    if (delayMs !== undefined) this.schedule(session, delayMs + graceMs);
+    if (delayMs !== undefined) this.schedule(session, delayMs);
   }
 
   private schedule(session: Session, delayMs: number): void {
@@ -85,6 +85,8 @@ export class ExpireSessions implements Duty {
 
   private async expire(session: Session, timer: Timer): Promise<void> {
     const { logger, propose } = this.collaborators;
+    const leftMs = this.ending.has(session.id) ? 0 : this.grace.leftMs(expiryMs(session)!);
+    if (leftMs > 0) return this.schedule(session, leftMs);
     this.ending.add(session.id);
     logger.debug('session TTL has passed', { session: session.id, node: session.node });
     const result = await propose({ type: 'session-destroy', id: session.id }, 'session expired');

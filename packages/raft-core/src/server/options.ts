@@ -160,6 +160,8 @@ export interface ServerParts {
   readonly metrics: ServerMetrics;
   readonly access: RequestAccess;
   readonly limits: ServerLimits;
+  /** When clients last had to wait for their connections, on the monotonic clock. */
+  readonly congestedAtMs: () => number;
   readonly dataDir: string;
   /** The address for other servers. */
   readonly address: string;

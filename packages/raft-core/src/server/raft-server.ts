@@ -246,6 +246,7 @@ class Server implements RaftServer {
     const parts: ServerParts = {
       ...{ options, collaborators, replicated, members, transport, metrics, access },
       limits: this.limits,
+      congestedAtMs: () => grpc.congestedAtMs,
       seedEntries: () => this.options.seedEntries ?? [],
       ...{ dataDir, address },
     };

@@ -58,7 +58,7 @@ export interface ServerDuties {
 
 /** The duties of this server while it leads. */
 export function serverDuties(
-  { options, seedEntries, collaborators, replicated, members, access, metrics }: ServerParts,
+  { options, seedEntries, collaborators, replicated, members, access, metrics, congestedAtMs }: ServerParts,
   node: VoteControl,
   proposer: Proposer,
   level: ClusterLevel,
@@ -68,6 +68,7 @@ export function serverDuties(
     view: replicated.machine.view,
     clock: collaborators.clock,
     logger: collaborators.logger.child('leader'),
+    congestedAtMs,
     propose: (command, message) => proposeDuty(proposer, command, message),
   };
   const { nodeName: name, datacenter, taggedAddresses = {}, nodeMeta: meta = {} } = options;
