@@ -34,7 +34,7 @@ test('rpm installs, verifies and removes the packages, with their scripts', () =
     expect(rpm('--verify', '--nodeps', 'tribune', 'tribune-consul')).toBe('');
     expect(run(inRoot('usr/bin/consul'), 'version')).toContain('Implementation Tribune');
     const { uid } = statSync(inRoot('var/lib/tribune'));
-    expect(readFileSync(inRoot('etc/passwd'), 'utf8')).toContain(`tribune:x:${uid}:`);
+    expect(readFileSync(inRoot('etc/passwd'), 'utf8')).toMatch(new RegExp(`^tribune:.:${uid}:`, 'm'));
     writeFileSync(inRoot('var/lib/tribune/node-id'), 'kept');
     rpm('--erase', 'tribune-consul', 'tribune');
     expect(['usr/bin/tribune', 'var/lib/tribune/node-id'].map(inRoot).map(existsSync)).toEqual([false, true]);
