@@ -104,7 +104,7 @@ export interface ChainTarget {
   readonly ServiceSubset?: string;
   readonly Datacenter?: string;
   readonly Peer?: string;
-  readonly Subset: { readonly Filter?: string };
+  readonly Subset: { readonly Filter?: string; readonly OnlyPassing?: boolean };
 }
 
 export interface RouteDefinition {
