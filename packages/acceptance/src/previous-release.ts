@@ -9,6 +9,9 @@ export const isFirstRelease = !existsSync(resolve(PREVIOUS, '../../../config-ent
 /** The third release has rules for keys. It differs from this build only in that it stores no cluster level. */
 const isThirdRelease = existsSync(resolve(PREVIOUS, '../../../config-entry/src/kinds/key-rules.ts'));
 
+/** Builds that can follow Consul's leader already use all commands of this build, so their upgrade holds none back. */
+export const hasNewCommands = existsSync(resolve(PREVIOUS, '../../../consul-data/src/follower'));
+
 let asked = 0;
 
 /**

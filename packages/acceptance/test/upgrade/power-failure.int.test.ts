@@ -1,7 +1,7 @@
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { usesNewCommands } from '../../src/previous-release';
+import { hasNewCommands, usesNewCommands } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** Gossip on the upgraded servers does not know the third one when they start: it must be treated as an earlier version. */
@@ -23,7 +23,7 @@ describe('a power failure after two of three servers were upgraded', () => {
     await Promise.all(cluster.servers.map((server) => server.kill()));
     for (const server of [a, b]) server.start();
     await cluster.ready();
-    expect(await usesNewCommands(a.http)).toBe(false);
+    expect(await usesNewCommands(a.http)).toBe(hasNewCommands);
     expect(await a.http.put('/v1/kv/between', 'x')).toBe('true');
 
     await previous.start().ready();

@@ -1,7 +1,7 @@
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../../src/agent-process';
 import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { isFirstRelease, usesNewCommands } from '../../src/previous-release';
+import { hasNewCommands, isFirstRelease, usesNewCommands } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 import { SteadyReader } from '../../src/workload/steady-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
@@ -124,7 +124,7 @@ describe('three servers and a client agent of the previous release', () => {
     expectNoneStopped();
 
     await upgrade(third);
-    expect(await usesNewCommands(third.http)).toBe(false);
+    expect(await usesNewCommands(third.http)).toBe(hasNewCommands);
     await register('two');
     await sleep(TWO_AUDITS_MS);
     expectNoneStopped();
