@@ -65,7 +65,7 @@ export async function readConsulServer(path: string): Promise<ConsulServer> {
   await rows.flush();
   builder.finish();
   const replay = new ConsulReplay(machine, rows.unsupported);
-  for await (const request of folder.requests()) replay.apply(request);
+  for await (const request of folder.requests(rows.begun)) replay.apply(request);
   return { machine, unsupported: rows.unsupported, end: folder.end };
 }
 

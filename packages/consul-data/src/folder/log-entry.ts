@@ -1,6 +1,7 @@
 import { unpackFirst } from '../archive/unpack';
 import type { PackedMap } from '@tribune/platform/msgpack';
 import { ConsulFolderError } from './consul-folder-error';
+import type { RequestPart } from './request-parts';
 import { VarintReader } from './varint-reader';
 
 /** An entry of the Raft log as it is on disk. */
@@ -88,9 +89,14 @@ const PARTS_BYTES_MAX = 256 << 20;
 
 /** Puts requests together again that were too large for one entry. */
 export class RequestReader {
-  private readonly partial = new Map<bigint, (Buffer | undefined)[]>();
+  private readonly partial = new Map<string, (Buffer | undefined)[]>();
   private bytes = 0;
   private term = 0;
+
+  /** `begun` has the parts in the snapshot that precedes the log. */
+  constructor(begun: readonly RequestPart[]) {
+    for (const part of begun) this.join(part);
+  }
 
   /** Whether a request has begun and is not complete. */
   get hasParts(): boolean {
@@ -100,17 +106,17 @@ export class RequestReader {
   /** Undefined: the entry is none, or more parts follow. */
   read({ index, term, kind, data, extensions }: LogEntry): LoggedRequest | undefined {
     if (kind !== REQUEST || extensions.subarray(0, 8).equals(CHECKSUM_START)) return undefined;
-    const whole = extensions.length === 0 ? data : this.join(term, data, extensions);
+    const whole = extensions.length === 0 ? data : this.join({ term, data, ...partOf(extensions) });
     if (whole === undefined) return undefined;
     if (whole.length === 0) throw new ConsulFolderError(`entry ${index} of the log is empty`);
     return { index, type: whole[0]! & ~IGNORABLE, content: whole.subarray(1) };
   }
 
-  private join(term: number, data: Buffer, extensions: Buffer): Buffer | undefined {
+  private join({ term, operation, at, count, data }: RequestPart): Buffer | undefined {
     // A leader that was deposed while it wrote them starts again, with another number.
     if (term !== this.term) this.forget();
     this.term = term;
-    const { operation, at, count } = partOf(extensions);
+    if (count > PARTS_MAX) throw new ConsulFolderError(`a request in the log has ${count} parts`);
     const parts = this.partial.get(operation) ?? Array.from({ length: count }, () => undefined);
     this.bytes += data.length;
     if (at >= parts.length || this.bytes > PARTS_BYTES_MAX)
@@ -134,7 +140,7 @@ export class RequestReader {
 const PARTS_MAX = 10_000;
 
 /** `ChunkInfo` of go-raftchunking, a protobuf message. */
-function partOf(extensions: Buffer): { readonly operation: bigint; readonly at: number; readonly count: number } {
+function partOf(extensions: Buffer): Pick<RequestPart, 'operation' | 'at' | 'count'> {
   const fields = new Map<bigint, bigint>();
   for (const reader = new VarintReader(extensions); !reader.isAtEnd;) {
     const tag = reader.uint64();
@@ -142,6 +148,5 @@ function partOf(extensions: Buffer): { readonly operation: bigint; readonly at: 
     else reader.slice();
   }
   const count = Number(fields.get(3n) ?? 0n);
-  if (count > PARTS_MAX) throw new ConsulFolderError(`a request in the log has ${count} parts`);
-  return { operation: fields.get(1n) ?? 0n, at: Number(fields.get(2n) ?? 0n), count };
+  return { operation: String(fields.get(1n) ?? 0n), at: Number(fields.get(2n) ?? 0n), count };
 }

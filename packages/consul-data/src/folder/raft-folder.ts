@@ -13,6 +13,7 @@ import {
   type LoggedRequest,
   type RaftPeer,
 } from './log-entry';
+import type { RequestPart } from './request-parts';
 import { walEntries } from './wal-folder';
 
 interface StoredSnapshot {
@@ -85,8 +86,8 @@ export class RaftFolder {
   }
 
   /** The requests behind the snapshot. */
-  async *requests(): AsyncGenerator<LoggedRequest> {
-    const reader = new RequestReader();
+  async *requests(begun: readonly RequestPart[]): AsyncGenerator<LoggedRequest> {
+    const reader = new RequestReader(begun);
     for await (const entry of this.log()) {
       const request = reader.read(entry);
       if (request) yield request;

@@ -37,8 +37,8 @@ export async function openFollowerStore(directory: string, replaced?: ConsulLog)
 async function copyLog(folder: RaftFolder, store: FollowerStore): Promise<void> {
   const { index, term, peers } = folder.end;
   if (index > 0) {
-    const { chunks, unsupported } = await convertSnapshot(folder.state());
-    const publish = await store.stageSnapshot({ index, term, peers, unsupported }, chunks);
+    const { chunks, ...rest } = await convertSnapshot(folder.state());
+    const publish = await store.stageSnapshot({ index, term, peers, ...rest }, chunks);
     await publish();
   }
   let batch: LogEntry[] = [];

@@ -6,9 +6,8 @@ import { ConsulReplay } from '../state/consul-log';
 import { ConsulRows } from '../state/consul-rows';
 import type { Base, FollowerStore } from './follower-store';
 
-export interface ConvertedSnapshot {
+export interface ConvertedSnapshot extends Pick<Base, 'unsupported' | 'begun'> {
   readonly chunks: readonly Uint8Array[];
-  readonly unsupported: Base['unsupported'];
 }
 
 /** Converts the `state.bin` of one of Consul's snapshots. */
@@ -17,14 +16,15 @@ export async function convertSnapshot(bytes: AsyncIterable<Uint8Array>): Promise
   const rows = new ConsulRows((chunk) => void chunks.push(Buffer.from(chunk)));
   for await (const record of consulRecords(bytes)) await rows.add(record);
   await rows.flush();
-  return { chunks, unsupported: [...rows.unsupported] };
+  const begun = rows.begun.map((part) => ({ ...part, data: part.data.toString('base64') }));
+  return { chunks, unsupported: [...rows.unsupported], begun };
 }
 
 /** Keeps a state machine at a place in the log of a {@link FollowerStore}. The caller runs one method at a time. */
 export class ConvertedState {
   readonly unsupported = new Map<string, number>();
   private replay: ConsulReplay | undefined;
-  private requests = new RequestReader();
+  private requests = new RequestReader([]);
   private applied = { index: 0, term: 0 };
 
   constructor(
@@ -87,7 +87,8 @@ export class ConvertedState {
     this.unsupported.clear();
     for (const [name, count] of base.unsupported) this.unsupported.set(name, count);
     this.replay = new ConsulReplay(this.machine, this.unsupported);
-    this.requests = new RequestReader();
+    const begun = (base.begun ?? []).map((part) => ({ ...part, data: Buffer.from(part.data, 'base64') }));
+    this.requests = new RequestReader(begun);
     this.applied = { index: base.index, term: base.term };
   }
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { peersIn, type LogEntry, type RaftPeer } from '../folder/log-entry';
+import type { RequestPart } from '../folder/request-parts';
 import { framedRecord, readRecords, stageRecords, syncDirectory, writeRecords } from './record-file';
 import type { Publish, Records } from './record-file';
 
@@ -25,6 +26,8 @@ export interface Base extends Position {
   readonly peers: readonly RaftPeer[];
   /** Numbers of objects that the state lacks, by name. */
   readonly unsupported: readonly (readonly [string, number])[];
+  /** Parts of requests that the log after the snapshot may complete, with their data in Base64. */
+  readonly begun?: readonly (Omit<RequestPart, 'data'> & { readonly data: string })[] | undefined;
 }
 
 /** The proposal to end Consul's log at `index`, and to begin Tribune's own with the state at that place. */

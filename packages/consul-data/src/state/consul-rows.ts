@@ -1,6 +1,7 @@
 import { encodeChunks, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import { partsIn, type RequestPart } from '../folder/request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';
@@ -45,7 +46,7 @@ export const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress
 const DERIVED: ReadonlySet<number> = new Set([
   SNAPSHOT_ONLY.index, // of each table
   21, // the number of issued certificates
-  29, // parts of requests that were never completed
+  29, // parts of incomplete requests, which only matter to the log after the snapshot
   30, // gateways of this datacenter, for others
   31, // which internal formats are in use
   34, // names of services by kind
@@ -145,6 +146,8 @@ const VALUE_BYTES_MAX = 256 * 1024;
 export class ConsulRows {
   /** Numbers of objects that have no place here, by name. */
   readonly unsupported = new Map<string, number>();
+  /** Parts of large requests that were incomplete when the snapshot was taken. */
+  readonly begun: RequestPart[] = [];
   private readonly peerings = new ConsulPeerings();
   private rows: Delta[] = [];
   private valueBytes = 0;
@@ -152,6 +155,7 @@ export class ConsulRows {
   constructor(private readonly use: (rows: Uint8Array) => void | Promise<void>) {}
 
   add(record: ConsulRecord): void | Promise<void> {
+    this.begun.push(...partsIn(record));
     const rows = this.peerings.rowsOf(record.type, record.value) ?? rowsOf(record);
     if (typeof rows === 'string') return countUnsupported(this.unsupported, rows);
     for (const row of rows) {

@@ -112,8 +112,8 @@ export class Voter {
   async installSnapshot(request: Message, body: AsyncIterable<Buffer>): Promise<Fields> {
     const { store } = this.collaborators;
     if (request.term < this.term) return this.appended(false);
-    const { chunks, unsupported } = await convertSnapshot(body);
-    const base = { ...request.last, peers: peersFrom(request.bytes('Configuration')), unsupported };
+    const { chunks, ...rest } = await convertSnapshot(body);
+    const base = { ...request.last, peers: peersFrom(request.bytes('Configuration')), ...rest };
     const publish = await store.stageSnapshot(base, chunks);
     return this.inTurn(async () => {
       if (!(await this.acceptsTerm(request.term))) return this.appended(false);
