@@ -39,3 +39,14 @@ test('installed packages need no network', () => {
   // It continues with the first program, which is missing here.
   expect(setUp().stderr).toContain('node_modules/.bin/turbo');
 });
+
+test.each([
+  ['0', /^(Installing Node .*\nUsing this machine's Node .*cannot download.*\n)?$/],
+  ['1', /^$/],
+])("without a network, scripts run on the machine's Node (USE_SYSTEM_NODE=%s)", (USE_SYSTEM_NODE, message) => {
+  const home = join(folder, 'home');
+  const env = { PATH: process.env['PATH'], HOME: home, npm_config_cache: home, npm_config_registry: REGISTRY };
+  const options = { env: { ...env, USE_SYSTEM_NODE }, encoding: 'utf8' } as const;
+  const { stdout, stderr } = spawnSync(join(folder, 'packages/tooling/bin/node'), ['-p', '6 * 7'], options);
+  expect([stdout, stderr]).toEqual(['42\n', expect.stringMatching(message)]);
+});

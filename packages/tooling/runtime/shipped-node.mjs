@@ -1,4 +1,4 @@
-// The Node that the packages contain.
+// The Node that the packages contain. This file needs no installed package, because the first command of a checkout uses it.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
