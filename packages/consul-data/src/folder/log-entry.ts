@@ -1,7 +1,7 @@
 import { unpackFirst } from '../archive/unpack';
 import type { PackedMap } from '@tribune/platform/msgpack';
 import { ConsulFolderError } from './consul-folder-error';
-import type { RequestPart } from './request-parts';
+import type { RequestPart } from '../state/request-parts';
 import { VarintReader } from './varint-reader';
 
 /** An entry of the Raft log as it is on disk. */

@@ -13,7 +13,7 @@ import {
   type LoggedRequest,
   type RaftPeer,
 } from './log-entry';
-import type { RequestPart } from './request-parts';
+import type { RequestPart } from '../state/request-parts';
 import { walEntries } from './wal-folder';
 
 interface StoredSnapshot {

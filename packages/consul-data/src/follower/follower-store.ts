@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { peersIn, type LogEntry, type RaftPeer } from '../folder/log-entry';
-import type { RequestPart } from '../folder/request-parts';
+import type { RequestPart } from '../state/request-parts';
 import { framedRecord, readRecords, stageRecords, syncDirectory, writeRecords } from './record-file';
 import type { Publish, Records } from './record-file';
 

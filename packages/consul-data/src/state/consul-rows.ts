@@ -1,7 +1,7 @@
 import { encodeChunks, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { partsIn, type RequestPart } from '../folder/request-parts';
+import { partsIn, type RequestPart } from './request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';

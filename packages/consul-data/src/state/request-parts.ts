@@ -1,6 +1,6 @@
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import type { ConsulRecord } from '../archive/consul-records';
-import { bytesOf, membersOf, uint64Of } from '../state/consul-json';
+import { bytesOf, membersOf, uint64Of } from './consul-json';
 
 /** One part of a request that was too large for one log entry. */
 export interface RequestPart {
