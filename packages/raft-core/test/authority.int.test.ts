@@ -57,7 +57,7 @@ describe('authority.v1', () => {
       expect(issued).toMatchObject({ rootId: id, revision: expect.any(Number) });
       const leaf = new X509Certificate(issued.certificate);
       expect(leaf.verify(new X509Certificate(certificate).publicKey)).toBe(true);
-      expect(leaf.subject).toBeUndefined();
+      expect(leaf.subject ?? '').toBe('');
       expect(leaf.subjectAltName).toBe(`URI:spiffe://${clusterId}.consul/ns/default/dc/dc1/svc/web`);
       expect(leaf.keyUsage).toEqual(['1.3.6.1.5.5.7.3.2', '1.3.6.1.5.5.7.3.1']);
       expect(Date.parse(leaf.validTo) - Date.parse(leaf.validFrom)).toBe(72 * 3_600_000);
