@@ -80,7 +80,9 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   await expectMigrated();
   await expectUnnoticed('the last server is replaced');
   const ignored = ['-ignore-prefix=load/', '-ignore-prefix=vault/'];
-  expect(await client.tribuneCommand('migrate', 'verify', ...ignored, before)).toContain('no differences');
+  // The node of the last server lacks its tagged addresses until that server has synchronized it.
+  const compare = () => client.tribuneCommand('migrate', 'verify', ...ignored, before);
+  expect(await eventually('an equal state', compare)).toContain('no differences');
 
   await client.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'later', Protocol: 'grpc' });
   await applications.haveWritten();
@@ -96,7 +98,9 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   }
   expect(await applications.lostWrites(client)).toEqual([]);
   expect(await client.api('GET', '/v1/config/service-defaults/later')).toMatchObject({ Protocol: 'grpc' });
-  expect(await first.tribuneCommand('migrate', 'verify', after)).toContain('no differences');
+  // A server of Consul sometimes resets the connection on which another one has forwarded a request for a snapshot.
+  const verify = () => first.tribuneCommand('migrate', 'verify', after);
+  expect(await eventually("Consul's snapshot", verify)).toContain('no differences');
 });
 
 test('new servers follow, one of them from a snapshot, and `consul leave` of the last old one hands over', async () => {
