@@ -92,7 +92,6 @@ test('no check is run after its instance is gone', async () => {
   state.apply({ type: 'lease-end', leases: [{ instance: 'ill', lease: 'ill' }] });
   await new Promise((resolve) => void setTimeout(resolve, 200));
   asked.clear();
-  await new Promise((resolve) => void setTimeout(resolve, 300));
+  await eventually('the others are asked again', async () => asked.size >= COUNT);
   expect(asked.has('/ill')).toBe(false);
-  expect(asked.size).toBeGreaterThan(0);
 });
