@@ -1,3 +1,4 @@
+import type { Tenant } from '@tribune/model';
 import { UNLIMITED, type Authorizer, type Requirement } from './authorizer';
 import { denied } from './access-error';
 
@@ -21,6 +22,8 @@ export interface Grant {
   readonly isCurrent: boolean;
   /** The revision at which the token, or one of its policies or roles, was last changed. @default 0 */
   readonly changedAt?: number;
+  /** The token's partition and namespace, which are the defaults of its requests. @default the default tenant */
+  readonly tenant?: Tenant;
   /** The token is valid in this datacenter only. */
   readonly isLocal?: boolean;
   /** The permissions, for `decodeTerms` on a client agent. Undefined for the tokens of servers. */

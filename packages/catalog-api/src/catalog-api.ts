@@ -37,6 +37,7 @@ import { limitedShortcut, withLimitedReads } from './http/limited-reads';
 import { CatalogApiMetrics, RequestTally } from './http/request-metrics';
 import { OutageCache } from './http/outage-cache';
 import { StandIn } from './http/stand-in';
+import { ViewTenancy } from './http/tenancy';
 import { routerOf } from './http/route-table';
 import type { Router } from './http/router';
 import { EventWait } from './areas/journal/event-wait';
@@ -119,6 +120,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         logger: false,
         abortOnError: false,
       });
+      context.get(ViewTenancy).start();
       ({ server, relayed, guests } = serversOf(context, options, collaborators));
       if (!collaborators.telemetry) await context.get<Telemetry>(TELEMETRY).start();
       await context.get(Parking).start();
@@ -151,6 +153,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       await context?.get<QueryResources>(QUERY_RESOURCES).filters.stop();
       if (!collaborators.watches) context?.get(Watches).close();
       if (!collaborators.telemetry) await context?.get<Telemetry>(TELEMETRY).stop();
+      context?.get(ViewTenancy).stop();
       await context?.close();
       server = undefined;
       relayed = undefined;
@@ -186,6 +189,7 @@ function serversOf(
   metrics.observe(parking);
   const counted = (route: string, status: number): void => tally.counted(route, 'GET', status);
   const tokens = context.get(RequestTokens);
+  const tenancy = context.get(ViewTenancy);
   const limits = collaborators.clientLimits;
   limits?.follow(collaborators.view, (token) => accessorOf(token, tokens));
   const served = routerOf(context.get(DiscoveryService));
@@ -201,7 +205,7 @@ function serversOf(
     const [fence, status] = [context.get(Fence), context.get(SharedStatus)];
     const shortcut = readShortcut(parking.answers, fence, status, tokens, headers, stalledMs, counted);
     const quick = limits ? limitedShortcut(shortcut, limits) : shortcut;
-    return new Dispatcher(routes, own, { metrics: tally, logger, shortcut: quick, tokens, ...parts });
+    return new Dispatcher(routes, own, { metrics: tally, logger, shortcut: quick, tokens, tenancy, ...parts });
   };
   const datacenters = context.get(Datacenters);
   const { audit, clock, random, permits, view } = collaborators;
@@ -247,6 +251,7 @@ function serversOf(
       metrics: tally,
       logger,
       shortcut: () => false,
+      tenancy,
       tokens: new PeerTokens(collaborators.view),
       // A peered cluster knows nothing about the agents here.
       senderOf: () => ({ node: options.nodeName, address: 'peer' }),

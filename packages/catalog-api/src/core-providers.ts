@@ -14,6 +14,7 @@ import { SingleReads } from './http/answers/single-reads';
 import { CatalogApiMetrics } from './http/request-metrics';
 import type { CatalogApiCollaborators } from './collaborators';
 import type { CatalogApiOptions } from './http/options';
+import { ViewTenancy } from './http/tenancy';
 import { Watches } from './watch/watches';
 import { createQueryResources, type QueryResources } from './http/queries/query-run';
 import {
@@ -39,6 +40,7 @@ import {
   SERVER_SECURITY,
   STATE,
   TELEMETRY,
+  TENANCY,
   VIEW,
 } from './http/tokens';
 
@@ -109,6 +111,8 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
+  constructed(ViewTenancy, VIEW),
+  { provide: TENANCY, useExisting: ViewTenancy },
   CatalogApiMetrics,
   {
     provide: QUERY_RESOURCES,

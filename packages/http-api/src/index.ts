@@ -91,6 +91,7 @@ export {
   autopilotRequest,
   type Autopilot,
   featureGateRequest,
+  tenancyRequest,
   keyringRequest,
 } from './requests/operator';
 export { overrideRequest, type OverrideRequest } from './requests/override';
@@ -162,3 +163,28 @@ export {
 } from './type';
 export { asksForPeer } from './description/reach';
 export { asksForPast, asksForRestore, PAST_PARAMETERS } from './description/journal-parameters';
+export {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  DEFAULT_TENANT,
+  displayName,
+  inPartition,
+  isDefaultTenant,
+  isInTenant,
+  isQualified,
+  isSameTenant,
+  isUnder,
+  localName,
+  partitionPrefix,
+  QUALIFIED_RANGE,
+  qualify,
+  qualifyLike,
+  readable,
+  tenant,
+  tenantNameProblem,
+  tenantOf,
+  withLocalNames,
+  type Tenant,
+} from './tenancy/tenant';
+export { showsTenants, showTenants } from './tenancy/display';
+export { localText, namespaceField, partitionField, tenantFields, withTenantsOnly } from './tenancy/fields';

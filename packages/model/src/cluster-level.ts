@@ -6,13 +6,14 @@
  *   2  entries, overrides, leases, stamps, and more fields of registrations
  *   3  case-insensitive names of configuration entries, feature gates, peering streams, rules for keys, rate limits
  *   4  the level as a number, withdrawn proposals, purges of the history
+ *   5  namespaces, admin partitions and quotas
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
 import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
 
 /** The level of this build. */
-export const LEVEL = 4;
+export const LEVEL = 5;
 /** Servers below this level stop at an entry or a stamp in the log. */
 export const ENTRIES_LEVEL = 2;
 

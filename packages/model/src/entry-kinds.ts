@@ -13,6 +13,7 @@ import { PREPARED_QUERY } from './prepared-query';
 import { PROXY_REJECTION } from './proxy-rejection';
 import { KEY_RULES_OBEYED } from './released-levels';
 import { CHANGE_TIMES, COPIED_KEYS, REPLICATION_STATUS, SYNCED_KEYS } from './replication';
+import { NAMESPACE, PARTITION, TENANCY, TENANCY_LEVEL } from './tenancy';
 import { CHOSEN_ADDRESSES, PEER_ADDRESS, VIRTUAL_ADDRESS, VIRTUAL_ADDRESS_POOL } from './virtual-address';
 
 /** The resources `service`, `intention` and `key` are named by the entry. */
@@ -83,6 +84,13 @@ const internal = (writtenBy: EntryKind['writtenBy'], more?: Partial<EntryKind>):
   ...more,
 });
 const ACL = internal('clients', { write: 'acl', history: 'acl', limitedAs: 'ACL' });
+const TENANT = internal('clients', {
+  write: 'operator',
+  read: 'operator',
+  history: 'operator',
+  limitedAs: 'Tenancy',
+  since: TENANCY_LEVEL,
+});
 
 /** A name that ends with a slash stands for all kinds that begin with it. */
 const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
@@ -92,6 +100,10 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [ACL_KINDS.bindingRule]: ACL,
   [ACL_KINDS.authMethod]: { ...ACL, ...fields(3, 'OIDCLogoutURL', 'OIDCPostLogoutRedirectURIs') },
   [TOKEN_USES]: internal('clients'),
+
+  [TENANCY.kind]: { ...TENANT, read: 'public' },
+  [NAMESPACE]: TENANT,
+  [PARTITION]: TENANT,
 
   [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),
   [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),

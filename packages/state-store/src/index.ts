@@ -112,3 +112,4 @@ export { isReadOnlyTxn, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
 export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch } from './view/row-watches';
+export { hasTenants, namespaceOf, partitionOf } from './queries/tenancy';

@@ -1,14 +1,26 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import type { JsonLayout, KnownReach } from '@tribune/http-api';
+import {
+  DEFAULT_TENANT,
+  inPartition,
+  isQualified,
+  qualify,
+  type JsonLayout,
+  type KnownReach,
+  type Tenant,
+} from '@tribune/http-api';
+import type { Grant } from '@tribune/acl';
 import { announcesBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { readBody } from './body';
 import type { Caller } from './caller';
+import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
 import type { Route } from './route';
 
 /** A request for a route. */
 export class Call {
   private aborter: AbortController | undefined;
+  private tokenTenant: () => Tenant = defaultTenant;
+  private ownTenant: Tenant | undefined;
 
   constructor(
     private readonly request: IncomingMessage,
@@ -24,7 +36,49 @@ export class Call {
     readonly layout: JsonLayout,
     /** The token of the request. */
     readonly caller: Caller,
+    /** Whether namespaces and admin partitions are enabled. */
+    readonly hasTenants = false,
   ) {}
+
+  /** The tenant that the parameters or headers name, or else that of the token. */
+  get tenant(): Tenant {
+    return this.hasTenants ? (this.ownTenant ??= this.tenantWith({})) : DEFAULT_TENANT;
+  }
+
+  /** The same for a request whose body can name a tenant, which takes precedence. */
+  tenantWith(body: NamedTenant): Tenant {
+    if (!this.hasTenants) return DEFAULT_TENANT;
+    const { reach, headers, query } = this;
+    return chosenTenant([body, namedTenant(reach, headers, query)], this.tokenTenant, reach.hasAnyNamespace);
+  }
+
+  /** Returns the stored form of a name that the client has given. */
+  qualify(name: string, tenant?: Tenant): string {
+    return this.hasTenants ? qualify(tenant ?? this.tenant, unqualified(name)) : name;
+  }
+
+  /** The same for a node, or another object that belongs to a whole partition. */
+  qualifyNode(name: string, tenant?: Tenant): string {
+    return this.hasTenants ? inPartition((tenant ?? this.tenant).partition, unqualified(name)) : name;
+  }
+
+  /** Resolves the token before the handler runs. Its error is kept for a handler that needs the token's tenant. */
+  findTenant(): void | Promise<void> {
+    const found = ({ tenant = DEFAULT_TENANT }: Grant): void => {
+      this.tokenTenant = () => tenant;
+    };
+    const failed = (error: unknown): void => {
+      this.tokenTenant = () => {
+        throw error;
+      };
+    };
+    try {
+      const grant = this.caller.grant();
+      return grant instanceof Promise ? grant.then(found, failed) : found(grant);
+    } catch (error) {
+      failed(error);
+    }
+  }
 
   /** The pattern of the route. */
   get route(): string {
@@ -106,4 +160,11 @@ export class Call {
     if (this.isOver) listener();
     else this.response.once('close', listener);
   }
+}
+
+const defaultTenant = (): Tenant => DEFAULT_TENANT;
+
+function unqualified(name: string): string {
+  if (isQualified(name)) throw badRequest('A name must not begin with the control character U+001F');
+  return name;
 }

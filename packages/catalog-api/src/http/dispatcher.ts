@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
-import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
+import { encodeJson, formatGoDuration, readable, withLocalNames, type JsonLayout } from '@tribune/http-api';
 import { messageOf, Networks, type Logger } from '@tribune/platform';
 import { announcesBody, percentDecode, Query, STALLED_READER_MS } from '@tribune/platform/http';
 import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
@@ -9,6 +9,7 @@ import { auditedParameters, type AuditedRequest, type AuditLog } from './audit-l
 import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { BrowserRules } from './browser';
 import { Call } from './call';
+import { chain } from './chain';
 import { closeAfterAnswer, drain } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import type { Caller } from './caller';
@@ -21,6 +22,7 @@ import type { RequestMetrics } from './request-metrics';
 import { redirect, splitTarget } from './request-target';
 import type { Endpoint, Match, Router } from './router';
 import type { StandIn } from './stand-in';
+import type { Tenancy } from './tenancy';
 import { writeReply, type WriteStyle } from './writer';
 
 export interface DispatcherOptions extends RelayOptions {
@@ -45,6 +47,7 @@ export interface DispatcherCollaborators extends Relays {
   readonly logger: Logger;
   readonly shortcut: Shortcut;
   readonly tokens: RequestTokens;
+  readonly tenancy: Tenancy;
   readonly audit?: AuditLog;
   /** Waits for a token that is unknown here and may be found elsewhere. Never rejects. */
   readonly findToken?: (caller: Caller) => Promise<void> | undefined;
@@ -177,7 +180,7 @@ export class Dispatcher {
     const route = endpoint.route(method);
     const given = this.relays.relevant(Query.parse(rawQuery), route.reach, request);
     const query = given ?? Query.EMPTY;
-    const { tokens, senderOf, audit, findToken } = this.collaborators;
+    const { tokens, senderOf, audit, findToken, tenancy } = this.collaborators;
     const { node, address } = senderOf(request);
     const reason = isRead(method) ? NO_REASON : readMessage(query.get('message'));
     const message = 'problem' in reason ? '' : reason.message;
@@ -193,11 +196,22 @@ export class Dispatcher {
     };
     const refusal = given
       ? (this.refusal(endpoint, request, path) ??
-        enterpriseRefusal(route.reach, request.headers, query) ??
+        (tenancy.isEnabled ? undefined : enterpriseRefusal(route.reach, request.headers, query)) ??
         ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined))
       : text(500, '');
     if (refusal) return this.answer(exchange, refusal);
-    const call = new Call(request, response, method, route, path, tail, query, exchange.layout, caller);
+    const call = new Call(
+      request,
+      response,
+      method,
+      route,
+      path,
+      tail,
+      query,
+      exchange.layout,
+      caller,
+      tenancy.isEnabled,
+    );
     const lookup = findToken?.(caller);
     if (!lookup) return this.handle(exchange, call);
     void lookup.then(() =>
@@ -214,7 +228,8 @@ export class Dispatcher {
     try {
       const relay = this.relays.of(call.reach, call.query, exchange.request);
       if (relay && !this.collaborators.standIn?.accepts(call)) return this.pass(exchange, call, relay);
-      const reply = exchange.endpoint.handler(call.method)!(call);
+      const handler = exchange.endpoint.handler(call.method)!;
+      const reply = call.hasTenants ? chain(call.findTenant(), () => handler(call)) : handler(call);
       if (reply instanceof Promise) reply.then((answering) => this.settle(exchange, call, answering)).catch(fail);
       else this.settle(exchange, call, reply);
     } catch (error) {
@@ -309,17 +324,17 @@ export class Dispatcher {
       const { retryAfterS, headers = [] } = known.detail;
       return text(
         known.status,
-        known.message,
+        call.hasTenants ? withLocalNames(known.message) : known.message,
         retryAfterS === undefined ? headers : [...headers, 'Retry-After', String(retryAfterS)],
       );
     }
     this.logger.error('request failed', {
       method: call.method,
       path: call.path,
-      error: messageOf(error),
+      error: readable(messageOf(error)),
       stack: (error as Error)?.stack,
     });
-    return text(500, messageOf(error));
+    return text(500, readable(messageOf(error)));
   }
 
   private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {

@@ -25,8 +25,10 @@ export interface Reach {
   readonly shared?: 'access' | 'configuration';
   /** The same for reads of the past, which only the primary datacenter knows. */
   readonly sharedPast?: 'configuration';
-  /** Which parameters of Consul Enterprise are refused: those for `namespace`s and partitions, or the latter alone. @default 'namespace' */
+  /** Whether a request names a `namespace` and a partition, or a partition alone. While tenancy is off, it is refused if it does. @default 'namespace' */
   readonly tenancy?: 'namespace' | 'partition' | 'none';
+  /** Whether `?ns=*` asks for all namespaces of the partition. */
+  readonly hasAnyNamespace?: boolean;
   /** Whether `?peer=` asks for services of a peered cluster. */
   readonly hasPeers?: boolean;
   /** Whether `?sg=` asks for those of a sameness group, which is refused. */

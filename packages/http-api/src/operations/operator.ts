@@ -3,7 +3,7 @@ import { GOSSIP_EVENTS } from '../description/choices';
 import { json, operations } from '../description/operation';
 import { CONSISTENCY, flag, LIMIT, parameter, READ } from '../description/parameters';
 import { queryMeta } from './query-meta';
-import { autopilotRequest, featureGateRequest, keyringRequest } from '../requests/operator';
+import { autopilotRequest, featureGateRequest, keyringRequest, tenancyRequest } from '../requests/operator';
 
 const { string, boolean, integer, uint64, number, time, object, list, map, nullable, oneOf, described } = schema;
 
@@ -310,6 +310,18 @@ const others = operations(COMMON, {
         ),
       ),
     ),
+  },
+  'GET /v1/operator/tenancy': {
+    summary: 'Whether namespaces and admin partitions are enabled',
+    query: ['dc'],
+    answer: json(object({ Enabled: boolean })),
+  },
+  'PUT /v1/operator/tenancy': {
+    summary: 'Enables or disables namespaces and admin partitions',
+    needs: ['operator:write'],
+    query: ['dc'],
+    body: json(tenancyRequest.schema()),
+    answer: json(object({ Enabled: boolean })),
   },
   'DELETE /v1/operator/history/{prefix}': {
     summary: 'Erases the history of the keys that begin with a prefix, on every server',

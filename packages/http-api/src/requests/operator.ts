@@ -48,3 +48,5 @@ export const keyringRequest = record('keyringArgs', {
   RelayFactor: uint8,
   LocalOnly: bool,
 });
+
+export const tenancyRequest = record('TenancyRequest', { Enabled: bool });

@@ -16,7 +16,7 @@ export function printerOf(members: readonly Member[]): Printer {
 
 function compiled(members: readonly Member[]): Printer {
   const lines = members.map(({ name, field, type }, at) => {
-    const value = `value[${JSON.stringify(field)}]`;
+    const value = `value[${JSON.stringify(type.printedFrom ?? field)}]`;
     const printed = type.print === asItIs ? value : `prints[${at}](${value})`;
     return `member = ${printed}; if (member !== undefined) to[${JSON.stringify(name)}] = member;`;
   });

@@ -1,4 +1,5 @@
 import { schema, type JsonSchema } from '../description/json-schema';
+import { showsTenants } from '../tenancy/display';
 import { omitEmpty } from './composed';
 import { Members, type Member, type Spellings } from './members';
 import { printerOf } from './printer';
@@ -46,29 +47,37 @@ interface Documented {
 }
 
 export interface RecordType<M> extends Type<RecordOf<M>, GivenRecord<M>, PrintedRecord<M>> {
+  /** The members that Consul's community edition has. */
   readonly members: readonly Member[];
+  /** All members, including those that exist only while tenants are shown. */
+  readonly tenantMembers: readonly Member[];
   print(value: RecordOf<M>): PrintedRecord<M>;
 }
 
 /** An object with these members. */
 export function record<M extends MemberTypes>(name: string, types: M, options: RecordOptions = {}): RecordType<M> {
   const { goName = `structs.${name}`, documented } = options;
-  const made = once(() => partsOf(name, goName, types, options));
+  const plain = once(() => partsOf(name, goName, withoutTenants(types), options));
+  const whole = once(() => partsOf(name, goName, types, options));
+  const made = () => (showsTenants() ? whole() : plain());
   return {
     goName,
     get members() {
-      return made().members;
+      return plain().members;
+    },
+    get tenantMembers() {
+      return whole().members;
     },
     get zero() {
-      return made().rules.zero as RecordOf<M>;
+      return plain().rules.zero as RecordOf<M>;
     },
     schema: () =>
       schema.object(
         {},
-        schemasOf(inOrder(made().members, documented), (type) => type.schema()),
+        schemasOf(inOrder(whole().members, documented), (type) => type.schema()),
       ) as JsonSchema<GivenRecord<M>>,
-    printedSchema: once(() => printedSchemaOf(made().members, documented) as JsonSchema<PrintedRecord<M>>),
-    selector: once(() => selectorOf(made().members)),
+    printedSchema: once(() => printedSchemaOf(whole().members, documented) as JsonSchema<PrintedRecord<M>>),
+    selector: () => made().selector(),
     read(given, reading) {
       const { rules } = made();
       return (given === null ? rules.zero : reading.record(given, rules)) as RecordOf<M>;
@@ -84,8 +93,11 @@ function partsOf(name: string, goName: string, types: MemberTypes, options: Reco
   const kept = members.filter(({ field }) => field !== '');
   const zero = Object.fromEntries(kept.map(({ field, type }) => [field, type.zero]));
   const rules: RecordRules = { name, goName, zero, members: new Members(members, spellings), isCustom, isLenient };
-  return { members, rules, print: printerOf(members) };
+  return { members, rules, print: printerOf(members), selector: once(() => selectorOf(members)) };
 }
+
+const withoutTenants = (types: MemberTypes): MemberTypes =>
+  Object.fromEntries(Object.entries(types).filter(([, type]) => !type.needsTenants));
 
 export interface JoinedType<Value, Printed> extends PrintedType<Value, Printed> {
   readonly members: readonly Member[];
@@ -99,17 +111,25 @@ export const joined = <Value, A, B>(
   title?: string,
 ): JoinedType<Value, PrintedRecord<A> & PrintedRecord<B>> => {
   const members = () => [...one.members, ...other.members];
-  const printers = once(() => ({ one: printerOf(one.members), other: printerOf(other.members) }));
+  const partsWith = (first: readonly Member[], second: readonly Member[]) => ({
+    one: printerOf(first),
+    other: printerOf(second),
+    selector: once(() => selectorOf([...first, ...second])),
+  });
+  const plain = once(() => partsWith(one.members, other.members));
+  const whole = once(() => partsWith(one.tenantMembers, other.tenantMembers));
+  const made = () => (showsTenants() ? whole() : plain());
+  const printedSchema = () => printedSchemaOf([...one.tenantMembers, ...other.tenantMembers], { title });
   return {
     get members() {
       return members();
     },
     print(value) {
-      const print = printers();
+      const print = made();
       return print.other(ofOther(value) as Fields, print.one(ofOne(value) as Fields, {})) as never;
     },
-    printedSchema: once(() => printedSchemaOf(members(), { title }) as JsonSchema<PrintedRecord<A> & PrintedRecord<B>>),
-    selector: once(() => selectorOf(members())),
+    printedSchema: once(() => printedSchema() as JsonSchema<PrintedRecord<A> & PrintedRecord<B>>),
+    selector: () => made().selector(),
   };
 };
 
@@ -129,7 +149,7 @@ function inOrder(members: readonly Member[], { last = [] }: Documented = {}): re
 function printedSchemaOf(members: readonly Member[], documented: Documented = {}): JsonSchema {
   const { title } = documented;
   const shown = inOrder(members, documented).filter(({ type }) => type.printedSchema() !== schema.nothing);
-  const isOmitted = ({ type }: Member): boolean => type.print(type.zero) === undefined;
+  const isOmitted = ({ type }: Member): boolean => type.needsTenants === true || type.print(type.zero) === undefined;
   const schemas = (some: readonly Member[]) => schemasOf(some, (type) => type.printedSchema());
   const whole = schema.object(schemas(shown.filter((one) => !isOmitted(one))), schemas(shown.filter(isOmitted)));
   return title === undefined ? whole : schema.titled(title, whole);

@@ -14,6 +14,10 @@ export interface Type<T, Given = unknown, Printed = Given> extends PrintedType<T
   readonly zero: T;
   read(given: unknown, reading: Reading): T;
   readonly schema: () => JsonSchema<Given>;
+  /** As a member of a record, it exists only while tenants are shown. */
+  readonly needsTenants?: boolean;
+  /** As a member of a record, it is printed from this field instead of its own. */
+  readonly printedFrom?: string;
   /** Of a record. With `container`, it tells other encodings what a value consists of. */
   readonly members?: readonly Member[];
   /** Of a list, a map or a pointer. It goes before `members`. */

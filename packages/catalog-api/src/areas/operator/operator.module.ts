@@ -10,6 +10,7 @@ import { OperatorService } from './operator.service';
 import { RpcMethodsController } from './rpc-methods.controller';
 import { SegmentController } from './segment.controller';
 import { ServerReports } from './server-reports';
+import { TenancyController } from './tenancy.controller';
 import { UsageController } from './usage.controller';
 
 export const operatorArea: ModuleMetadata = {
@@ -22,6 +23,7 @@ export const operatorArea: ModuleMetadata = {
     LimitsController,
     RpcMethodsController,
     SegmentController,
+    TenancyController,
     UsageController,
   ],
   providers: [OperatorService, FeatureGates, ServerReports],

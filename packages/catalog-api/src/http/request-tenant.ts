@@ -1,0 +1,39 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import { ANY_NAMESPACE, DEFAULT_NAME, quoteGo, tenantNameProblem } from '@tribune/http-api';
+import type { KnownReach, Tenant } from '@tribune/http-api';
+import type { Query } from '@tribune/platform/http';
+import { badRequest } from '@tribune/platform/http-error';
+
+/** The parts of a tenant that a request names. An empty part is not named. */
+export interface NamedTenant {
+  readonly partition?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+/** Parameters take precedence over headers. Routes of whole partitions are always in the namespace `default`. */
+export function namedTenant({ tenancy }: KnownReach, headers: IncomingHttpHeaders, query: Query): NamedTenant {
+  if (tenancy === 'none') return {};
+  const partition = query.get('partition') || query.get('ap') || String(headers['x-consul-partition'] ?? '');
+  if (tenancy === 'partition') return { partition, namespace: DEFAULT_NAME };
+  return {
+    partition,
+    namespace: query.get('ns') || query.get('namespace') || String(headers['x-consul-namespace'] ?? ''),
+  };
+}
+
+/** Takes each part from the first source that names it. `fallback` is called only if a part is missing. */
+export function chosenTenant(sources: readonly NamedTenant[], fallback: () => Tenant, allowsAny: boolean): Tenant {
+  const part = (name: keyof Tenant): string => sources.find((source) => source[name])?.[name] ?? fallback()[name];
+  const [partition, namespace] = [part('partition'), part('namespace')];
+  if (namespace === ANY_NAMESPACE && !allowsAny) throw badRequest('Cannot use a wildcard namespace with this endpoint');
+  return {
+    partition: validName('partition', partition),
+    namespace: namespace === ANY_NAMESPACE ? namespace : validName('namespace', namespace),
+  };
+}
+
+function validName(part: keyof Tenant, name: string): string {
+  const problem = tenantNameProblem(name);
+  if (problem) throw badRequest(`Invalid ${part} ${quoteGo(name)}: it ${problem}`);
+  return name.toLowerCase();
+}

@@ -1,0 +1,37 @@
+import { as, maybe, text, type FromField, type Type } from '../type';
+import { showsTenants } from './display';
+import { localName, tenantOf, type Tenant } from './tenant';
+
+/** A stored name, which is printed without its tenant. It is read as it is given, and the handler qualifies it. */
+export const localText: Type<string, string> = {
+  ...text,
+  print: (name) => (showsTenants() ? localName(name) : name),
+};
+
+type TenantMember<Part extends keyof Tenant> = Type<string | undefined, string, string | undefined> & FromField<Part>;
+
+/** The member `Partition` of a record whose stored name is in `field`. It exists only while tenants are shown. */
+export const partitionField = (field: string): TenantMember<'partition'> => tenantMember('partition', field);
+
+/** The same for `Namespace`. */
+export const namespaceField = (field: string): TenantMember<'namespace'> => tenantMember('namespace', field);
+
+export const tenantFields = (
+  field: string,
+): { readonly Partition: TenantMember<'partition'>; readonly Namespace: TenantMember<'namespace'> } => ({
+  Partition: partitionField(field),
+  Namespace: namespaceField(field),
+});
+
+/** Marks any other member as one that exists only while tenants are shown. */
+export const withTenantsOnly = <Described extends Type<unknown>>(type: Described): Described => ({
+  ...type,
+  needsTenants: true,
+});
+
+const tenantMember = <Part extends keyof Tenant>(part: Part, field: string): TenantMember<Part> =>
+  as(part, {
+    ...withTenantsOnly(maybe(text)),
+    printedFrom: field,
+    print: (name = '') => tenantOf(name)[part],
+  });

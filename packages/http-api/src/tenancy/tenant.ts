@@ -1,0 +1,100 @@
+/**
+ * A tenant is a namespace in an admin partition. Inside Tribune, the tenant is a part of each stored name, so tables, topics, caches
+ * and access rules separate tenants by comparing names. Names of the default tenant have no prefix. Only this file knows the form.
+ */
+export interface Tenant {
+  readonly partition: string;
+  readonly namespace: string;
+}
+
+/** The name of the built-in partition, and of the built-in namespace of each partition. */
+export const DEFAULT_NAME = 'default';
+/** In place of a namespace, this stands for all namespaces of the partition. */
+export const ANY_NAMESPACE = '*';
+export const DEFAULT_TENANT: Tenant = Object.freeze({ partition: DEFAULT_NAME, namespace: DEFAULT_NAME });
+
+/** U+001F sorts before all printable characters, and has no meaning in keys, topics or table keys. */
+const MARKER = '\x1f';
+const MARKER_CODE = MARKER.charCodeAt(0);
+const QUALIFIER = new RegExp(`${MARKER}([a-z0-9-]+)${MARKER}([a-z0-9-]+|\\*)${MARKER}`, 'g');
+
+export const TENANT_NAME_LENGTH_MAX = 64;
+const DNS_LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
+
+/** Names of tenants are case-insensitive, and an empty name means `default`. */
+export const tenant = (partition?: string, namespace?: string): Tenant => ({
+  partition: partition?.toLowerCase() || DEFAULT_NAME,
+  namespace: namespace?.toLowerCase() || DEFAULT_NAME,
+});
+
+/** Says why a string cannot name a namespace or a partition. */
+export function tenantNameProblem(name: string): string | undefined {
+  if (name.length > TENANT_NAME_LENGTH_MAX) return `must have at most ${TENANT_NAME_LENGTH_MAX} characters`;
+  return DNS_LABEL.test(name) ? undefined : 'must consist of letters, digits and inner hyphens';
+}
+
+export const isSameTenant = (a: Tenant, b: Tenant): boolean =>
+  a.partition === b.partition && a.namespace === b.namespace;
+
+export const isDefaultTenant = (of: Tenant): boolean => isSameTenant(of, DEFAULT_TENANT);
+
+/** Returns the stored form of a name. The caller has validated the tenant, and rejected names that {@link isQualified}. */
+export const qualify = (of: Tenant, name: string): string =>
+  isDefaultTenant(of) ? name : `${MARKER}${of.partition}${MARKER}${of.namespace}${MARKER}${name}`;
+
+/** Returns the stored name of an object that belongs to a whole partition, such as a node. */
+export const inPartition = (partition: string, name: string): string =>
+  qualify({ partition, namespace: DEFAULT_NAME }, name);
+
+/** Returns the stored form of `name` in the tenant of the stored name `other`. */
+export const qualifyLike = (other: string, name: string): string => other.slice(0, localStart(other)) + name;
+
+/** All qualified names of a partition begin with this. Names of the default tenant are not among them. */
+export const partitionPrefix = (partition: string): string => `${MARKER}${partition}${MARKER}`;
+
+/** Qualified names sort together: from the first of these strings up to, but not including, the second. */
+export const QUALIFIED_RANGE = [MARKER, String.fromCharCode(MARKER_CODE + 1)] as const;
+
+/** Whether a name begins with the marker. A user's name that does would pose as a name of another tenant. */
+export const isQualified = (name: string): boolean => name.charCodeAt(0) === MARKER_CODE;
+
+export const localName = (name: string): string => (isQualified(name) ? name.slice(localStart(name)) : name);
+
+export function tenantOf(name: string): Tenant {
+  const end = localStart(name);
+  if (end === 0) return DEFAULT_TENANT;
+  const middle = name.indexOf(MARKER, 1);
+  return { partition: name.slice(1, middle), namespace: name.slice(middle + 1, end - 1) };
+}
+
+/** Whether a stored name belongs to `scope`, whose namespace can be {@link ANY_NAMESPACE}. */
+export function isInTenant(scope: Tenant, name: string): boolean {
+  const { partition, namespace } = tenantOf(name);
+  return partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
+}
+
+/** Whether a stored key begins with a stored prefix. The empty prefix covers only the default tenant. */
+export const isUnder = (prefix: string, key: string): boolean =>
+  prefix === '' ? !isQualified(key) : key.startsWith(prefix);
+
+/** Rewrites the stored names in a message for people: `team/web`, or `partition/team/web` outside the default partition. */
+export const readable = (message: string): string =>
+  message.includes(MARKER)
+    ? message.replace(QUALIFIER, (_, partition: string, namespace: string) =>
+        partition === DEFAULT_NAME ? `${namespace}/` : `${partition}/${namespace}/`,
+      )
+    : message;
+
+/** Returns one stored name as {@link readable} writes it. */
+export const displayName = (name: string): string => (isQualified(name) ? readable(name) : name);
+
+/** Removes the tenants from the stored names in a message, for a response to a request that has named its tenant. */
+export const withLocalNames = (message: string): string =>
+  message.includes(MARKER) ? message.replace(QUALIFIER, '') : message;
+
+/** Returns where the local name begins, which is 0 for a name without a complete qualifier. */
+function localStart(name: string): number {
+  if (!isQualified(name)) return 0;
+  const middle = name.indexOf(MARKER, 1);
+  return middle < 0 ? 0 : name.indexOf(MARKER, middle + 1) + 1;
+}
