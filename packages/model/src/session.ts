@@ -1,4 +1,7 @@
+import type { Tenant } from '@tribune/http-api';
+
 export interface SessionServiceCheck {
+  /** The stored id of the check, which includes its tenant. */
   readonly id: string;
   readonly namespace: string;
 }
@@ -15,6 +18,8 @@ export interface Session {
   readonly ttl: string;
   readonly nodeChecks: readonly string[] | null;
   readonly serviceChecks: readonly SessionServiceCheck[] | null;
+  /** Absent for the default tenant. */
+  readonly tenant?: Tenant | undefined;
   readonly createIndex: number;
   readonly modifyIndex: number;
 }

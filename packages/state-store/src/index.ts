@@ -59,7 +59,10 @@ export { isIncident, kindOf } from './journal/kind';
 export { recordedChange } from './journal/recorded-change';
 export { SETTING, subjectsOf } from './journal/subjects';
 
-export { kvGet, kvKeys, kvList } from './queries/kv';
+export { kvGet, kvKeys, kvList, prefixWatch } from './queries/kv';
+export { coversKey, plainPrefixes, spansNamespaces } from './tables/key-prefix';
+export { isRowIn, isWithin, tenantOfRow, type TableRow } from './tenancy/row-tenant';
+export { allTenants, inTenant } from './tenancy/tenant-tables';
 export {
   findNode,
   listInstances,

@@ -37,7 +37,8 @@ export class OutageCache {
     if (method !== 'GET' || query.size === 0 || !query.has('cached')) return undefined;
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
     // A prepared query can sort by the address of its client.
-    const key = JSON.stringify([caller.token, call.remoteAddress, path, query.canonical(NOT_IN_KEY), isGzipped]);
+    const asker = [caller.token, call.remoteAddress, call.header('x-consul-partition'), call.header('x-consul-namespace')];
+    const key = JSON.stringify([...asker, call.hasTenants, path, query.canonical(NOT_IN_KEY), isGzipped]);
     const permit = this.permits.get(caller, undefined, true);
     return {
       isPreferred: this.view.disconnectedMs > 0,

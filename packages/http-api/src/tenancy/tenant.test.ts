@@ -1,3 +1,4 @@
+import { quoteGo } from '../index';
 import { as, JsonReading, record, selectorsOf } from '../type';
 import { showTenants } from './display';
 import { localText, tenantFields } from './fields';
@@ -38,6 +39,10 @@ test('an empty prefix covers one tenant, and a wildcard one partition', () => {
 
 test('messages name tenants in the form of intentions', () => {
   expect(readable(`"${qualify(team, 'web')}" calls "${qualify(shop, 'db')}"`)).toBe('"team/web" calls "eu/shop/db"');
+});
+
+test.each([quoteGo, JSON.stringify])('messages can have quoted the name', (quote) => {
+  expect(readable(`key ${quote(qualify(shop, 'a/b'))} is locked`)).toBe('key "eu/shop/a/b" is locked');
 });
 
 test('names of tenants are DNS labels', () => {

@@ -16,7 +16,9 @@ export const DEFAULT_TENANT: Tenant = Object.freeze({ partition: DEFAULT_NAME, n
 /** U+001F sorts before all printable characters, and has no meaning in keys, topics or table keys. */
 const MARKER = '\x1f';
 const MARKER_CODE = MARKER.charCodeAt(0);
-const QUALIFIER = new RegExp(`${MARKER}([a-z0-9-]+)${MARKER}([a-z0-9-]+|\\*)${MARKER}`, 'g');
+/** Messages quote names as Go or as JSON does, and both escape the marker. */
+const WRITTEN_MARKER = `(?:${MARKER}|\\\\x1f|\\\\u001f)`;
+const QUALIFIER = new RegExp(`${WRITTEN_MARKER}([a-z0-9-]+)${WRITTEN_MARKER}([a-z0-9-]+|\\*)${WRITTEN_MARKER}`, 'g');
 
 export const TENANT_NAME_LENGTH_MAX = 64;
 const DNS_LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
@@ -79,18 +81,16 @@ export const isUnder = (prefix: string, key: string): boolean =>
 
 /** Rewrites the stored names in a message for people: `team/web`, or `partition/team/web` outside the default partition. */
 export const readable = (message: string): string =>
-  message.includes(MARKER)
-    ? message.replace(QUALIFIER, (_, partition: string, namespace: string) =>
-        partition === DEFAULT_NAME ? `${namespace}/` : `${partition}/${namespace}/`,
-      )
-    : message;
+  message.replace(QUALIFIER, (_, partition: string, namespace: string) =>
+    partition === DEFAULT_NAME ? `${namespace}/` : `${partition}/${namespace}/`,
+  );
 
 /** Returns one stored name as {@link readable} writes it. */
 export const displayName = (name: string): string => (isQualified(name) ? readable(name) : name);
 
 /** Removes the tenants from the stored names in a message, for a response to a request that has named its tenant. */
 export const withLocalNames = (message: string): string =>
-  message.includes(MARKER) ? message.replace(QUALIFIER, '') : message;
+  message.replace(QUALIFIER, '');
 
 /** Returns where the local name begins, which is 0 for a name without a complete qualifier. */
 function localStart(name: string): number {

@@ -1,5 +1,6 @@
+import type { Tenant } from '@tribune/model';
 import type { FenceResult, Revisioned, StateApi, Topic } from '@tribune/protocol';
-import type { ReadTables, View } from '@tribune/state-store';
+import { inTenant, type ReadTables, type View } from '@tribune/state-store';
 import { LeaderHold } from './leader-hold';
 import { noLeader } from './state-error';
 
@@ -11,11 +12,12 @@ export class Fence {
     private readonly hold: LeaderHold,
   ) {}
 
-  /** Runs one query on the view, which keeps these topics until the query has ended. */
-  async read<T>(topics: readonly Topic[], isStale: boolean, query: (tables: ReadTables) => T): Promise<Revisioned<T>> {
+  /** Runs one query on the view, which keeps these topics until the query has ended. With a tenant, its lists have only that tenant's rows. */
+  async read<T>(topics: readonly Topic[], isStale: boolean, query: (tables: ReadTables) => T, tenant?: Tenant): Promise<Revisioned<T>> {
     return this.view.withTopics(topics, async () => {
       if (!isStale) await this.pass();
-      return { revision: this.view.revision, value: query(this.view.tables) };
+      const { revision, tables } = this.view;
+      return { revision, value: query(tenant ? inTenant(tables, tenant) : tables) };
     });
   }
 

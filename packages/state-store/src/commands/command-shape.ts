@@ -81,6 +81,7 @@ const sessionFields = {
   ttl: text,
   nodeChecks: nullable(listOf(text)),
   serviceChecks: nullable(listOf(record({ id: text, namespace: text }))),
+  tenant: optional(record({ partition: text, namespace: text })),
 };
 
 const coordinate = record({

@@ -1,3 +1,6 @@
+import { DEFAULT_TENANT, isUnder } from '@tribune/model';
+import { hasTenants } from '../queries/tenancy';
+import { namesOneTenant } from '../tables/key-prefix';
 import type { Transaction } from '../transaction/transaction';
 import type { TombstoneReapCommand } from './command';
 import type { KvEffect, Outcome } from './outcome';
@@ -20,9 +23,13 @@ export function deleteIfUnchanged(txn: Transaction, key: string, index: number):
 
 /** One tombstone for the whole tree replaces the older ones below it. */
 export function deleteTree(txn: Transaction, prefix: string): void {
-  if (txn.removeKeys(prefix) === 0) return;
+  const isSeparated = hasTenants(txn.read);
+  if (isSeparated && !namesOneTenant(prefix)) return;
+  const removed = isSeparated && prefix === '' ? txn.removeKeysOf(DEFAULT_TENANT) : txn.removeKeys(prefix);
+  if (removed === 0) return;
   txn.touch('kv');
-  for (const row of txn.read.tombstones.withPrefix(prefix)) txn.remove('tombstones', row);
+  for (const row of txn.read.tombstones.withPrefix(prefix))
+    if (!isSeparated || isUnder(prefix, row.key)) txn.remove('tombstones', row);
   addTombstone(txn, prefix, true);
 }
 

@@ -1,4 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
+import { DEFAULT_TENANT, isInTenant } from '@tribune/model';
+import { hasTenants } from '../queries/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import type { KvEffect } from './outcome';
 import { storeEntry, type KvWrite } from './kv-set';
@@ -10,7 +12,7 @@ import { storeEntry, type KvWrite } from './kv-set';
 export function lockEntry(txn: Transaction, write: KvWrite, session: string): KvEffect {
   if (txn.read.lockDelays.get(write.key)) return { kind: 'refused' };
   if (session === '') return { kind: 'error', message: 'missing session' };
-  const holder = txn.read.sessions.get(session)?.id;
+  const holder = holderFor(txn, write.key, session);
   if (holder === undefined) return { kind: 'error', message: `invalid session ${quoteGo(session)}` };
 
   const existing = txn.read.kv.get(write.key);
@@ -21,6 +23,12 @@ export function lockEntry(txn: Transaction, write: KvWrite, session: string): Kv
   function stored(lockIndex: number): KvEffect {
     return { kind: 'done', entry: storeEntry(txn, existing, write, { session: holder!, lockIndex }) };
   }
+}
+
+/** A session locks only keys of its own tenant. For other keys it does not exist. */
+function holderFor({ read }: Transaction, key: string, id: string): string | undefined {
+  const session = read.sessions.get(id);
+  return session && (isInTenant(session.tenant ?? DEFAULT_TENANT, key) || !hasTenants(read)) ? session.id : undefined;
 }
 
 export function unlockEntry(txn: Transaction, write: KvWrite, session: string): KvEffect {

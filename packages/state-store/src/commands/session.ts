@@ -1,4 +1,14 @@
-import type { KvEntry, Session } from '@tribune/model';
+import {
+  DEFAULT_TENANT,
+  isDefaultTenant,
+  qualify,
+  tenantNameProblem,
+  tenantOf,
+  type KvEntry,
+  type Session,
+  type Tenant,
+} from '@tribune/model';
+import { hasTenants } from '../queries/tenancy';
 import { sessionChecks } from '../tables/sessions';
 import type { Transaction } from '../transaction/transaction';
 import type { LockDelayExpireCommand, Unindexed } from './command';
@@ -10,8 +20,9 @@ import type { Outcome } from './outcome';
 /** Maximum lock delay (Consul: 60 s). */
 const LOCK_DELAY_NS_MAX = 60e9;
 
-export function applySessionCreate(txn: Transaction, session: Unindexed<Session>): Outcome {
-  const message = invalidSession(txn, session);
+export function applySessionCreate(txn: Transaction, given: Unindexed<Session>): Outcome {
+  const session = withChecksOfTenant(txn, given);
+  const message = tenantProblem(txn, session) ?? invalidSession(txn, session);
   if (message) return { kind: 'error', message };
   txn.put('sessions', { ...session, createIndex: txn.index, modifyIndex: txn.index });
   txn.touch('sessions');
@@ -22,6 +33,24 @@ export function applySessionDestroy(txn: Transaction, id: string): Outcome {
   destroySession(txn, id);
   return { kind: 'done', ok: true };
 }
+
+/** Programs that know no namespaces name the checks of their services among those of the node. */
+function withChecksOfTenant({ read: { checks } }: Transaction, session: Unindexed<Session>): Unindexed<Session> {
+  const { tenant, node, nodeChecks } = session;
+  if (!tenant || !nodeChecks) return session;
+  const storedId = (id: string): string => (checks.get(node, id)?.serviceId === '' ? id : qualify(tenant, id));
+  return { ...session, nodeChecks: nodeChecks.map(storedId) };
+}
+
+function tenantProblem({ read }: Transaction, { tenant, node }: Unindexed<Session>): string | undefined {
+  if (!hasTenants(read)) return tenant ? 'Namespaces are not enabled' : undefined;
+  if (tenant && !isStorable(tenant)) return 'Invalid namespace or partition of the session';
+  return tenantOf(node).partition === (tenant ?? DEFAULT_TENANT).partition ? undefined : 'Missing node registration';
+}
+
+const isStorable = (tenant: Tenant): boolean =>
+  !isDefaultTenant(tenant) &&
+  [tenant.partition, tenant.namespace].every((name) => !tenantNameProblem(name) && name === name.toLowerCase());
 
 function invalidSession(txn: Transaction, session: Unindexed<Session>): string | undefined {
   if (session.id === '') return 'Missing session ID';

@@ -1,5 +1,8 @@
 import { quoteGo } from '@tribune/http-api';
-import type { KvEntry } from '@tribune/model';
+import { tenantOf, type KvEntry } from '@tribune/model';
+import { hasTenants } from '../queries/tenancy';
+import { namesOneTenant } from '../tables/key-prefix';
+import { inTenant } from '../tenancy/tenant-tables';
 import type { Transaction } from '../transaction/transaction';
 import type { KvOperation, KvTxnRead } from './command';
 import { applyKvOperation } from './kv';
@@ -69,7 +72,10 @@ function runRead(txn: Transaction, read: KvTxnRead, rowsMax: number): OperationE
 
 function treeResults(txn: Transaction, prefix: string, rowsMax: number): readonly TxnResult[] {
   const results: TxnResult[] = [];
-  txn.read.kv.eachWithPrefix(prefix, (entry) => {
+  const isSeparated = hasTenants(txn.read);
+  if (isSeparated && !namesOneTenant(prefix)) return results;
+  const { kv } = isSeparated ? inTenant(txn.read, tenantOf(prefix)) : txn.read;
+  kv.eachWithPrefix(prefix, (entry) => {
     results.push({ kind: 'kv', entry, withValue: true });
     return results.length <= rowsMax;
   });

@@ -172,6 +172,7 @@ const sessionCodec = codec<Session>(
     r.serviceChecks && r.serviceChecks.map((check) => [check.id, check.namespace]),
     r.createIndex,
     r.modifyIndex,
+    ...(r.tenant ? [r.tenant.partition, r.tenant.namespace] : []),
   ],
   (f) => ({
     id: f[0],
@@ -182,6 +183,7 @@ const sessionCodec = codec<Session>(
     ttl: f[5],
     nodeChecks: f[6],
     serviceChecks: f[7] && f[7].map((check: Raw) => ({ id: check[0], namespace: check[1] })),
+    tenant: f[10] && { partition: f[10], namespace: f[11] },
     createIndex: f[8],
     modifyIndex: f[9],
   }),

@@ -1,6 +1,7 @@
-import type { KvEntry } from '@tribune/model';
+import { isQualified, localName, type KvEntry } from '@tribune/model';
 import { STAGED_INDEX } from '../staging/staged-tables';
 import { indexed } from './indexed';
+import { plainPrefixes, spansNamespaces } from '../tables/key-prefix';
 import type { ReadTables } from '../tables/tables';
 import type { Indexed } from '../view/view';
 
@@ -24,14 +25,18 @@ export function kvList(tables: ReadTables, prefix: string): Indexed<readonly KvE
 export function kvKeys(tables: ReadTables, prefix: string, separator = ''): Indexed<readonly string[]> {
   const keys: string[] = [];
   let newest = 0;
+  const isWide = spansNamespaces(prefix);
   tables.kv.eachWithPrefix(prefix, (entry) => {
     if (entry.modifyIndex > newest) newest = entry.modifyIndex;
-    const key = cutAfter(entry.key, prefix.length, separator);
+    const key = cutAfter(entry.key, isWide ? prefixEnd(prefix, entry.key) : prefix.length, separator);
     // Keys that become equal are adjacent, since they share a prefix.
     if (keys[keys.length - 1] !== key) keys.push(key);
   });
   return indexed(prefixIndex(tables, prefix, newest), keys, prefixWatch(prefix));
 }
+
+/** The qualifiers of namespaces have different lengths. */
+const prefixEnd = (prefix: string, key: string): number => key.length - localName(key).length + localName(prefix).length;
 
 function cutAfter(key: string, from: number, separator: string): string {
   if (separator === '') return key;
@@ -41,7 +46,7 @@ function cutAfter(key: string, from: number, separator: string): string {
 
 /** The newest write or deletion below the prefix; the index of the store if there is none. */
 function prefixIndex(tables: ReadTables, prefix: string, newest: number): number {
-  if (prefix === '') return storeIndex(tables);
+  if (prefix === '' || spansNamespaces(prefix)) return storeIndex(tables);
   return Math.max(newest, tables.tombstones.maxIndexWithPrefix(prefix), seenIndex(tables)) || storeIndex(tables);
 }
 
@@ -52,6 +57,8 @@ function storeIndex(tables: ReadTables): number {
   return Math.max(tables.indexes.get('kv'), tables.indexes.get('tombstones'), seenIndex(tables));
 }
 
-function prefixWatch(prefix: string): readonly string[] {
-  return [prefix === '' ? 'kv' : `kv-prefix/${prefix}`];
+export function prefixWatch(prefix: string): readonly string[] {
+  return isQualified(prefix) ? plainPrefixes(prefix).map(watchOf) : [watchOf(prefix)];
 }
+
+const watchOf = (prefix: string): string => (prefix === '' ? 'kv' : `kv-prefix/${prefix}`);

@@ -1,3 +1,4 @@
+import { DEFAULT_NAME, inPartition, localName } from '@tribune/model';
 import { isLocalClient } from '@tribune/platform';
 import type { ReadTables } from '../tables/tables';
 
@@ -22,21 +23,22 @@ export const firstProblem = (choice: string): string | undefined =>
 
 /**
  * Whether a client is among those that get a value first. A label is metadata of the node whose agent it asks; `node` is the name of that
- * node, and `token` the accessor of its token.
+ * node, and `token` the accessor of its token. Nodes are those of the key's partition.
  */
-export function isFirst(first: readonly string[], reader: KeyReader, { nodes }: Pick<ReadTables, 'nodes'>): boolean {
+export function isFirst(first: readonly string[], reader: KeyReader, { nodes }: Pick<ReadTables, 'nodes'>, partition = DEFAULT_NAME): boolean {
+  const node = localName(reader.node);
   return first.some((choice) => {
     const share = SHARE.exec(choice);
-    if (share) return percentileOf(machineOf(reader)) < Number(share[1]);
+    if (share) return percentileOf(machineOf(node, reader.address)) < Number(share[1]);
     const [, name = '', value] = LABEL.exec(choice) ?? [];
-    if (name === 'node') return reader.node.toLowerCase() === value?.toLowerCase();
+    if (name === 'node') return node.toLowerCase() === value?.toLowerCase();
     if (name === 'token') return reader.accessor === value;
-    return nodes.get(reader.node)?.meta?.[name] === value;
+    return nodes.get(inPartition(partition, node))?.meta?.[name] === value;
   });
 }
 
 /** Programs beside an agent have its node; others ask any server, so their address counts. */
-const machineOf = ({ node, address }: KeyReader): string => (address === '' || isLocalClient(address) ? node : address);
+const machineOf = (node: string, address: string): string => (address === '' || isLocalClient(address) ? node : address);
 
 /** FNV-1a: the same machines are always first, on every server. 0 to 99. */
 function percentileOf(text: string): number {

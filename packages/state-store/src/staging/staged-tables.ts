@@ -1,5 +1,6 @@
-import { keyChangeIn, STAGED_KEY, type KeyChange, type KvEntry } from '@tribune/model';
+import { keyChangeIn, STAGED_KEY, tenantOf, type KeyChange, type KvEntry } from '@tribune/model';
 import { entryIndexName } from '../tables/indexes';
+import { coversKey } from '../tables/key-prefix';
 import { frozenTables, type ReadTables } from '../tables/tables';
 import type { EntryRow } from '../view/delta';
 import { isFirst, type KeyReader } from './first-clients';
@@ -25,9 +26,9 @@ function stagedIn(row: EntryRow): Staged | undefined {
   return staged;
 }
 
-/** Whether some clients have another value for a key that begins like this. */
+/** Whether some clients have another value for a key that begins like this. Here the empty prefix includes all tenants. */
 export const hasStaged = ({ indexes, entries }: ReadTables, prefix: string): boolean =>
-  indexes.get(STAGED_INDEX) > 0 && entries.ofKind(STAGED_KEY).some(({ name }) => name.startsWith(prefix));
+  indexes.get(STAGED_INDEX) > 0 && entries.ofKind(STAGED_KEY).some(({ name }) => prefix === '' || coversKey(prefix, name));
 
 /** The entry as this client sees it. A later write of the key is for everybody, and ends the staged value at once. */
 function entryFor(tables: ReadTables, entry: KvEntry, reader: KeyReader): KvEntry {
@@ -35,8 +36,8 @@ function entryFor(tables: ReadTables, entry: KvEntry, reader: KeyReader): KvEntr
   const staged = row && stagedIn(row);
   if (!staged) return entry;
   const { Value, Flags, Base, First = [], Ended } = staged.change;
-  if (Ended !== undefined || Value === undefined || Base !== entry.modifyIndex || !isFirst(First, reader, tables))
-    return entry;
+  if (Ended !== undefined || Value === undefined || Base !== entry.modifyIndex) return entry;
+  if (!isFirst(First, reader, tables, tenantOf(entry.key).partition)) return entry;
   if (staged.shown?.of !== entry) {
     const value = new Uint8Array(Buffer.from(Value, 'base64'));
     staged.shown = { of: entry, entry: { ...entry, value, flags: BigInt(Flags) } };

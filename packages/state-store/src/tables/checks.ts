@@ -1,7 +1,9 @@
-import type { HealthCheck } from '@tribune/model';
+import { qualify, qualifyLike, type HealthCheck, type Tenant } from '@tribune/model';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { TenantIndex } from './tenant-index';
+import { tenantRanges } from './tenant-ranges';
 
 /**
  * Health checks.
@@ -37,6 +39,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     private readonly byInstance = new RowTree<HealthCheck>(),
     private readonly byService = new RowTree<HealthCheck>(),
     private readonly byStatus = new RowTree<HealthCheck>(),
+    private readonly byTenant = new TenantIndex(byNode),
   ) {}
 
   get size(): number {
@@ -77,12 +80,27 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     return this.byNode.rows();
   }
 
+  rowsOf(scope: Tenant): IterableIterator<HealthCheck> {
+    return this.byTenant.rows(scope);
+  }
+
+  /** Returns the checks that the nodes of a partition have themselves. */
+  ofNodesIn(partition: Tenant): IterableIterator<HealthCheck> {
+    return this.byService.rowsIn(tenantRanges(partition, SEPARATOR));
+  }
+
+  onNodeOf(tenant: Tenant, node: string): HealthCheck[] {
+    return this.byTenant.collect(qualify(tenant, ''), nameKey(node) + SEPARATOR);
+  }
+
   put(row: HealthCheck): HealthCheck | undefined {
     const node = nameKey(row.node);
     const check = nameKey(row.checkId);
-    const before = this.byNode.get(node + SEPARATOR + check);
+    const key = node + SEPARATOR + check;
+    const before = this.byNode.get(key);
     if (before && movesInTree(before, row)) this.remove(before);
-    this.byNode.set(node + SEPARATOR + check, row);
+    this.byTenant.set(qualifierOf(row), key, row);
+    this.byNode.set(key, row);
     const instance = instanceKey(row, node);
     this.byInstance.set(instance + check, row);
     this.instanceLists.delete(instance);
@@ -97,6 +115,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     const before = this.byNode.get(node + SEPARATOR + check);
     if (!before) return undefined;
     this.byNode.delete(node + SEPARATOR + check);
+    this.byTenant.delete(qualifierOf(before), node + SEPARATOR + check);
     const instance = instanceKey(before, node);
     this.byInstance.delete(instance + check);
     this.instanceLists.delete(instance);
@@ -106,9 +125,14 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
   }
 
   clone(): CheckTable {
-    return new CheckTable(this.byNode.clone(), this.byInstance.clone(), this.byService.clone(), this.byStatus.clone());
+    const byNode = this.byNode.clone();
+    const byTenant = this.byTenant.clone(byNode);
+    return new CheckTable(byNode, this.byInstance.clone(), this.byService.clone(), this.byStatus.clone(), byTenant);
   }
 }
+
+const qualifierOf = ({ checkId, serviceId, node }: HealthCheck): string =>
+  qualifyLike(checkId, '') || qualifyLike(serviceId, '') || qualifyLike(node, '');
 
 /** Whether the new row has another key in a tree than the old one. */
 const movesInTree = (before: HealthCheck, after: HealthCheck): boolean =>

@@ -1,6 +1,8 @@
+import type { Tenant } from '@tribune/model';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { tenantRanges } from './tenant-ranges';
 import type { CoordinateRow, EntryRow, LockDelayRow, SettingRow } from '../view/delta';
 
 /** A table without secondary indexes: the base of the small tables. */
@@ -49,6 +51,10 @@ export class CoordinateTable extends KeyedTable<CoordinateRow> implements ReadCo
 
   ofNode(node: string): CoordinateRow[] {
     return this.byKey.collect(nameKey(node) + SEPARATOR);
+  }
+
+  rowsOf(scope: Tenant): IterableIterator<CoordinateRow> {
+    return this.byKey.rowsIn(tenantRanges(scope));
   }
 
   clone(): CoordinateTable {

@@ -1,7 +1,8 @@
-import type { KvEntry } from '@tribune/model';
+import type { KvEntry, Tenant } from '@tribune/model';
 import { SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { tenantRanges } from './tenant-ranges';
 
 /**
  * The key/value store. Two indexes over the same rows:
@@ -56,6 +57,10 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.byKey.rows(after === undefined ? undefined : sortKey(after) + SEPARATOR);
   }
 
+  rowsOf(scope: Tenant, after?: string): IterableIterator<KvEntry> {
+    return this.byKey.rowsIn(tenantRanges(scope), after === undefined ? undefined : sortKey(after) + SEPARATOR);
+  }
+
   put(row: KvEntry): KvEntry | undefined {
     const key = sortKey(row.key);
     const before = this.byKey.get(key);
@@ -77,13 +82,21 @@ export class KvTable implements ReadKv, Table<KvEntry> {
 
   /** Removes the entries whose key starts with `prefix`, and returns them. */
   removePrefix(prefix: string): KvEntry[] {
-    const removed = this.byKey.deletePrefix(sortKey(prefix));
-    for (const { key, session } of removed) if (session !== '') this.bySession.delete(lockKey(session, sortKey(key)));
-    return removed;
+    return this.released(this.byKey.deletePrefix(sortKey(prefix)));
+  }
+
+  /** Removes all entries of a tenant, and returns them. */
+  removeTenant(scope: Tenant): KvEntry[] {
+    return this.released(this.byKey.deleteRanges(tenantRanges(scope)));
   }
 
   clone(): KvTable {
     return new KvTable(this.byKey.clone(), this.bySession.clone());
+  }
+
+  private released(removed: KvEntry[]): KvEntry[] {
+    for (const { key, session } of removed) if (session !== '') this.bySession.delete(lockKey(session, sortKey(key)));
+    return removed;
   }
 }
 

@@ -1,7 +1,8 @@
-import type { Node } from '@tribune/model';
+import type { Node, Tenant } from '@tribune/model';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { tenantRanges } from './tenant-ranges';
 
 /** Nodes by name and by UUID. At most one node has a given non-empty id. */
 export interface ReadNodes extends ReadTable<Node> {
@@ -43,6 +44,10 @@ export class NodeTable implements ReadNodes, Table<Node> {
 
   rows(after?: string): IterableIterator<Node> {
     return this.byName.rows(after === undefined ? undefined : nameKey(after) + SEPARATOR);
+  }
+
+  rowsOf(scope: Tenant, after?: string): IterableIterator<Node> {
+    return this.byName.rowsIn(tenantRanges(scope), after === undefined ? undefined : nameKey(after) + SEPARATOR);
   }
 
   put(row: Node): Node | undefined {

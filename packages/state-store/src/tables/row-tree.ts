@@ -5,7 +5,10 @@ import { compareKeys } from './order';
  * Higher than every character that can follow a prefix: keys are valid text, so the highest unit never occurs twice in
  * a row.
  */
-const KEY_MAX = '\uffff\uffff';
+export const KEY_MAX = '\uffff\uffff';
+
+/** A range includes its first key, and not its second. */
+export type KeyRange = readonly [from: string, to: string];
 
 /** Rows in key order: one index of a table. A clone shares its nodes with the original until one of them is written. */
 export class RowTree<Row> {
@@ -41,6 +44,14 @@ export class RowTree<Row> {
     return rows;
   }
 
+  /** Deletes the rows in these ranges, and returns them. */
+  deleteRanges(ranges: readonly KeyRange[]): Row[] {
+    const rows = [...this.rowsIn(ranges)];
+    for (const [from, to] of ranges) this.tree.deleteRange(from, to, false);
+    this.lastKey = undefined;
+    return rows;
+  }
+
   /** Calls `visit` for each row whose key starts with `prefix`, in order, until it returns false. */
   each(prefix: string, visit: (row: Row, key: string) => boolean | void): void {
     this.tree.forRange(prefix, prefix + KEY_MAX, true, (key, row) =>
@@ -66,6 +77,17 @@ export class RowTree<Row> {
   /** In key order; with `from`, the rows with this key or a later one. */
   rows(from?: string): IterableIterator<Row> {
     return this.tree.values(from);
+  }
+
+  /** Returns the rows in these ranges, without those whose keys are below `lowest`. */
+  *rowsIn(ranges: readonly KeyRange[], lowest = ''): IterableIterator<Row> {
+    const pair: [string, Row] = ['', undefined as Row];
+    for (const [from, to] of ranges) {
+      for (const [key, row] of this.tree.entries(from < lowest ? lowest : from, pair)) {
+        if (key >= to) break;
+        yield row;
+      }
+    }
   }
 
   clone(): RowTree<Row> {

@@ -1,8 +1,10 @@
-import type { ServiceInstance } from '@tribune/model';
+import { qualify, qualifyLike, type ServiceInstance, type Tenant } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { TenantIndex } from './tenant-index';
+import { tenantRanges } from './tenant-ranges';
 
 /** Follows all keys that begin with a name and the separator. */
 const AFTER_SEPARATOR = '\x01';
@@ -40,6 +42,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     private readonly byNode = new RowTree<ServiceInstance>(),
     private readonly byService = new RowTree<ServiceInstance>(),
     private readonly byConnect = new RowTree<ServiceInstance>(),
+    private readonly byTenant = new TenantIndex(byNode),
   ) {}
 
   get size(): number {
@@ -99,11 +102,27 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.byNode.rows(after && nameKey(after.node) + SEPARATOR + nameKey(after.serviceId) + SEPARATOR);
   }
 
+  rowsOf(scope: Tenant, after?: InstanceKey): IterableIterator<ServiceInstance> {
+    if (!after) return this.byTenant.rows(scope);
+    const { node, serviceId: id } = after;
+    return this.byTenant.rows(scope, qualifierOf({ node, id }) + nameKey(node) + SEPARATOR + nameKey(id) + SEPARATOR);
+  }
+
+  byNameOf(scope: Tenant, after?: string): IterableIterator<ServiceInstance> {
+    const lowest = after === undefined ? undefined : nameKey(after) + AFTER_SEPARATOR;
+    return this.byService.rowsIn(tenantRanges(scope), lowest);
+  }
+
+  onNodeOf(tenant: Tenant, node: string): ServiceInstance[] {
+    return this.byTenant.collect(qualify(tenant, ''), nameKey(node) + SEPARATOR);
+  }
+
   put(row: ServiceInstance): ServiceInstance | undefined {
     const key = nameKey(row.node) + SEPARATOR + nameKey(row.id);
     const before = this.byNode.get(key);
     // Most updates do not move the instance in any tree, and setting a key is cheaper than moving it.
     if (before && (before.service !== row.service || connectTarget(before) !== connectTarget(row))) this.remove(before);
+    this.byTenant.set(qualifierOf(row), key, row);
     this.byNode.set(key, row);
     this.byService.set(nameKey(row.service) + SEPARATOR + key, row);
     const target = connectTarget(row);
@@ -116,6 +135,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     const before = this.byNode.get(key);
     if (!before) return undefined;
     this.byNode.delete(key);
+    this.byTenant.delete(qualifierOf(before), key);
     this.byService.delete(nameKey(before.service) + SEPARATOR + key);
     const target = connectTarget(before);
     if (target !== undefined) this.byConnect.delete(nameKey(target) + SEPARATOR + key);
@@ -123,9 +143,13 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
   }
 
   clone(): ServiceTable {
-    return new ServiceTable(this.byNode.clone(), this.byService.clone(), this.byConnect.clone());
+    const byNode = this.byNode.clone();
+    return new ServiceTable(byNode, this.byService.clone(), this.byConnect.clone(), this.byTenant.clone(byNode));
   }
 }
+
+const qualifierOf = ({ node, id }: Pick<ServiceInstance, 'node' | 'id'>): string =>
+  qualifyLike(id, '') || qualifyLike(node, '');
 
 /** Neither a proxy nor a gateway, and it does not accept Connect traffic itself. */
 export const isPlainInstance = ({ kind, connectNative }: ServiceInstance): boolean => kind === '' && !connectNative;

@@ -1,7 +1,8 @@
-import type { Session } from '@tribune/model';
+import { qualify, type Session, type Tenant } from '@tribune/model';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
+import { TenantIndex } from './tenant-index';
 
 /** Sessions by id, by node, and by each check that they depend on. */
 export interface ReadSessions extends ReadTable<Session> {
@@ -15,6 +16,7 @@ export class SessionTable implements ReadSessions, Table<Session> {
     private readonly byId = new RowTree<Session>(),
     private readonly byNode = new RowTree<Session>(),
     private readonly byCheck = new RowTree<Session>(),
+    private readonly byTenant = new TenantIndex(byId),
   ) {}
 
   get size(): number {
@@ -41,10 +43,15 @@ export class SessionTable implements ReadSessions, Table<Session> {
     return this.byId.rows();
   }
 
+  rowsOf(scope: Tenant): IterableIterator<Session> {
+    return this.byTenant.rows(scope);
+  }
+
   put(row: Session): Session | undefined {
     const before = this.remove(row);
     const id = nameKey(row.id);
     const node = nameKey(row.node) + SEPARATOR;
+    this.byTenant.set(qualifierOf(row), id, row);
     this.byId.set(id, row);
     this.byNode.set(node + id, row);
     for (const check of sessionChecks(row)) this.byCheck.set(node + nameKey(check) + SEPARATOR + id, row);
@@ -57,15 +64,19 @@ export class SessionTable implements ReadSessions, Table<Session> {
     if (!before) return undefined;
     const node = nameKey(before.node) + SEPARATOR;
     this.byId.delete(id);
+    this.byTenant.delete(qualifierOf(before), id);
     this.byNode.delete(node + id);
     for (const check of sessionChecks(before)) this.byCheck.delete(node + nameKey(check) + SEPARATOR + id);
     return before;
   }
 
   clone(): SessionTable {
-    return new SessionTable(this.byId.clone(), this.byNode.clone(), this.byCheck.clone());
+    const byId = this.byId.clone();
+    return new SessionTable(byId, this.byNode.clone(), this.byCheck.clone(), this.byTenant.clone(byId));
   }
 }
+
+const qualifierOf = ({ tenant }: Session): string => (tenant ? qualify(tenant, '') : '');
 
 /** Ids of the checks, all on the session's node, that the session depends on. */
 export function sessionChecks(session: Pick<Session, 'nodeChecks' | 'serviceChecks'>): string[] {

@@ -1,3 +1,4 @@
+import { isUnder } from '@tribune/model';
 import { sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -42,7 +43,7 @@ export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {
     const found: TombstoneRow[] = [];
     for (const length of this.treeLengths.keys()) {
       const row = length < prefix.length ? this.get(prefix.slice(0, length)) : undefined;
-      if (row?.tree) found.push(row);
+      if (row?.tree && isUnder(row.key, prefix)) found.push(row);
     }
     return found;
   }

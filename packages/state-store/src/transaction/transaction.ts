@@ -1,3 +1,4 @@
+import type { KvEntry, Tenant } from '@tribune/model';
 import type { Delta, Rows, TableName } from '../view/delta';
 import type { ReadTables, Tables } from '../tables/tables';
 
@@ -30,9 +31,12 @@ export class Transaction {
 
   /** Removes the keys that start with `prefix`, and returns how many there were. */
   removeKeys(prefix: string): number {
-    const removed = this.tables.kv.removePrefix(prefix);
-    for (const row of removed) this.deltas.push({ table: 'kv', op: 'delete', row });
-    return removed.length;
+    return this.recordRemoved(this.tables.kv.removePrefix(prefix));
+  }
+
+  /** The same for all keys of a tenant. */
+  removeKeysOf(tenant: Tenant): number {
+    return this.recordRemoved(this.tables.kv.removeTenant(tenant));
   }
 
   /** Sets the index of a table or group of rows to this revision. */
@@ -43,6 +47,11 @@ export class Transaction {
   rollback(): void {
     for (let i = this.deltas.length - 1; i >= 0; i--) undo(this.tables, this.deltas[i]!);
     this.deltas.length = 0;
+  }
+
+  private recordRemoved(removed: readonly KvEntry[]): number {
+    for (const row of removed) this.deltas.push({ table: 'kv', op: 'delete', row });
+    return removed.length;
   }
 }
 

@@ -1,5 +1,8 @@
+import { isDefaultTenant } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { hasTenants } from '../queries/tenancy';
 import type { ReadTables } from '../tables/tables';
+import { tenantOfRow } from '../tenancy/row-tenant';
 import type { Delta } from './delta';
 import { ServiceMembership } from './service-membership';
 import { isIndexOf, isRowOf } from './topics';
@@ -39,6 +42,8 @@ export class TopicFilter {
   private rowsOf(tables: ReadTables, deltas: readonly Delta[]): Delta[] {
     const { topic } = this;
     if (topic.kind === 'service') return this.membership!.next(tables, deltas);
-    return deltas.filter((delta) => isRowOf(topic, delta));
+    const rows = deltas.filter((delta) => isRowOf(topic, delta));
+    const isOfDefault = topic.kind === 'kvPrefix' && topic.prefix === '' && hasTenants(tables);
+    return isOfDefault ? rows.filter((delta) => isDefaultTenant(tenantOfRow(delta))) : rows;
   }
 }

@@ -1,8 +1,11 @@
+import { DEFAULT_TENANT, isQualified } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
+import { hasTenants } from '../queries/tenancy';
 import { allRows } from '../snapshot/chunks';
 import { serviceIndexName } from '../tables/indexes';
 import type { ReadTables, Tables } from '../tables/tables';
+import { inTenant } from '../tenancy/tenant-tables';
 import type { Delta, Rows, TableName } from './delta';
 import { indexNamesOf, isCheckNamed, isIndexOf } from './topics';
 
@@ -33,9 +36,7 @@ function* partialSnapshot(tables: ReadTables, topic: Exclude<Topic, { kind: 'all
       yield* serviceRows(tables, topic.service);
       return;
     case 'kvPrefix':
-      yield* puts('tombstones', tables.tombstones.treesAbove(topic.prefix));
-      yield* puts('tombstones', tables.tombstones.withPrefix(topic.prefix));
-      yield* puts('kv', tables.kv.withPrefix(topic.prefix));
+      yield* keyRows(tables, topic.prefix);
       return;
     case 'entries':
       yield* puts('entries', tables.entries.ofKind(topic.of));
@@ -51,6 +52,15 @@ function* indexRows(tables: ReadTables, topic: Exclude<Topic, { kind: 'all' }>):
     const index = tables.indexes.get(name);
     if (index > 0) yield put('indexes', { name, index });
   }
+}
+
+/** The empty prefix covers only the default tenant. */
+function* keyRows(tables: ReadTables, prefix: string): Generator<Delta> {
+  const isOfDefault = prefix === '' && hasTenants(tables);
+  const tombstones = tables.tombstones.withPrefix(prefix);
+  yield* puts('tombstones', tables.tombstones.treesAbove(prefix));
+  yield* puts('tombstones', isOfDefault ? tombstones.filter(({ key }) => !isQualified(key)) : tombstones);
+  yield* puts('kv', (isOfDefault ? inTenant(tables, DEFAULT_TENANT) : tables).kv.withPrefix(prefix));
 }
 
 function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {

@@ -1,4 +1,4 @@
-import { STAGED_KEY, type HealthCheck, type KvEntry, type ServiceInstance } from '@tribune/model';
+import { isUnder, STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import {
   connectIndexName,
@@ -48,7 +48,7 @@ export function isRowOf(topic: Exclude<Topic, { kind: 'service' }>, delta: Delta
     case 'node':
       return isOnNode(delta, topic.node.toLowerCase());
     case 'kvPrefix':
-      if (delta.table === 'kv') return isUnder(delta.row, topic.prefix);
+      if (delta.table === 'kv') return delta.row.key.startsWith(topic.prefix);
       return delta.table === 'tombstones' && concerns(delta.row, topic.prefix);
     case 'entries':
       return delta.table === 'entries' && delta.row.kind === topic.of;
@@ -60,13 +60,9 @@ function isOnNode(delta: Delta, node: string): boolean {
   return onNode && delta.row.node.toLowerCase() === node;
 }
 
-function isUnder(entry: KvEntry, prefix: string): boolean {
-  return entry.key.startsWith(prefix);
-}
-
 /** Deletions below the prefix, and of trees that contain it. */
 function concerns(row: TombstoneRow, prefix: string): boolean {
-  return row.key.startsWith(prefix) || (row.tree && prefix.startsWith(row.key));
+  return row.key.startsWith(prefix) || (row.tree && isUnder(row.key, prefix));
 }
 
 /** Whether subscribers of this topic need this index row. Queries on the topic read no other, except those of the gateways to a service. */

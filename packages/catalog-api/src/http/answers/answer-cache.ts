@@ -31,6 +31,7 @@ interface Running {
 }
 
 interface Kept {
+  readonly question: Question;
   readonly answer: Answer;
   unpark: () => void;
 }
@@ -121,6 +122,15 @@ export class AnswerCache {
     for (const [key, kept] of this.kept) this.drop(key, kept);
   }
 
+  /** Treats every answer as outdated. Blocking queries go on waiting, with a new one. */
+  renewAll(): void {
+    this.running.clear();
+    for (const { question, answer, unpark } of [...this.kept.values()]) {
+      unpark();
+      this.supersede(question, answer);
+    }
+  }
+
   private drop(key: string, kept: Kept): void {
     kept.unpark();
     kept.answer.isCurrent = false;
@@ -175,7 +185,7 @@ export class AnswerCache {
   }
 
   private keep(question: Question, answer: Answer, watch: readonly string[]): void {
-    const kept: Kept = { answer, unpark: () => undefined };
+    const kept: Kept = { question, answer, unpark: () => undefined };
     kept.unpark = this.view.park(watch, () => this.supersede(question, answer));
     this.kept.set(question.key, kept);
     this.keptAnswers.add(answer);

@@ -1,6 +1,6 @@
 import { changesAccess, type AccessControl, type Grant } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
-import type { Delta, View } from '@tribune/state-store';
+import { coversKey, type Delta, type View } from '@tribune/state-store';
 
 interface Wait {
   readonly grant: Grant;
@@ -55,7 +55,7 @@ export class GrantedWaits {
       this.isScheduled = false;
       const changed = [...this.changedKeys];
       this.changedKeys.clear();
-      const sees = ({ keys }: Wait): boolean => keys.some((start) => changed.some((key) => key.startsWith(start)));
+      const sees = ({ keys }: Wait): boolean => keys.some((start) => changed.some((key) => coversKey(start, key)));
       for (const wait of this.waits) {
         const hasOtherValues = sees(wait);
         if (hasOtherValues || !wait.grant.isCurrent) wait.end(hasOtherValues);

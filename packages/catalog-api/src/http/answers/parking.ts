@@ -1,5 +1,6 @@
+import { TENANCY } from '@tribune/model';
 import type { Clock, Startable, Timer } from '@tribune/platform';
-import type { View } from '@tribune/state-store';
+import type { Delta, View } from '@tribune/state-store';
 import type { Answer, Waiter } from './answer';
 import { AnswerCache, type CacheLimits, type Question } from './answer-cache';
 import type { QueryResources } from '../queries/query-run';
@@ -25,9 +26,10 @@ export class Parking implements Startable {
   private readonly waiting = new Set<Waiter>();
   private isScheduled = false;
   private sweep: Timer | undefined;
+  private unfollow: (() => void) | undefined;
 
   constructor(
-    view: View,
+    private readonly view: View,
     limits: CacheLimits,
     resources: QueryResources,
     private readonly clock: Clock,
@@ -38,11 +40,14 @@ export class Parking implements Startable {
 
   async start(): Promise<void> {
     this.sweep ??= this.scheduleSweep();
+    this.unfollow ??= this.view.follow((_, deltas) => deltas.some(switchesTenancy) && this.answers.renewAll(), ['entries']);
   }
 
   async stop(): Promise<void> {
     this.sweep?.cancel();
     this.sweep = undefined;
+    this.unfollow?.();
+    this.unfollow = undefined;
     this.answers.clear();
   }
 
@@ -160,6 +165,9 @@ export class Parking implements Startable {
     }
   }
 }
+
+/** Rows are printed with or without their tenants, so no encoded answer outlasts this change. */
+const switchesTenancy = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;
 
 function ticksDone(): Promise<void> {
   return new Promise((resolve) => process.nextTick(resolve));

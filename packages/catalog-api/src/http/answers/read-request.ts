@@ -1,8 +1,8 @@
 import type { Grant } from '@tribune/acl';
-import { asksForPeer } from '@tribune/http-api';
+import { asksForPeer, DEFAULT_TENANT, showsTenants } from '@tribune/http-api';
 import type { Topic } from '@tribune/protocol';
 import type { Permit } from '@tribune/replica';
-import { hasStaged, StagedTables, type ReadTables } from '@tribune/state-store';
+import { hasStaged, inTenant, StagedTables, type ReadTables } from '@tribune/state-store';
 import type { Call } from '../call';
 import type { Question } from './answer-cache';
 import { queryOfPeer } from './imported-answers';
@@ -22,6 +22,8 @@ export interface ReadSpec {
   readonly family: 'kv' | 'session' | 'discovery' | 'plain';
   /** What the keys begin with that are read: some clients can get other values of them. */
   readonly keys?: string;
+  /** The query lists the rows of all tenants, and chooses among them itself. */
+  readonly crossesTenants?: boolean;
   /** Supports `?cached`. */
   readonly cacheable?: boolean;
   /** Anything else than path and parameters that the answer depends on. */
@@ -55,16 +57,27 @@ export interface GrantedRead extends ReadRequest {
 
 export function keyOf(call: Call, { variant }: Pick<ReadSpec, 'variant'>): string {
   const content = call.query.size === 0 ? '' : call.query.canonical(TRANSPORT_PARAMETERS);
-  return `${call.layout[0]}${call.path}?${content}${variant ? `#${variant}` : ''}`;
+  const key = `${call.layout[0]}${call.path}?${content}${variant ? `#${variant}` : ''}`;
+  return call.hasTenants ? `${call.tenant.partition}/${call.tenant.namespace} ${key}` : key;
+}
+
+/** The tenant's rows are chosen first, and the token's among them: hidden rows of other tenants must not be reported. */
+function ofTenant({ call, spec }: ReadRequest, evaluate: Question['evaluate']): Question['evaluate'] {
+  if (spec.crossesTenants) return evaluate;
+  // A blocking query can be evaluated again after tenants were turned on.
+  if (!call.hasTenants) return (tables) => evaluate(showsTenants() ? inTenant(tables, DEFAULT_TENANT) : tables);
+  const { tenant } = call;
+  return (tables) => evaluate(inTenant(tables, tenant));
 }
 
 export function grantedRead(request: ReadRequest, grant: Grant, tables: ReadTables, permit?: Permit): GrantedRead {
   const { call, spec, key } = request;
   if (!permit && spec.keys !== undefined && hasStaged(tables, spec.keys)) return personalRead(request, grant);
-  const { scope, evaluate } = asksForPeer(call.reach, call.query)
+  const isOfPeer = asksForPeer(call.reach, call.query);
+  const { scope, evaluate } = isOfPeer
     ? { scope: '', evaluate: queryOfPeer(call, spec.evaluate, grant) }
     : queryFor(spec.access, spec.evaluate, grant);
-  const question = { key: scope === '' ? key : `${key}@${scope}`, layout: call.layout, evaluate };
+  const question = { key: scope === '' ? key : `${key}@${scope}`, layout: call.layout, evaluate: isOfPeer ? evaluate : ofTenant(request, evaluate) };
   // Named one by one: V8 is slow to spread an object and add to it.
   return {
     call,
@@ -87,7 +100,7 @@ function personalRead(request: ReadRequest, grant: Grant): GrantedRead {
   const question: Question = {
     key: `${key}@${scope}%${JSON.stringify(reader)}`,
     layout: call.layout,
-    evaluate: (tables) => evaluate(new StagedTables(tables, reader)),
+    evaluate: ofTenant(request, (tables) => evaluate(new StagedTables(tables, reader))),
   };
   return { ...request, grant, question, isPersonal: true, permit: undefined };
 }

@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PeerReads } from '@tribune/federation';
-import { asksForPeer } from '@tribune/http-api';
+import { asksForPeer, showsTenants } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { Fence, LeaderWatch, type Permits } from '@tribune/replica';
-import { hasStaged, type View } from '@tribune/state-store';
+import { hasStaged, spansNamespaces, type View } from '@tribune/state-store';
 import { RequestTokens } from '../request-tokens';
 import type { Call } from '../call';
 import { httpErrorOf, noClusterLeader, tooManyQueries } from '../http-error';
@@ -140,7 +140,7 @@ export class Reads {
   private readInPlaceOfServers(request: ReadRequest, permits: Permits): Answering | Promise<Answering> {
     const { call, spec, options, isHit } = request;
     const topics = spec.keys === undefined ? spec.topics : [{ kind: 'kvPrefix', prefix: spec.keys } as const];
-    if (topics.length !== 1) return askServers(call.url);
+    if (topics.length !== 1 || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
     return chain(permits.get(call.caller, topics[0], options.cached), (permit) => {
       if (!permit) return askServers(call.url);
       return chain(isHit ? FRESH : this.freshness(options), (freshness) => {
@@ -179,7 +179,7 @@ export class Reads {
         // The shortcut finds answers by URL alone. A variant depends on more, and the answer to a POST on its body.
         const isOfUrl = call.method === 'GET' && request.spec.variant === undefined && !request.isPersonal;
         const isRepeatable = !options.cached || (request.isHit && disconnectedMs === 0);
-        if (isOfUrl && !mayBlock && isRepeatable && options.maxStaleMs === Infinity) {
+        if (isOfUrl && !mayBlock && isRepeatable && options.maxStaleMs === Infinity && hasTenantOfTarget(call)) {
           const target = call.caller.scopedTarget(call.url);
           const staleness = request.isHit ? 'cached' : options.consistency === 'stale' ? freshness : undefined;
           const { grant } = request;
@@ -241,6 +241,12 @@ export class Reads {
     }
   }
 }
+
+/** The shortcut knows the URL and the token, but neither the headers nor whether tenants were on when the request arrived. */
+const hasTenantOfTarget = (call: Call): boolean =>
+  call.hasTenants
+    ? call.header('x-consul-namespace') === undefined && call.header('x-consul-partition') === undefined
+    : !showsTenants();
 
 const NOTHING = (): void => undefined;
 

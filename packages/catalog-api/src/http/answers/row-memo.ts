@@ -1,7 +1,8 @@
-import { encodeJson, writeIndented } from '@tribune/http-api';
+import { encodeJson, showsTenants, writeIndented } from '@tribune/http-api';
 
 interface Memo {
   readonly parts: readonly unknown[];
+  readonly hasTenants: boolean;
   compact?: string;
   indented?: string;
 }
@@ -22,7 +23,9 @@ export class RowMemo<T> {
   readonly encode = (row: T, isIndented: boolean): string => {
     const parts = this.partsOf(row);
     let memo = this.memos.get(parts[0]);
-    if (!memo || !sameParts(memo.parts, parts)) this.memos.set(parts[0], (memo = { parts }));
+    const hasTenants = showsTenants();
+    if (memo?.hasTenants !== hasTenants || !sameParts(memo.parts, parts))
+      this.memos.set(parts[0], (memo = { parts, hasTenants }));
     if (isIndented) return (memo.indented ??= writeIndented(this.toJson(row), '\n    '));
     return (memo.compact ??= encodeJson(this.toJson(row)));
   };

@@ -24,7 +24,7 @@ export type SingleQuery = (tables: ReadTables, grant: Grant, run: QueryRun) => P
 
 /**
  * Reads for one client. Their answers are neither shared nor kept, because few ask for the same, or because they depend on more
- * than rows. `index` does not block. The query gets all rows as they were at its start, and must check itself what the token may read.
+ * than rows. `index` does not block. The query gets all rows of the request's tenant as they were at its start, and must check itself what the token may read.
  */
 @Injectable()
 export class SingleReads {
@@ -38,9 +38,8 @@ export class SingleReads {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const isStale = readOptions(call, 0).consistency === 'stale';
     const run = new QueryRun(this.resources, () => !call.isOver);
-    const { revision, value } = await this.fence.read(topics, isStale, (current) =>
-      this.encoded(call, frozenTables(current), run, query),
-    );
+    const read = (current: ReadTables) => this.encoded(call, frozenTables(current), run, query);
+    const { revision, value } = await this.fence.read(topics, isStale, read, call.tenant);
     const { status, headers, body } = await value;
     return {
       status,

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { Clock } from '@tribune/platform';
-import type { Tables } from '@tribune/state-store';
+import { allTenants } from '@tribune/state-store';
 import { CATALOG } from '../../../http/answers/discovery';
 import { SingleReads } from '../../../http/answers/single-reads';
 import type { Call } from '../../../http/call';
@@ -34,7 +34,7 @@ export class InstancesController {
     await this.past.ready();
     return this.reads.answer(call, CATALOG, async (tables, { authorizer }) => {
       const { index: revision } = catalogVersion(tables);
-      const present = { tables: tables as Tables, revision, timeMs: this.clock.wallMs() };
+      const present = { tables: allTenants(tables), revision, timeMs: this.clock.wallMs() };
       const seesAll = authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read');
       return { members: troubleJson(await this.history.of(span, authorizer, present)), isFiltered: !seesAll };
     });

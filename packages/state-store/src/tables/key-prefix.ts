@@ -1,0 +1,30 @@
+/** A prefix of keys is a stored name. If its namespace is `*`, it stands for the same prefix in every namespace of the partition. */
+import {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  isInTenant,
+  isQualified,
+  isUnder,
+  localName,
+  partitionPrefix,
+  tenantOf,
+} from '@tribune/model';
+
+export const spansNamespaces = (prefix: string): boolean =>
+  isQualified(prefix) && tenantOf(prefix).namespace === ANY_NAMESPACE;
+
+export const coversKey = (prefix: string, key: string): boolean =>
+  spansNamespaces(prefix)
+    ? isInTenant(tenantOf(prefix), key) && localName(key).startsWith(localName(prefix))
+    : isUnder(prefix, key);
+
+/** Returns prefixes without `*` that together include all keys of this one, for topics and watches. */
+export function plainPrefixes(prefix: string): readonly string[] {
+  if (!spansNamespaces(prefix)) return [prefix];
+  const { partition } = tenantOf(prefix);
+  return [...(partition === DEFAULT_NAME ? [localName(prefix)] : []), partitionPrefix(partition)];
+}
+
+/** A prefix that ends within the qualifier would be authorized for the default tenant, and match the keys of others. */
+export const namesOneTenant = (prefix: string): boolean =>
+  !isQualified(prefix) || (localName(prefix) !== prefix && !spansNamespaces(prefix));
