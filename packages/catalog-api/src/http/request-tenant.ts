@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { ANY_NAMESPACE, DEFAULT_NAME, quoteGo, tenantNameProblem } from '@tribune/http-api';
 import type { KnownReach, Tenant } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
-import { badRequest } from '@tribune/platform/http-error';
+import { badRequest, type HttpError } from '@tribune/platform/http-error';
 
 /** The parts of a tenant that a request names. An empty part is not named. */
 export interface NamedTenant {
@@ -25,12 +25,14 @@ export function namedTenant({ tenancy }: KnownReach, headers: IncomingHttpHeader
 export function chosenTenant(sources: readonly NamedTenant[], fallback: () => Tenant, allowsAny: boolean): Tenant {
   const part = (name: keyof Tenant): string => sources.find((source) => source[name])?.[name] ?? fallback()[name];
   const [partition, namespace] = [part('partition'), part('namespace')];
-  if (namespace === ANY_NAMESPACE && !allowsAny) throw badRequest('Cannot use a wildcard namespace with this endpoint');
+  if (namespace === ANY_NAMESPACE && !allowsAny) throw noWildcard();
   return {
     partition: validName('partition', partition),
     namespace: namespace === ANY_NAMESPACE ? namespace : validName('namespace', namespace),
   };
 }
+
+export const noWildcard = (): HttpError => badRequest('Cannot use a wildcard namespace with this endpoint');
 
 function validName(part: keyof Tenant, name: string): string {
   const problem = tenantNameProblem(name);

@@ -1,3 +1,5 @@
+import { coversKey } from '@tribune/state-store';
+
 /** One key, or all that begin with `name`. */
 export interface KeySelection {
   readonly name: string;
@@ -52,7 +54,7 @@ export class KeyWatchers {
   /** Those who would notice a change of this key. */
   of(key: string): WatcherReport {
     const found = [{ watches: key, group: this.keys.get(key) }];
-    for (const [watches, group] of this.prefixes) if (key.startsWith(watches)) found.push({ watches, group });
+    for (const [watches, group] of this.prefixes) if (coversKey(watches, key)) found.push({ watches, group });
     const rows: CountedWatcher[] = [];
     let total = 0;
     for (const { watches, group } of found) {

@@ -29,7 +29,7 @@ const change = schema.titled(
       ApprovedBy: schema.described('The accessor of the second person', schema.string),
       Until: schema.described('When a staged value goes back', schema.nullable(schema.time)),
     },
-    { Ended: schema.described('Why it has gone back', schema.string) },
+    { Ended: schema.described('Why it has gone back', schema.string), Partition: schema.string, Namespace: schema.string },
   ),
 );
 const state = json(

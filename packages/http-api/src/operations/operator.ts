@@ -324,6 +324,7 @@ const others = operations(COMMON, {
     answer: json(object({ Enabled: boolean })),
   },
   'DELETE /v1/operator/history/{prefix}': {
+    tenancy: 'namespace',
     summary: 'Erases the history of the keys that begin with a prefix, on every server',
     needs: ['operator:write'],
     query: ['dc'],

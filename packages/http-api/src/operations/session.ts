@@ -40,7 +40,7 @@ export const session = operations(COMMON, {
     needs: ['session:read'],
     ...SESSIONS,
   },
-  'GET /v1/session/node/{node}': { summary: 'The sessions of a node', needs: ['session:read'], ...SESSIONS },
+  'GET /v1/session/node/{node}': { summary: 'The sessions of a node', needs: ['session:read'], hasAnyNamespace: true, ...SESSIONS },
   'GET /v1/session/locks': {
     answeredBy: 'servers',
     summary: 'The keys that sessions have locked',
@@ -59,5 +59,5 @@ export const session = operations(COMMON, {
     query: CONSISTENCY,
     answer: locks,
   },
-  'GET /v1/session/list': { summary: 'All sessions', needs: ['session:read'], ...SESSIONS },
+  'GET /v1/session/list': { summary: 'All sessions', needs: ['session:read'], hasAnyNamespace: true, ...SESSIONS },
 });

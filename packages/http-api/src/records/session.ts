@@ -1,4 +1,6 @@
 import { schema } from '../description/json-schema';
+import { localText, namespaceField, partitionField } from '../tenancy/fields';
+import { DEFAULT_TENANT, type Tenant } from '../tenancy/tenant';
 import { goDurationProblem, parseGoDuration } from '../text/go-duration';
 import {
   as,
@@ -37,18 +39,26 @@ const lockDelay: Type<number, string | number> = scalar('interface {}', LOCK_DEL
   },
 });
 
+/** A session has its tenant in a field of its own, not in a name. */
+const fromTenant = <Member extends object>(member: Member, part: keyof Tenant): Member => ({
+  ...member,
+  print: (tenant: Tenant = DEFAULT_TENANT) => tenant[part],
+});
+
 const fields = {
   ID: as('id', text),
   Name: as('name', text),
-  Node: as('node', text),
+  Node: as('node', localText),
   LockDelay: as('lockDelayNs', described('Nanoseconds', int)),
   Behavior: as('behavior', oneOf('release', 'delete')),
   TTL: as('ttl', text),
-  NodeChecks: as('nodeChecks', list(text)),
+  NodeChecks: as('nodeChecks', list(localText)),
   ServiceChecks: as(
     'serviceChecks',
-    list(record('ServiceCheck', { ID: as('id', text), Namespace: as('namespace', text) })),
+    list(record('ServiceCheck', { ID: as('id', localText), Namespace: as('namespace', text) })),
   ),
+  Partition: fromTenant(partitionField('tenant'), 'partition'),
+  Namespace: fromTenant(namespaceField('tenant'), 'namespace'),
 };
 
 /** A session, which can hold locks. */

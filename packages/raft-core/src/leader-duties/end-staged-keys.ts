@@ -1,4 +1,4 @@
-import { keyChangeIn, STAGED_KEY, type KeyChange } from '@tribune/model';
+import { displayName, keyChangeIn, localName, STAGED_KEY, type KeyChange } from '@tribune/model';
 import type { Timer } from '@tribune/platform';
 import { failingInstances, type Delta, type EntryRow } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';
@@ -57,7 +57,7 @@ export class EndStagedKeys implements Duty {
     }
     const reason = change.Ended === undefined ? this.reasonToEnd(change) : undefined;
     if (reason === undefined) return;
-    logger.warn('a value for some clients has gone back', { key: name, reason });
+    logger.warn('a value for some clients has gone back', { key: displayName(name), reason });
     await propose({ type: 'entry-set', kind, name, cas, value: JSON.stringify({ ...change, Ended: reason }) }, reason);
   }
 
@@ -65,7 +65,8 @@ export class EndStagedKeys implements Duty {
     const { clock, view } = this.collaborators;
     if (UntilMs <= clock.wallMs()) return 'nobody has released it in time';
     const failing = Service ? failingInstances(view.tables, Service) : 0;
-    const now = failing === 1 ? `1 instance of ${Service} fails` : `${failing} instances of ${Service} fail`;
+    const service = localName(Service ?? '');
+    const now = failing === 1 ? `1 instance of ${service} fails` : `${failing} instances of ${service} fail`;
     return failing > Failing ? `${now}, ${Failing} did at the beginning` : undefined;
   }
 }

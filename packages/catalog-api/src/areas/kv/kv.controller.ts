@@ -1,23 +1,24 @@
 import { Controller, Inject } from '@nestjs/common';
-import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
+import { asksForPast, asksForRestore, indexFrom, localName } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
-import type { KvOperation } from '@tribune/state-store';
+import { spansNamespaces, type KvOperation } from '@tribune/state-store';
 import { chain } from '../../http/chain';
-import { needs } from '../../http/answers/read-access';
+import { FILTERED, needs } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, ParkedReply, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { parseUint64 } from '../../http/exact-number';
 import type { CatalogApiOptions } from '../../http/options';
+import { noWildcard } from '../../http/request-tenant';
 import { OPTIONS } from '../../http/tokens';
 import { checkConflicts } from './conflicts';
 import { PastReads, type KeyRead } from './history/past-reads';
 import { kvKey } from './kv-key';
 import { KvService } from './kv.service';
-import { stagedTopics } from '../../watch/projections/keys';
+import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
@@ -46,6 +47,7 @@ export class KvController {
   get(call: Call): Answering | Promise<Answering> {
     const { query } = call;
     const key = this.keyOf(call);
+    if (call.hasTenants && spansNamespaces(key)) requireListing(query);
     if (asksForWatchers(query)) {
       checkDatacenter(query.get('dc'), this.options.datacenter);
       requireKey(key);
@@ -56,7 +58,7 @@ export class KvController {
       checkDatacenter(query.get('dc'), this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
-    const topics = [{ kind: 'kvPrefix', prefix: key }, ...this.staged] as const;
+    const topics = [...keyTopics(key), ...this.staged];
     const { access, evaluate } = read;
     const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
@@ -101,26 +103,31 @@ export class KvController {
   private readOf(query: Query, key: string): KeyRead {
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
-      return listing(key, (tables) => this.kv.keys(tables, key, separator));
+      return listing(key, (tables, { authorizer }) => this.kv.keys(tables, key, separator, authorizer));
     }
-    if (query.has('recurse')) return listing(key, (tables) => this.kv.list(tables, key));
+    if (query.has('recurse')) return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer));
     requireKey(key);
     const form = query.has('raw') ? 'raw' : 'entry';
     return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => this.kv[form](tables, key) };
   }
 
   private keyOf(call: Call): string {
-    return kvKey(call.tail, !this.options.disableKvKeyValidation);
+    return call.qualify(kvKey(call.tail, !this.options.disableKvKeyValidation));
   }
 }
 
-/** The right to list is needed only with `enable_key_list_policy`. */
+/** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
 function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {
-  return { access: { ...needs('key', 'list', prefix), isFiltered: true }, isPrefix: true, evaluate };
+  const access = spansNamespaces(prefix) ? FILTERED : { ...needs('key', 'list', prefix), isFiltered: true };
+  return { access, isPrefix: true, evaluate };
+}
+
+function requireListing(query: Query): void {
+  if (!(query.has('keys') || query.has('recurse')) || asksForPast(query) || asksForWatchers(query)) throw noWildcard();
 }
 
 function requireKey(key: string): void {
-  if (key === '') throw badRequest('Missing key name');
+  if (localName(key) === '') throw badRequest('Missing key name');
 }
 
 /** The write operation that the query parameters select; the body is read afterwards. */

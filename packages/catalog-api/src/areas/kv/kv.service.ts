@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { encodeString } from '@tribune/http-api';
+import type { Authorizer } from '@tribune/acl';
+import { encodeString, localName, qualifyLike, showsTenants } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
-import { kvGet, kvKeys, kvList, type KvOperation, type ReadTables } from '@tribune/state-store';
+import { kvGet, kvKeys, kvList, spansNamespaces, type KvOperation, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import { encodeKvEntry, kvEntryJson } from './kv.json';
 
@@ -35,16 +36,18 @@ export class KvService {
     };
   }
 
-  list(tables: ReadTables, prefix: string): Evaluated {
-    const { index, watch, value } = kvList(tables, prefix);
+  list(tables: ReadTables, prefix: string, rules: Authorizer): Evaluated {
+    const { index, watch, value: all } = kvList(tables, prefix);
+    const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
     const content = value.length > 0 ? ({ kind: 'list', rows: value, encode: encodeKvEntry } as const) : NOT_FOUND;
     return { index, watch, content };
   }
 
   /** Without any key: `[]` for the empty prefix, otherwise 404. */
-  keys(tables: ReadTables, prefix: string, separator: string): Evaluated {
-    const { index, watch, value } = kvKeys(tables, prefix, separator);
-    if (value.length === 0 && prefix !== '') return { index, watch, content: NOT_FOUND };
+  keys(tables: ReadTables, prefix: string, separator: string, rules: Authorizer): Evaluated {
+    const { index, watch, value: all } = kvKeys(tables, prefix, separator);
+    const value = showsTenants() ? localKeys(all, prefix, rules) : all;
+    if (value.length === 0 && localName(prefix) !== '') return { index, watch, content: NOT_FOUND };
     return { index, watch, content: { kind: 'list', rows: value, encode: encodeString } };
   }
 
@@ -54,6 +57,16 @@ export class KvService {
 }
 
 const NOT_FOUND = { kind: 'notFound' } as const;
+
+/** Whether the token may list the prefix in the namespace of this key. */
+const mayList = (rules: Authorizer, prefix: string, key: string): boolean =>
+  rules.allows('key', 'list', qualifyLike(key, localName(prefix)));
+
+/** A list of names cannot tell namespaces apart, so a key that several of them have is in it once. */
+const localKeys = (keys: readonly string[], prefix: string, rules: Authorizer): readonly string[] =>
+  spansNamespaces(prefix)
+    ? [...new Set(keys.filter((key) => mayList(rules, prefix, key)).map(localName))]
+    : keys.map(localName);
 
 function bytesOf(entry: KvEntry): Buffer {
   return Buffer.from(entry.value.buffer, entry.value.byteOffset, entry.value.byteLength);

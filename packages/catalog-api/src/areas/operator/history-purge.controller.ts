@@ -26,7 +26,7 @@ export class HistoryPurgeController {
   @Serves('DELETE /v1/operator/history/{prefix}')
   async purge(call: Call): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    const name = call.requiredTail('Missing key prefix');
+    const name = call.qualify(call.requiredTail('Missing key prefix'));
     const value = JSON.stringify({ AtMs: this.clock.wallMs() });
     await this.writes.ask({ type: 'entry-set', kind: HISTORY_PURGE, name, value }, call.caller);
     const { value: all } = await this.fence.read(TOPICS, false, ({ entries }) => entries.ofKind(HISTORY_PURGE));

@@ -1,6 +1,6 @@
 import { transactionErrors, visibleResults, type Grant, type Requirement } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
-import type { KvEntry } from '@tribune/model';
+import { localName, type KvEntry } from '@tribune/model';
 import {
   ApiError,
   invalidArgument,
@@ -221,7 +221,7 @@ function checkCondition({ condition }: KvPut): void {
 }
 
 function checkKey(field: string, key: string): void {
-  if (key === '') throw invalidArgument(field, 'is empty');
+  if (localName(key) === '') throw invalidArgument(field, 'is empty');
 }
 
 function checkValue(field: string, value: Uint8Array): void {

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { FROM_PRIMARY, ruleId, SinglePass, type KeyRule, type ReplicationStatus } from '@tribune/federation';
 import { keyRuleRequest } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
-import { REPLICATION_STATUS } from '@tribune/model';
+import { isDefaultTenant, isQualified, REPLICATION_STATUS } from '@tribune/model';
 import { Fence } from '@tribune/replica';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -60,6 +60,8 @@ export class KeyReplicationController {
     const given = decodeBytes(body, keyRuleRequest, true, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (!this.options.server) throw serverError('only servers copy keys: this is a client agent');
+    const isElsewhere = call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));
+    if (isElsewhere) throw badRequest('Only keys of the default namespace and partition can be replicated');
     const { count, changes } = await this.pass.run(this.ruleOf(given), call.caller, call.signal);
     return json({
       Count: count,

@@ -1,12 +1,12 @@
 import { Controller } from '@nestjs/common';
-import type { KvEntry } from '@tribune/model';
+import { isUnder, localName, qualify, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { SingleReads } from '../../http/answers/single-reads';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 
-const sessionsAndKeys = (prefix = ''): readonly Topic[] => [{ kind: 'sessions' }, { kind: 'kvPrefix', prefix }];
+const sessionsAndKeys = (prefix: string): readonly Topic[] => [{ kind: 'sessions' }, { kind: 'kvPrefix', prefix }];
 
 /** Which keys sessions have locked. In Consul only a key tells its session. */
 @Controller()
@@ -16,28 +16,29 @@ export class LocksController {
   /** With `prefix` and `separator` as a listing of keys has them. Who may read a key may know that it is locked. */
   @Serves('GET /v1/session/locks')
   async ofKeys(call: Call): Promise<Reply> {
-    const [prefix, separator] = [call.query.get('prefix'), call.query.get('separator')];
+    const [prefix, separator] = [call.qualify(call.query.get('prefix')), call.query.get('separator')];
     const isAsked = ({ key }: KvEntry): boolean =>
-      key.startsWith(prefix) && (separator === '' || !key.includes(separator, prefix.length));
+      isUnder(prefix, key) && (separator === '' || !key.includes(separator, prefix.length));
     return this.reads.answer(call, sessionsAndKeys(prefix), async ({ sessions, kv }, { authorizer }, run) => {
       const held: KvEntry[] = [];
       await run.each([...sessions.rows()], ({ id }) => void held.push(...kv.heldBy(id).filter(isAsked)));
       const visible = held.filter(({ key }) => authorizer.allows('key', 'read', key));
-      const locks = visible.map(({ key, session }) => ({ Session: session, Key: key }));
+      const locks = visible.map(({ key, session }) => ({ Session: session, Key: localName(key) }));
       return { members: { Locks: locks }, isFiltered: visible.length < held.length };
     });
   }
 
   @Serves('GET /v1/session/locks/{node}')
   async onNode(call: Call): Promise<Reply> {
-    const node = call.requiredTail('Missing node name');
-    return this.reads.answer(call, sessionsAndKeys(), async ({ sessions, kv }, { authorizer }) => {
+    const name = call.requiredTail('Missing node name');
+    const node = call.qualifyNode(name);
+    return this.reads.answer(call, sessionsAndKeys(call.qualify('')), async ({ sessions, kv }, { authorizer }) => {
       const held = sessions
         .onNode(node)
         .flatMap(({ id }) => kv.heldBy(id).map(({ key }) => ({ Session: id, Key: key })));
-      const maySee = authorizer.allows('session', 'read', node);
+      const maySee = authorizer.allows('session', 'read', qualify(call.tenant, name));
       const visible = held.filter(({ Key }) => maySee && authorizer.allows('key', 'read', Key));
-      return { members: { Locks: visible }, isFiltered: visible.length < held.length };
+      return { members: { Locks: visible.map(({ Session, Key }) => ({ Session, Key: localName(Key) })) }, isFiltered: visible.length < held.length };
     });
   }
 }

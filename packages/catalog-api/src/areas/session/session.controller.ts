@@ -32,21 +32,21 @@ export class SessionController {
     // Without a body all defaults apply. Unknown members are ignored, as in Consul.
     const request = body.length === 0 ? type.zero : decodeBytes(body, type, false);
     this.checkLocal(call);
-    return json({ ID: await this.sessions.create(request, call.caller) });
+    return json({ ID: await this.sessions.create(request, call) });
   }
 
   @Serves('PUT /v1/session/destroy/{id}')
   async destroy(call: Call): Promise<Reply> {
     const id = call.requiredTail('Missing session');
     this.checkLocal(call);
-    return json(await this.sessions.destroy(id, call.caller));
+    return json(await this.sessions.destroy(id, call));
   }
 
   @Serves('PUT /v1/session/renew/{id}')
   async renew(call: Call): Promise<Reply> {
     const id = call.requiredTail('Missing session');
     this.checkLocal(call);
-    return json(await this.sessions.renew(id, call.caller.token));
+    return json(await this.sessions.renew(id, call));
   }
 
   @Serves('GET /v1/session/info/{id}')
@@ -57,7 +57,7 @@ export class SessionController {
 
   @Serves('GET /v1/session/node/{node}')
   onNode(call: Call): Answering | Promise<Answering> {
-    const node = call.requiredTail('Missing node name');
+    const node = call.qualifyNode(call.requiredTail('Missing node name'));
     return this.read(call, (tables) => this.sessions.onNode(tables, node));
   }
 

@@ -8,15 +8,18 @@ import {
 } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
-import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { DEFAULT_TENANT, isSameTenant, SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { StateApi } from '@tribune/protocol';
-import { Fence, Writes, type Requester } from '@tribune/replica';
+import { Fence, Writes } from '@tribune/replica';
 import { nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
+import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, RANDOM, STATE, VIEW } from '../../http/tokens';
+import { sessionIn } from './session-tenant';
 
+const TOPICS = [{ kind: 'sessions' }] as const;
 const TTL_MAX_NS = 24 * 3600e9;
 
 /** Creates, renews and destroys sessions. The leader invalidates them when their TTL expires or a check fails. */
@@ -47,14 +50,12 @@ export class SessionService {
   }
 
   /** Creates a session. Returns its id. */
-  async create(request: SessionRequest, by: Requester): Promise<string> {
+  async create(request: SessionRequest, call: Call): Promise<string> {
     if (request.node === '') throw serverError('Must provide Node');
     const behavior = request.behavior || 'release';
     if (behavior !== 'release' && behavior !== 'delete') throw serverError(`Invalid Behavior setting '${behavior}'`);
     this.checkTtl(request.ttl);
-    const command = {
-      type: 'session-create',
-      session: {
+    const given = {
         id: this.random.uuid(),
         name: request.name,
         node: request.node,
@@ -63,25 +64,36 @@ export class SessionService {
         ttl: request.ttl,
         nodeChecks: nodeChecksOf(request),
         serviceChecks: request.serviceChecks,
-      },
     } as const;
-    const outcome = await this.writes.propose(command, by);
+    const created = call.hasTenants ? await sessionIn(call, call.tenantWith(request), given) : given;
+    const outcome = await this.writes.propose({ type: 'session-create', session: created }, call.caller);
     return outcome.kind === 'session' ? outcome.id : '';
   }
 
-  async destroy(id: string, by: Requester): Promise<boolean> {
-    return this.writes.ask({ type: 'session-destroy', id }, by);
+  async destroy(id: string, call: Call): Promise<boolean> {
+    if (call.hasTenants && (await this.isOfOtherTenant(id, call))) return true;
+    return this.writes.ask({ type: 'session-destroy', id }, call.caller);
   }
 
   /** A list with the renewed session. */
-  async renew(id: string, token: string): Promise<unknown> {
-    const renewed = await this.state.renewSession(id, token);
+  async renew(id: string, call: Call): Promise<unknown> {
+    const isForeign = call.hasTenants && (await this.isOfOtherTenant(id, call));
+    const renewed = isForeign ? 'unknown' : await this.state.renewSession(id, call.caller.token);
     if (renewed === 'noLeader') throw noClusterLeader();
     if (renewed === 'unknown') throw notFound(`Session id '${id}' not found`);
-    return this.view.withTopics([{ kind: 'sessions' }], async () => {
+    return this.view.withTopics(TOPICS, async () => {
       await this.fence.pass();
       const row = this.view.tables.sessions.get(id);
       return row ? [sessionRecord.print(row)] : [];
+    });
+  }
+
+  /** A session never changes its tenant, so only an unknown one needs a current view. */
+  private async isOfOtherTenant(id: string, { tenant }: Call): Promise<boolean> {
+    return this.view.withTopics(TOPICS, async () => {
+      if (!this.view.tables.sessions.get(id)) await this.fence.pass();
+      const row = this.view.tables.sessions.get(id);
+      return row !== undefined && !isSameTenant(row.tenant ?? DEFAULT_TENANT, tenant);
     });
   }
 

@@ -38,7 +38,7 @@ export class TxnController {
     const { consistency } = readOptions(call, 0);
     const request = await this.request(call);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    const { operations, errors } = operationsOf(request, this.options.datacenter);
+    const { operations, errors } = operationsOf(request, this.options.datacenter, call);
     const isReadOnly = !request.some(writes);
     if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);

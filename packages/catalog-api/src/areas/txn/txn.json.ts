@@ -7,11 +7,13 @@ import {
   nodeRecord,
   optional,
   record,
+  showsTenants,
   text,
   txnCheck,
   txnInstance,
   txnNode,
   uint64,
+  withLocalNames,
   type ValueOf,
 } from '@tribune/http-api';
 import {
@@ -26,8 +28,11 @@ import {
   type TxnOperation,
   type TxnResult,
 } from '@tribune/state-store';
+import type { Call } from '../../http/call';
 import { goBytes } from '../../http/go-bytes';
+import type { NamedTenant } from '../../http/request-tenant';
 import { kvEntryJson } from '../kv/kv.json';
+import { operationIn } from './txn-tenants';
 
 const kv = record(
   'KVTxnOp',
@@ -80,17 +85,19 @@ export interface ReadOperations {
 }
 
 /** The operations, and the errors found before any is applied. An empty operation is ignored. */
-export function operationsOf(request: TxnRequest, datacenter: string): ReadOperations {
+export function operationsOf(request: TxnRequest, datacenter: string, call: Call): ReadOperations {
   const isWrite = request.some(writes);
   const operations: TxnOperation[] = [];
   const errors: TxnError[] = [];
   request.forEach((op, opIndex) => {
     const read = op && operationOf(op, datacenter, isWrite);
     if (typeof read === 'string') errors.push({ opIndex, what: read });
-    else if (read) operations.push(read);
+    else if (read) operations.push(operationIn(call, tenantNamedIn(op), read));
   });
   return { operations, errors };
 }
+
+const tenantNamedIn = ({ KV }: TxnOp): NamedTenant => ({ partition: KV?.Partition, namespace: KV?.Namespace });
 
 const KV_WRITES = new Set(['set', 'cas', 'lock', 'unlock', 'delete', 'delete-cas', 'delete-tree']);
 
@@ -196,4 +203,4 @@ export function resultJson(result: TxnResult): Record<string, unknown> {
   }
 }
 
-export const errorJson = ({ opIndex, what }: TxnError): object => ({ OpIndex: opIndex, What: what });
+export const errorJson = ({ opIndex, what }: TxnError): object => ({ OpIndex: opIndex, What: showsTenants() ? withLocalNames(what) : what });

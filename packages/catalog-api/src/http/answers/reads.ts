@@ -142,7 +142,8 @@ export class Reads {
     const topics = spec.keys === undefined ? spec.topics : [{ kind: 'kvPrefix', prefix: spec.keys } as const];
     if (topics.length !== 1 || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
     return chain(permits.get(call.caller, topics[0], options.cached), (permit) => {
-      if (!permit) return askServers(call.url);
+      // An agent that has just started may not know yet that tenants are on.
+      if (!permit || (permit.tenant && !call.hasTenants)) return askServers(call.url);
       return chain(isHit ? FRESH : this.freshness(options), (freshness) => {
         // A revocation that was committed before the fence has arrived by now.
         if (!permit.isCurrent) return askServers(call.url);

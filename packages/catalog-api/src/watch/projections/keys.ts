@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import { STAGED_KEY, type KvEntry } from '@tribune/model';
+import { isQualified, STAGED_KEY, tenantOf, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { kvList, rowAfter, StagedTables, type KeyReader } from '@tribune/state-store';
+import { coversKey, inTenant, kvList, plainPrefixes, prefixWatch, rowAfter, StagedTables, type KeyReader } from '@tribune/state-store';
 import { rowChanges, visibleTo, type Projection } from './projection';
 
 /** Values that some clients get first, and the metadata of the node by which they are chosen. */
@@ -10,17 +10,26 @@ export const stagedTopics = (node: string): readonly Topic[] => [
   ...(node === '' ? [] : [{ kind: 'node', node } as const]),
 ];
 
+/** The topics that have all keys below a prefix. */
+export const keyTopics = (prefix: string): readonly Topic[] =>
+  isQualified(prefix) ? plainPrefixes(prefix).map(topicOf) : [topicOf(prefix)];
+
+const topicOf = (prefix: string): Topic => ({ kind: 'kvPrefix', prefix });
+
 /** The entries below a prefix of keys. */
 export const keyProjection = (prefix: string, rules: Authorizer, reader?: KeyReader): Projection<KvEntry, string> => ({
-  topics: [{ kind: 'kvPrefix', prefix }, ...stagedTopics(reader?.node ?? '')],
-  watch: [prefix === '' ? 'kv' : `kv-prefix/${prefix}`],
+  topics: [...keyTopics(prefix), ...stagedTopics(reader?.node ?? '')],
+  watch: prefixWatch(prefix),
   past: { kinds: ['kv'], subject: { of: 'keyPrefix', name: prefix } },
   bytesOf: ({ key, value }) => 128 + key.length + value.length,
-  items: (tables) => kvList(visibleTo(rules, reader ? new StagedTables(tables, reader) : tables), prefix).value,
+  items(all) {
+    const tables = inTenant(all, tenantOf(prefix));
+    return kvList(visibleTo(rules, reader ? new StagedTables(tables, reader) : tables), prefix).value;
+  },
   changes: (_tables, revisions) =>
     rowChanges<KvEntry>(revisions, (delta, changed) => {
       if (delta.table !== 'kv') return;
       const { key } = delta.row;
-      if (key.startsWith(prefix) && rules.allows('key', 'read', key)) changed.set(key, rowAfter(delta));
+      if (coversKey(prefix, key) && rules.allows('key', 'read', key)) changed.set(key, rowAfter(delta));
     }),
 });

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { isQualified } from '@tribune/model';
 
 /** Keys that are copied from another datacenter (`kv_replication`). */
 export interface KeyRule {
@@ -35,5 +36,7 @@ export const overlaps = (one: string, other: string): boolean => one.startsWith(
 export function nameIn(key: string, prefix: string, rule: KeyRule): string | undefined {
   if (!key.startsWith(prefix)) return undefined;
   const name = key.slice(prefix.length);
+  // Rules are for the default tenant. After an empty prefix, such a name would be that of another tenant's key.
+  if (isQualified(name) && (rule.prefix === '' || rule.destination === '')) return undefined;
   return rule.exclude.some((excluded) => (rule.prefix + name).startsWith(excluded)) ? undefined : name;
 }

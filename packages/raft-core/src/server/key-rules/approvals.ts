@@ -2,6 +2,7 @@ import { personOf } from '@tribune/acl';
 import {
   isSameChange,
   isSameWrite,
+  isUnder,
   KEY_PROPOSAL,
   keyChangeIn,
   STAGED_KEY,
@@ -63,7 +64,7 @@ export class Approvals {
 
   /** Whether any key needs approval. */
   get areInUse(): boolean {
-    return this.areNeeded('', true);
+    return this.access.isEnabled && this.rules.hasApprovals;
   }
 
   private isAuthor({ Author, Person }: KeyChange, accessor: string): boolean {
@@ -91,7 +92,7 @@ function changeBy({ kv }: ReadTables, operation: KvOperation): KeyWrite {
 
 /** Whoever writes what is there, or deletes what does not exist, needs nobody. */
 function changesNothing({ kv }: ReadTables, operation: KvOperation): boolean {
-  if (operation.verb === 'delete-tree') return kv.withPrefix(operation.key).length === 0;
+  if (operation.verb === 'delete-tree') return !kv.withPrefix(operation.key).some(({ key }) => isUnder(operation.key, key));
   const entry = kv.get(operation.key);
   if (!('value' in operation)) return entry === undefined;
   return entry?.flags === operation.flags && Buffer.compare(entry.value, operation.value) === 0;

@@ -1,5 +1,5 @@
 import { concernsKey, type KeyRules } from '@tribune/config-entry';
-import { KEY_RULES } from '@tribune/model';
+import { isUnder, KEY_RULES, qualifyLike } from '@tribune/model';
 import { latestEntryIndex, type ReadTables, type View } from '@tribune/state-store';
 
 /** A rule as it is needed for each write. */
@@ -26,7 +26,7 @@ export class StoredRules {
     const { entries } = tables;
     const index = latestEntryIndex(tables, KINDS);
     if (index !== this.index || entries !== this.entries) {
-      this.rules = entries.ofKind(KEY_RULES).flatMap(({ value }) => ruleIn(value) ?? []);
+      this.rules = entries.ofKind(KEY_RULES).flatMap(({ name, value }) => ruleIn(value, name) ?? []);
       this.index = index;
       this.entries = entries;
     }
@@ -37,23 +37,27 @@ export class StoredRules {
     return this.all().filter(({ keys }) => concernsKey(keys, key));
   }
 
+  get hasApprovals(): boolean {
+    return this.all().some(({ needsApproval }) => needsApproval);
+  }
+
   /** Whether a key, or one of those below a prefix, changes only with the approval of a second person. */
   needApproval(key: string, isPrefix = false): boolean {
     return this.all().some(
-      ({ keys, needsApproval }) => needsApproval && (concernsKey(keys, key) || (isPrefix && keys.startsWith(key))),
+      ({ keys, needsApproval }) => needsApproval && (concernsKey(keys, key) || (isPrefix && isUnder(key, keys))),
     );
   }
 }
 
 const KINDS = [KEY_RULES];
 
-/** The rule of an entry. Undefined for a text that is none: other processes can send anything. */
-export function ruleIn(value: string): KeyRule | undefined {
+/** The rule of an entry, for the keys of the entry's tenant. Undefined for a text that is none: other processes can send anything. */
+export function ruleIn(value: string, storedName = ''): KeyRule | undefined {
   try {
     const { Name, Keys, Schema, NeedsApproval = false } = JSON.parse(value) as KeyRules;
     if (typeof Keys !== 'string' || typeof Name !== 'string') return undefined;
     const schema = Schema ? JSON.stringify(Schema) : undefined;
-    return { name: Name, keys: Keys, schema, needsApproval: NeedsApproval };
+    return { name: Name, keys: qualifyLike(storedName, Keys), schema, needsApproval: NeedsApproval };
   } catch {
     return undefined;
   }

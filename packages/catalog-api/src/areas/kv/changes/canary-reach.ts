@@ -1,5 +1,5 @@
 import { tokenWithAccessor, type Authorizer } from '@tribune/acl';
-import { quoteGo } from '@tribune/http-api';
+import { quoteGo, tenantOf } from '@tribune/http-api';
 import { isFirst, type ReadTables } from '@tribune/state-store';
 
 const BY_TOKEN = 'token=';
@@ -8,7 +8,7 @@ const BY_TOKEN = 'token=';
 export function canaryNodes(first: readonly string[], tables: ReadTables, authorizer: Authorizer): readonly string[] {
   const choices = first.filter((choice) => !choice.startsWith(BY_TOKEN));
   return Array.from(tables.nodes.rows(), ({ node }) => node).filter(
-    (node) => isFirst(choices, { node, address: '', accessor: '' }, tables) && authorizer.allows('node', 'read', node),
+    (node) => isFirst(choices, { node, address: '', accessor: '' }, tables, tenantOf(node).partition) && authorizer.allows('node', 'read', node),
   );
 }
 

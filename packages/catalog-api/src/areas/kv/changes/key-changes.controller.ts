@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadEntry } from '@tribune/acl';
-import { indexFrom, quoteGo } from '@tribune/http-api';
+import { indexFrom, isUnder, localName, quoteGo, withLocalNames } from '@tribune/http-api';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
@@ -39,13 +39,13 @@ export class KeyChangesController {
 
   @Serves('GET /v1/key-changes')
   list(call: Call): Answering | Promise<Answering> {
-    const prefix = call.query.get('prefix');
+    const prefix = call.qualify(call.query.get('prefix'));
     return this.reads.serve(call, {
       topics: [...TOPICS, { kind: 'kvPrefix', prefix }],
       access: FILTERED,
       family: 'session',
       evaluate: (tables, { authorizer }) => {
-        const rows = KINDS.flatMap((kind) => tables.entries.ofKind(kind)).filter(({ name }) => name.startsWith(prefix));
+        const rows = KINDS.flatMap((kind) => tables.entries.ofKind(kind)).filter(({ name }) => isUnder(prefix, name));
         const visible = rows.filter((row) => canReadEntry(authorizer, row));
         const value = visible.flatMap((row) => changeIn(tables, row) ?? []);
         const newest = Math.max(0, ...visible.map(({ name }) => tables.kv.get(name)?.modifyIndex ?? 0));
@@ -77,7 +77,7 @@ export class KeyChangesController {
         return {
           index: Math.max(...indexes),
           watch: [...KINDS.map((kind) => `entries/${kind}`), 'nodes', `kv/${key}`],
-          content: { kind: 'json', value: canaryNodes(found?.change.First ?? [], tables, authorizer) },
+          content: { kind: 'json', value: canaryNodes(found?.change.First ?? [], tables, authorizer).map(localName) },
         };
       },
     });
@@ -92,7 +92,7 @@ export class KeyChangesController {
       family: 'session',
       evaluate: (tables) => {
         const rules = rulesFor(tables, key);
-        const listed = rules.map(({ Name, Keys, Schema }) => ({ Name, Keys, Schema }));
+        const listed = rules.map(({ Name, Keys, Schema }) => ({ Name: localName(Name), Keys, Schema }));
         const value = { NeedsApproval: rules.some(({ NeedsApproval }) => NeedsApproval), Rules: listed };
         return {
           index: latestEntryIndex(tables, [KEY_RULES]),
@@ -138,13 +138,13 @@ export class KeyChangesController {
     return json(await this.changes.withdraw(this.keyOf(call), call.caller));
   }
 
-  private async reachOf(key: string, options: Omit<Proposed, 'value'>, { caller }: Call) {
+  private async reachOf(key: string, options: Omit<Proposed, 'value'>, { caller, tenant }: Call) {
     await caller.require('key', 'write', key);
     const { authorizer } = await caller.grant();
     const { value } = await this.fence.read([CATALOG], false, (tables) => ({
       nodes: canaryNodes(options.first, tables, authorizer).length,
-      warnings: canaryWarnings(options, tables, authorizer),
-    }));
+      warnings: canaryWarnings(options, tables, authorizer).map(withLocalNames),
+    }), tenant);
     return value;
   }
 
@@ -162,14 +162,15 @@ export class KeyChangesController {
 
   private keyOf(call: Call): string {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    return kvKey(call.requiredTail('Missing key name'), !this.options.disableKvKeyValidation);
+    return call.qualify(kvKey(call.requiredTail('Missing key name'), !this.options.disableKvKeyValidation));
   }
 }
 
 const withWarnings = (answer: object, Warnings: readonly string[]): object =>
   Warnings.length === 0 ? answer : { ...answer, Warnings };
 
-function optionsOf({ query }: Call): Omit<Proposed, 'value'> {
+function optionsOf(call: Call): Omit<Proposed, 'value'> {
+  const { query } = call;
   const first = query.all('first');
   if (first.length > FIRST_MAX) throw badRequest(`At most ${FIRST_MAX} groups of clients can be first`);
   for (const choice of first) {
@@ -185,6 +186,6 @@ function optionsOf({ query }: Call): Omit<Proposed, 'value'> {
     cas: query.has('cas') ? indexFrom(parseUint64(query.get('cas'))) : undefined,
     first,
     forMs,
-    service: query.get('service'),
+    service: query.get('service') && call.qualify(query.get('service')),
   };
 }

@@ -5,13 +5,18 @@ import {
   KEY_PROPOSAL,
   KEY_RULES,
   keyChangeIn,
+  localName,
+  qualify,
+  qualifyLike,
   STAGED_KEY,
+  tenantOf,
   WITHDRAWN_PROPOSAL,
   type KeyChange,
   type KvEntry,
 } from '@tribune/model';
 import { formatTime } from '@tribune/http-api';
-import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { tenantJson } from '../../../http/tenant-json';
 
 /** What the changes of keys depend on, besides the keys. */
 export const CHANGE_KINDS = [KEY_PROPOSAL, STAGED_KEY, KEY_RULES] as const;
@@ -24,7 +29,7 @@ export interface StoredChange {
 }
 
 export const rulesFor = (tables: ReadTables, key: string): readonly KeyRules[] =>
-  new StoredEntries(tables).ofKind(keyRules).filter(({ Keys }) => concernsKey(Keys, key));
+  new StoredEntries(tables).ofKind(keyRules).filter(({ Name, Keys }) => concernsKey(qualifyLike(Name, Keys), key));
 
 export function changeIn({ kv }: Pick<ReadTables, 'kv'>, row: EntryRow): StoredChange | undefined {
   const change = keyChangeIn(row.value);
@@ -63,12 +68,14 @@ export function keyState(tables: ReadTables, key: string): KeyState {
 
 /** Descriptions of tokens are for those who may read access control. */
 export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, change, state }: StoredChange): object {
-  const token = authorizer.allows('acl', 'read') ? tokenWithAccessor(tables, change.Author) : undefined;
+  const author = tokenWithAccessor(tables, change.Author);
+  const token = author && authorizer.allows('acl', 'read', qualify(tenantOfRow({ table: 'entries', row: author }), '')) ? author : undefined;
   const before = tables.kv.get(row.name)?.value;
   const { Value = null, Flags, Author, Reason, AtMs, First = null, Service = '', ApprovedBy = '', UntilMs } = change;
   return {
     ID: idOf(row),
-    Key: row.name,
+    Key: localName(row.name),
+    ...tenantJson(tenantOf(row.name)),
     State: state,
     Value,
     Flags: BigInt(Flags),
@@ -78,7 +85,7 @@ export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, ch
     Reason,
     Time: formatTime(AtMs),
     First,
-    Service,
+    Service: localName(Service),
     ApprovedBy,
     Until: UntilMs === undefined ? null : formatTime(UntilMs),
     ...(change.Ended !== undefined && { Ended: change.Ended }),

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { PAST_PARAMETERS } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import { PastKeys } from '@tribune/state-store';
+import { inTenant, PastKeys } from '@tribune/state-store';
 import { encodeContent } from '../../../http/answers/content';
 import {
   HIDDEN_ROWS,
@@ -63,7 +63,7 @@ export class PastReads {
       past.put(key, entry);
       if (!isKnown) unknown++;
     });
-    const { content, isFiltered } = query.evaluate(past.tables);
+    const { content, isFiltered } = query.evaluate(inTenant(past.tables, call.tenant));
     const { status, headers, body } = await encodeContent(content, call.layout, run);
     const told = [
       ...indexHeaders(revision, FRESH),

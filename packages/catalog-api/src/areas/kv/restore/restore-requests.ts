@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { indexFrom, quoteGo } from '@tribune/http-api';
+import { indexFrom, localName, quoteGo } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { RowSubject } from '../../history/past-table';
@@ -22,7 +22,7 @@ export class RestoreRequests {
 
   async answer(call: Call, subject: RowSubject): Promise<Reply> {
     checkConflicts(call.query, ['restore', 'undo', 'acquire', 'release', 'flags']);
-    if (!subject.isPrefix && subject.name === '') throw badRequest('Missing key name');
+    if (!subject.isPrefix && localName(subject.name) === '') throw badRequest('Missing key name');
     await call.body(0, () => 'A request that restores keys has no body');
     const request = this.requestOf(call, subject);
     const { name, isPrefix, isDryRun, cas } = request;

@@ -1,12 +1,13 @@
+import { localName } from '@tribune/model';
 import type { Restored } from './key-restore';
 import type { KeptKey, KeyChange } from './restore-plan';
 
 const changeJson = ({ key, now, then }: KeyChange): object => ({
-  Key: key,
+  Key: localName(key),
   Action: !then ? 'delete' : now ? 'update' : 'create',
 });
 
-const keptJson = ({ key, reason, session }: KeptKey): object => ({ Key: key, Reason: reason, Session: session });
+const keptJson = ({ key, reason, session }: KeptKey): object => ({ Key: localName(key), Reason: reason, Session: session });
 
 export const restoredJson = ({ revision, restoredTo, changes, kept }: Restored): object => ({
   Revision: revision,

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
 import { OtherServers } from '@tribune/federation';
+import { localName } from '@tribune/model';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
@@ -43,18 +44,20 @@ export class WatcherReads {
   }
 
   private here(key: string): WatcherReport {
-    return this.watches.keyWatchers.of(key);
+    return withLocalKeys(this.watches.keyWatchers.of(key));
   }
 
   /** The same questions at the same time share the answers. */
   private everywhere(call: Call, key: string): Promise<ClusterReport> {
     const [path] = call.url.split('?');
-    const id = call.caller.scopedTarget(path!);
+    const { partition, namespace } = call.tenant;
+    const target = `${path}?${PARAMETER}=${LOCAL}${call.hasTenants ? `&partition=${partition}&ns=${namespace}` : ''}`;
+    const id = call.caller.scopedTarget(target);
     const known = this.asked.get(id);
     if (known) return known;
     if (this.asked.size >= QUESTIONS_MAX)
       throw new HttpError(429, 'Too many questions about watchers on this server', { retryAfterS: 1 });
-    const asked = this.ask(call, `${path}?${PARAMETER}=${LOCAL}`, key).finally(() => this.asked.delete(id));
+    const asked = this.ask(call, target, key).finally(() => this.asked.delete(id));
     this.asked.set(id, asked);
     return asked;
   }
@@ -65,7 +68,7 @@ export class WatcherReads {
     return clusterReport([
       this.here(key),
       ...servers.map(reportFromJson),
-      ...agents.map((one) => one && this.described(one)),
+      ...agents.map((one) => one && withLocalKeys(this.described(one))),
     ]);
   }
 
@@ -78,6 +81,11 @@ export class WatcherReads {
     return { total, rows: rows.map(({ accessor, ...row }) => ({ ...row, description: describe(accessor) })) };
   }
 }
+
+const withLocalKeys = ({ total, rows }: WatcherReport): WatcherReport => ({
+  total,
+  rows: rows.map((row) => ({ ...row, watches: localName(row.watches) })),
+});
 
 const visible = <T extends WatcherReport>(report: T, { authorizer }: Grant): T => ({
   ...report,

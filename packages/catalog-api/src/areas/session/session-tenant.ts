@@ -1,0 +1,20 @@
+import { isDefaultTenant, localName, qualify, type Session, type Tenant, type Unindexed } from '@tribune/model';
+import type { Call } from '../../http/call';
+
+/** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */
+export async function sessionIn(call: Call, tenant: Tenant, given: Unindexed<Session>): Promise<Unindexed<Session>> {
+  const serviceChecks = given.serviceChecks?.map(({ id, namespace }) => {
+    const own = call.tenantWith({ partition: tenant.partition, namespace: namespace || tenant.namespace });
+    return { id: call.qualify(id, own), namespace: own.namespace };
+  });
+  // The result tells whether such a check exists, and whether it is critical.
+  for (const namespace of new Set(serviceChecks?.map((check) => check.namespace)))
+    if (namespace !== tenant.namespace) await call.caller.require('service', 'read', qualify({ ...tenant, namespace }, ''));
+  return {
+    ...given,
+    node: call.qualifyNode(given.node, tenant),
+    nodeChecks: given.nodeChecks?.map((id) => localName(call.qualify(id, tenant))) ?? null,
+    serviceChecks: serviceChecks ?? null,
+    ...(!isDefaultTenant(tenant) && { tenant }),
+  };
+}

@@ -1,0 +1,5 @@
+import { showsTenants, type Tenant } from '@tribune/http-api';
+
+/** The members that name the tenant of an object in a response. There are none while tenants are off. */
+export const tenantJson = ({ partition, namespace }: Tenant): { Partition?: string; Namespace?: string } =>
+  showsTenants() ? { Partition: partition, Namespace: namespace } : {};
