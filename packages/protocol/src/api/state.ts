@@ -58,6 +58,8 @@ export type FeedRequest =
       readonly history?: string;
       /** The subscription is for this token, and is refused unless the token may read all rows of the topic. */
       readonly tokenId?: number;
+      /** The subscriber is of a version without tenants, so it gets only the rows of the default tenant. */
+      readonly lacksTenants?: boolean;
     }
   /** Follows the token of a client. Older servers end the stream, so it may be sent only after a `defaultPolicy`. */
   | ({ readonly kind: 'token'; readonly id: number; readonly secret: string } & Sender)

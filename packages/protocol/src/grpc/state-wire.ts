@@ -105,8 +105,8 @@ export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRe
   if (request.kind === 'unsubscribe') return { unsubscribe: { id: request.id } };
   if (request.kind === 'await') return { awaitRevision: { revision: request.revision } };
   if (request.kind === 'token') return { followToken: request };
-  const { id, topic, fromRevision, history = '', tokenId = 0 } = request;
-  return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId } };
+  const { id, topic, fromRevision, history = '', tokenId = 0, lacksTenants } = request;
+  return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, knowsTenants: !lacksTenants } };
 }
 
 export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): FeedRequest {
@@ -119,7 +119,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
     return { kind: 'token', id, secret, node, address };
   }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
-  const { id, topic, fromRevision, history, tokenId } = wire.subscribe;
+  const { id, topic, fromRevision, history, tokenId, knowsTenants } = wire.subscribe;
   const from = indexFromWire(String(fromRevision), 'subscribe.from_revision');
   return {
     kind: 'subscribe',
@@ -128,6 +128,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
     fromRevision: from,
     ...(history && { history }),
     ...(tokenId && { tokenId }),
+    ...(!knowsTenants && { lacksTenants: true }),
   };
 }
 

@@ -17,6 +17,8 @@ export interface FeedSource extends TopicSource {
   readonly revision: number;
   /** Identifies the cluster and its last restore: revisions can be compared only within it. */
   readonly lineage?: string | undefined;
+  /** Whether namespaces and admin partitions are on. */
+  readonly hasTenants?: boolean;
 }
 
 export interface FeedHubOptions {
@@ -64,6 +66,10 @@ export class FeedHub {
 
   get lineage(): string | undefined {
     return this.source.lineage;
+  }
+
+  get hasTenants(): boolean {
+    return this.source.hasTenants === true;
   }
 
   get subscriberCount(): number {

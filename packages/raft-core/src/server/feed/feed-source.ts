@@ -1,6 +1,6 @@
 import { CLUSTER_ID } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { encodeChunks, TopicFilter, topicSnapshot, type ReadTables, type StateMachine } from '@tribune/state-store';
+import { encodeChunks, hasTenants, TopicFilter, topicSnapshot, type ReadTables, type StateMachine } from '@tribune/state-store';
 import type { FeedSource } from './feed-hub';
 import { candidateTopics } from './topic-candidates';
 
@@ -14,6 +14,9 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
       const { entries, indexes } = machine.view.tables;
       const cluster = entries.get(CLUSTER_ID.kind, CLUSTER_ID.name);
       return cluster && `${cluster.value}.${indexes.floor}`;
+    },
+    get hasTenants() {
+      return hasTenants(machine.view.tables);
     },
     snapshot: (topic) => snapshotOf(machine, topic),
     candidates: (deltas) => candidateTopics(machine.view.tables, deltas),

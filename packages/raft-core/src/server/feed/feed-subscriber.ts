@@ -2,6 +2,7 @@ import { CodedError } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream, Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
+import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
 import { Subscriptions, type Subscription } from './subscriptions';
@@ -14,6 +15,7 @@ export interface SharedFeed {
   /** Everything up to here can be sent. */
   readonly revision: number;
   readonly lineage: string | undefined;
+  readonly hasTenants: boolean;
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
   /** The rows for a new subscription, and their revision. */
@@ -150,6 +152,7 @@ export class FeedSubscriber implements FeedStream {
     fromRevision,
     history: resumes,
     tokenId,
+    lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
     if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
@@ -163,6 +166,7 @@ export class FeedSubscriber implements FeedStream {
       needsSnapshot: !continues,
       resumes,
       tokenId,
+      lacksTenants,
     };
     this.hub.topics.use(topic, this);
     this.subscriptions.add(subscription);
@@ -267,9 +271,19 @@ export class FeedSubscriber implements FeedStream {
         yield this.refuse(id);
         continue;
       }
-      const rows = batch.rows(key, position, tokenId === undefined ? this.visibility?.select : undefined);
+      const visible = tokenId === undefined ? this.visibility?.select : undefined;
+      const rows = this.hidesTenants(subscription)
+        ? batch.rows(key, position, (deltas) => ofDefaultTenant(visible?.(deltas) ?? deltas))
+        : batch.rows(key, position, visible);
       if (rows) yield { kind: 'deltas', id, revision: batch.last, rows };
     }
+  }
+
+  /** Throws for a subscription to everything, which cannot do without rows. */
+  private hidesTenants({ lacksTenants, key }: Subscription): boolean {
+    if (!lacksTenants || !this.hub.hasTenants) return false;
+    if (key === ALL) throw wholeStateRefused();
+    return true;
   }
 
   /** The subscriber is ahead: a progress event would move it back. */
@@ -304,7 +318,9 @@ export class FeedSubscriber implements FeedStream {
   /** Yields to the event loop between chunks. */
   private async *sendSnapshot(subscription: Subscription): AsyncGenerator<FeedEvent> {
     const { id, topic, tokenId } = subscription;
-    if (tokenId !== undefined && !this.tokens?.admits(tokenId, topic)) return yield this.refuse(id);
+    const hidesTenants = this.hidesTenants(subscription);
+    // Such an agent would answer a token of another namespace from the default one.
+    if (tokenId !== undefined && (hidesTenants || !this.tokens?.admits(tokenId, topic))) return yield this.refuse(id);
     if (this.resumeFromEarlierStream(subscription)) return yield { kind: 'resumed', id };
     const visibility = tokenId === undefined ? this.visibility : undefined;
     const { revision, chunks } = this.hub.cut(topic);
@@ -314,7 +330,8 @@ export class FeedSubscriber implements FeedStream {
     let chunk = iterator.next();
     for (let first = true; !this.ended && (first || !chunk.done); first = false) {
       const all: Uint8Array = chunk.done ? encodeDeltas([]) : chunk.value;
-      const rows = visibility?.rows(all) ?? all;
+      const visible = visibility?.rows(all) ?? all;
+      const rows = hidesTenants ? rowsOfDefaultTenant(visible) : visible;
       if (!chunk.done) {
         // Only the last chunk can be small: if the first one is, there are no more.
         if (!first || rows.length > SMALL_CHUNK_BYTES) await new Promise(setImmediate);

@@ -12,6 +12,8 @@ export interface Subscription {
   resumes: string | undefined;
   /** The token of a client for which it is; undefined for the token of the stream. */
   readonly tokenId: number | undefined;
+  /** The subscriber is of a version without tenants. */
+  readonly lacksTenants: boolean;
 }
 
 /** The subscriptions of one stream. An agent can have thousands, so the work for a change visits only the active ones. */
