@@ -1,4 +1,5 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
+import { localName } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
 import type { Database } from './database/database';
@@ -12,6 +13,7 @@ import { Purger, type Purge } from './retention/purges';
 import { Retention } from './retention/retention';
 import { VersionLimit } from './retention/versions';
 import { Reader } from './search/reader';
+import type { HistoryStart } from './search/tenants';
 import { Store } from './store/store';
 
 export interface JournalCollaborators {
@@ -23,6 +25,8 @@ export interface JournalCollaborators {
   readonly serverToken?: () => string;
   /** What operators have purged. @default nothing */
   readonly purges?: () => readonly Purge[];
+  /** @default every tenant has all changes with its name */
+  readonly historyStart?: HistoryStart;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -137,13 +141,13 @@ export class Journal implements JournalApi, Startable {
     const isCounted = (revision: number): boolean => versions.isCounted(revision);
     const count = versions.count.bind(versions);
     const { excludedPrefixes = [] } = this.options;
-    const isExcluded = (key: string): boolean => excludedPrefixes.some((prefix) => key.startsWith(prefix));
+    const isExcluded = (key: string): boolean => excludedPrefixes.some((prefix) => localName(key).startsWith(prefix));
     const exclusions = excludedPrefixes.map((prefix) => ({ prefix, throughRevision: Infinity }));
     const purges = (): readonly Purge[] => [...exclusions, ...(this.collaborators.purges?.() ?? [])];
     return {
       store,
       recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
-      reader: new Reader(store, clock, purges),
+      reader: new Reader(store, clock, purges, this.collaborators.historyStart ?? (() => 0)),
       retention: new Retention(store, new Purger(store, purges, logger), this.options, { clock, logger, metrics }),
       filler: new GapFiller(store, { clock, logger, others, token }),
     };

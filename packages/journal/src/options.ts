@@ -8,7 +8,7 @@ export interface JournalOptions {
   readonly bytesMax: number;
   /** Of each key and entry, the newest changes that are kept. */
   readonly versionsMax: number;
-  /** Keys that begin with one of these have no history. @default none */
+  /** Keys that begin with one of these have no history, in any namespace. @default none */
   readonly excludedPrefixes?: readonly string[];
 }
 

@@ -1,4 +1,5 @@
 import { serverSecret, visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { JournalApi, JournalEntry, JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change as RecordedChange } from '@tribune/state-store';
@@ -18,6 +19,7 @@ export interface JournalSubjectCollaborators {
   readonly journal: JournalApi;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly tenant: Tenant;
 }
 
 /** The snapshot has the newest ones. */
@@ -27,7 +29,7 @@ const FOUND_MAX = 1_000;
 
 const EVERYTHING: JournalQuery = { order: 'oldestFirst', limit: FOUND_MAX };
 
-/** The newest changes of the whole cluster, as the journal of this server has them. They are only added. */
+/** The newest changes of a tenant, as the journal of this server has them. They are only added. */
 export class JournalSubject extends BackgroundSubject<RecordedEvent, never> {
   private readonly recalled = new Recalled(this.log);
   private newest: readonly RecordedEvent[] = [];
@@ -96,7 +98,8 @@ export class JournalSubject extends BackgroundSubject<RecordedEvent, never> {
   }
 
   private read(query: JournalQuery): ReturnType<JournalApi['read']> {
-    return this.collaborators.journal.read(query, serverSecret(this.sources.view.tables));
+    const { journal, tenant } = this.collaborators;
+    return journal.read({ ...query, tenant }, serverSecret(this.sources.view.tables));
   }
 
   private visible(entries: readonly JournalEntry[]): readonly RecordedEvent[] {

@@ -1,7 +1,7 @@
 import { ACL_KINDS } from '@tribune/acl';
 import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, PEERING, PREPARED_QUERY, STAGED_KEY } from '@tribune/model';
 import { JOURNAL_KINDS, type JournalKind, type JournalQuery } from '@tribune/protocol';
-import { SETTING, type WatchKey } from '@tribune/state-store';
+import { prefixWatch, SETTING, type WatchKey } from '@tribune/state-store';
 
 const entries = (kind: string): WatchKey => `entries/${kind}`;
 const CONFIGURATION = CONFIG_ENTRY_KINDS.map(entries);
@@ -29,7 +29,7 @@ export function watchKeysOf({ subject, kinds = JOURNAL_KINDS }: JournalQuery): r
     case 'key':
       return [`kv/${subject.name}`, ...KEY_CHANGES];
     case 'keyPrefix':
-      return [`kv-prefix/${subject.name}`, ...KEY_CHANGES];
+      return [...prefixWatch(subject.name), ...KEY_CHANGES];
     case 'service':
       return [`service/${subject.name.toLowerCase()}`];
     case 'node':

@@ -7,7 +7,7 @@ import { eventSchema } from './past';
 const { string, time, list, object, described } = schema;
 const MOMENT = 'a time, or how long ago: `2026-12-23T15:04:05Z`, `2h`, `7d`';
 
-const COMMON = { answeredBy: 'servers' } as const;
+const COMMON = { answeredBy: 'servers', hasAnyNamespace: true } as const;
 
 export const events = operations(COMMON, {
   'GET /v1/events': {

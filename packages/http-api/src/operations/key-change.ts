@@ -1,6 +1,7 @@
 import { schema } from '../description/json-schema';
 import { binary, json, operations } from '../description/operation';
 import { flag, parameter, READ } from '../description/parameters';
+import { tenantMembers } from './past';
 
 const bytes = schema.nullable(schema.bytes);
 
@@ -29,7 +30,7 @@ const change = schema.titled(
       ApprovedBy: schema.described('The accessor of the second person', schema.string),
       Until: schema.described('When a staged value goes back', schema.nullable(schema.time)),
     },
-    { Ended: schema.described('Why it has gone back', schema.string), Partition: schema.string, Namespace: schema.string },
+    { Ended: schema.described('Why it has gone back', schema.string), ...tenantMembers },
   ),
 );
 const state = json(

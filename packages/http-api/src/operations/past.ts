@@ -32,9 +32,13 @@ export const entryMembers = {
   Message: schema.described('The reason that the author gave', string),
 };
 
+/** Objects have these members while tenants are on. */
+export const tenantMembers = { Partition: string, Namespace: string };
+
 export const eventSchema = schema.titled(
   'Event',
   schema.object(entryMembers, {
+    ...tenantMembers,
     Node: string,
     ServiceID: string,
     CheckID: string,

@@ -2,6 +2,7 @@ import { SEARCH_LENGTH_MAX, SEARCH_LIMIT, SEARCH_LIMIT_MAX, SEARCHED } from '../
 import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
 import { CONSISTENCY, flag, parameter, required } from '../description/parameters';
+import { tenantMembers } from './past';
 
 const { integer, object, list, string, boolean, described, titled } = schema;
 
@@ -23,11 +24,11 @@ const result = titled(
   'SearchResult',
   object(
     { Kind: schema.oneOf('service', 'node', 'instance', 'key'), Matches: list(match) },
-    { Service: string, ServiceID: string, Node: string, Key: string },
+    { Service: string, ServiceID: string, Node: string, Key: string, ...tenantMembers },
   ),
 );
 
-const COMMON = { answeredBy: 'servers' } as const;
+const COMMON = { answeredBy: 'servers', hasAnyNamespace: true } as const;
 
 export const search = operations(COMMON, {
   'GET /v1/search': {

@@ -2,7 +2,7 @@ import { schema } from '../description/json-schema';
 import { text, operations } from '../description/operation';
 import { parameter, required } from '../description/parameters';
 
-const COMMON = { limitedAs: 'Subscribe', answeredBy: 'servers' } as const;
+const COMMON = { limitedAs: 'Subscribe', answeredBy: 'servers', hasAnyNamespace: true } as const;
 
 export const watch = operations(COMMON, {
   'GET /v1/watch': {

@@ -123,7 +123,7 @@ export class GapFiller {
 
   private read(journal: JournalApi, { from, to }: Missing, cursor: string | undefined, limit: number) {
     const range = { afterRevision: from - 1, throughRevision: to, order: 'oldestFirst', limit, cursor } as const;
-    return journal.read(range, this.collaborators.token(), this.stopping.signal);
+    return journal.read({ ...range, includesDeleted: true }, this.collaborators.token(), this.stopping.signal);
   }
 
   /** `rest`: the gap afterwards. */

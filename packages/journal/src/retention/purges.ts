@@ -1,3 +1,4 @@
+import { displayName } from '@tribune/model';
 import type { Logger } from '@tribune/platform';
 import { entityNamed, placeIn, recordsUnder } from '../format/keys';
 import type { Store } from '../store/store';
@@ -54,6 +55,6 @@ export class Purger {
     if (changes === 0) return;
     // LevelDB keeps deleted values in its files until it compacts them.
     await store.database.compact(range);
-    this.logger.info('purged the history of keys', { prefix, changes });
+    this.logger.info('purged the history of keys', { prefix: displayName(prefix), changes });
   }
 }

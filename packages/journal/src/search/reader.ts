@@ -1,7 +1,8 @@
 import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
+import { isInTenant } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
-import { encodeChange, kindOf } from '@tribune/state-store';
+import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
 import { firstOf } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
 import { headOf, type Line } from '../format/block';
@@ -14,6 +15,7 @@ import { completeAfter } from '../store/state';
 import type { Store } from '../store/store';
 import { cursorAt, directionOf, greatest, least } from './query';
 import { changesBy, changesListed, changesOf, changesUnder, type Direction, type Found, type Step } from './steps';
+import { tenantFilter, type HistoryStart } from './tenants';
 import { aroundTime } from './times';
 
 /** A page ends after this time, with what was found until then. */
@@ -29,12 +31,14 @@ export class Reader {
     private readonly store: Store,
     private readonly clock: Clock,
     private readonly purges: () => readonly Purge[],
+    private readonly historyStart: HistoryStart,
   ) {}
 
   async read(query: JournalQuery, authorizer: Authorizer, signal?: AbortSignal): Promise<JournalPage> {
     const direction = await this.withinTimes(query, directionOf(query));
     const deadlineMs = this.clock.monotonicMs() + SEARCH_MS;
     const accepts = filterOf(query);
+    const isOfTenant = tenantFilter(query, authorizer, this.historyStart);
     const purges = this.purges();
     const entries: JournalEntry[] = [];
     const page = (next?: Place): Promise<JournalPage> => this.page(entries, this.beginningOf(query, purges), next);
@@ -42,7 +46,7 @@ export class Reader {
     for await (const { found, through } of await this.steps(query, direction)) {
       signal?.throwIfAborted();
       for (const each of found) {
-        const entry = isPurged(each, purges) ? undefined : entryOf(each, authorizer);
+        const entry = isPurged(each, purges) ? undefined : entryOf(each, authorizer, isOfTenant);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
         if (entries.push(entry) === query.limit || bytes >= PAGE_BYTES) return page(each.place);
@@ -84,11 +88,11 @@ export class Reader {
 
   private async steps(query: JournalQuery, direction: Direction): Promise<AsyncIterable<Step>> {
     const { database } = this.store;
-    const { subject, kinds, author } = query;
+    const { subject, kinds, author, tenant } = query;
     const { span, reverse } = direction;
     if (subject?.of === 'service') return changesBy(database, [changesOfService(subject.name, span)], reverse);
     if (subject && subject.of !== 'keyPrefix') return changesOf(database, entityNamed(subject), direction);
-    const prefix = subject && entityNamed(subject);
+    const prefix = subject && entityNamed(spansNamespaces(subject.name) ? { ...subject, name: '' } : subject);
     const sorted = prefix && (await changesUnder(database, prefix, direction, SORTED_MAX));
     if (sorted) return sorted;
     // There are few changes of other kinds among those of keys.
@@ -97,7 +101,7 @@ export class Reader {
       return changesBy(database, ranges, reverse);
     }
     const wanted = (line: Line): boolean =>
-      (!kinds || kinds.includes(line.kind)) && (!prefix || line.entity.startsWith(prefix));
+      (!kinds || kinds.includes(line.kind)) && (!prefix || line.entity.startsWith(prefix)) && (!tenant || !line.entity.startsWith('k') || isInTenant(tenant, line.entity.slice(1)));
     return changesListed(database, direction, { line: wanted, author: isAuthor(author) });
   }
 }
@@ -120,9 +124,9 @@ function filterOf({ kinds, author, sinceMs = 0, untilMs = Infinity }: JournalQue
 }
 
 /** Undefined if the token may not see it. */
-function entryOf({ place, entity, record }: Found, authorizer: Authorizer): JournalEntry | undefined {
+function entryOf({ place, entity, record }: Found, authorizer: Authorizer, isOfTenant: ReturnType<typeof tenantFilter>): JournalEntry | undefined {
   const stored = readRecord(record, entity);
-  if (!stored) return undefined;
+  if (!stored || !isOfTenant(stored.change, place.revision)) return undefined;
   const visible = authorizer.isUnlimited ? stored.change : visibleChange(authorizer, stored.change);
   if (!visible) return undefined;
   const { author = NOBODY, message = '' } = readStamp(stored.stamp) ?? {};

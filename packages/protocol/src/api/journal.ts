@@ -1,4 +1,4 @@
-import type { JournalKind } from '@tribune/http-api';
+import type { JournalKind, Tenant } from '@tribune/http-api';
 /**
  * `journal.v1`: the changes of the replicated state, which every server keeps on disk for some days. There are two
  * implementations: the server's own object (same process) and `connectJournal` (gRPC, port 8300).
@@ -46,6 +46,10 @@ export type JournalSubject =
 export interface JournalQuery {
   readonly subject?: JournalSubject;
   readonly kinds?: readonly JournalKind[];
+  /** The namespace can be `*`. Nodes and their own checks belong to every namespace of their partition. */
+  readonly tenant?: Tenant | undefined;
+  /** Also the changes of namespaces and partitions that were deleted. It needs a token without limits. */
+  readonly includesDeleted?: boolean;
   /** Part of the accessor, description, node or address, whatever the case. */
   readonly author?: string;
   /** Exclusive. */

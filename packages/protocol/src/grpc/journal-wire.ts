@@ -27,10 +27,13 @@ export const queryToWire = (query: JournalQuery): Sent<JournalProto['ReadRequest
   oldestFirst: query.order === 'oldestFirst',
   limit: query.limit,
   cursor: query.cursor,
+  partition: query.tenant?.partition,
+  namespace: query.tenant?.namespace,
+  includesDeleted: query.includesDeleted,
 });
 
 export function queryFromWire(wire: Received<JournalProto['ReadRequest']>): JournalQuery {
-  const { subject, kinds, author, limit, cursor } = wire;
+  const { subject, kinds, author, limit, cursor, partition, namespace, includesDeleted } = wire;
   return {
     subject: subject ? subjectFromWire(subject) : undefined,
     kinds: kinds.length > 0 ? kinds.map(kindFromWire) : undefined,
@@ -42,6 +45,8 @@ export function queryFromWire(wire: Received<JournalProto['ReadRequest']>): Jour
     order: wire.oldestFirst ? 'oldestFirst' : 'newestFirst',
     limit,
     cursor: cursor || undefined,
+    ...(partition && namespace && { tenant: { partition, namespace } }),
+    ...(includesDeleted && { includesDeleted }),
   };
 }
 

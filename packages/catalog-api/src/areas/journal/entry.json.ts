@@ -1,6 +1,7 @@
-import { isKeyChange, isOrder, type HealthCheck } from '@tribune/model';
+import { isKeyChange, isOrder, localName, type HealthCheck } from '@tribune/model';
 import type { Author, JournalEntry } from '@tribune/protocol';
-import type { Change } from '@tribune/state-store';
+import { tenantOfRow, type Change } from '@tribune/state-store';
+import { tenantJson } from '../../http/tenant-json';
 import { actionOf } from './action';
 import { keyStepJson } from './key-step';
 import { subjectOf } from './subject';
@@ -12,6 +13,7 @@ export function entryJson(entry: Omit<JournalEntry, 'change'>, change: Change): 
     Time: timeJson(entry.timeMs),
     Kind: entry.kind,
     Subject: subjectOf(change),
+    ...tenantJson(tenantOfRow(change)),
     Action: actionOf(change),
     Author: authorJson(entry.author),
     Message: entry.message,
@@ -38,11 +40,11 @@ export const eventJson = (entry: JournalEntry, change: Change): Record<string, u
 function detailsOf({ table, row }: Change): Record<string, unknown> {
   switch (table) {
     case 'services':
-      return { Node: row.node, ServiceID: row.id };
+      return { Node: localName(row.node), ServiceID: localName(row.id) };
     case 'checks':
-      return { Node: row.node, ServiceID: row.serviceId || undefined, ...checkDetails(row) };
+      return { Node: localName(row.node), ServiceID: localName(row.serviceId) || undefined, ...checkDetails(row) };
     case 'sessions':
-      return { Node: row.node, Name: row.name || undefined };
+      return { Node: localName(row.node), Name: row.name || undefined };
     case 'entries':
       return { Name: nameIn(row.value) };
     default:
@@ -51,7 +53,7 @@ function detailsOf({ table, row }: Change): Record<string, unknown> {
 }
 
 const checkDetails = (check: HealthCheck): Record<string, unknown> => ({
-  CheckID: check.checkId,
+  CheckID: localName(check.checkId),
   Name: check.name,
   Status: check.status,
   // The reason for an order is in its notes.

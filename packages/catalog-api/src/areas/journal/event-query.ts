@@ -1,17 +1,19 @@
 import { quoteGo } from '@tribune/http-api';
-import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { JOURNAL_KINDS, type JournalKind, type JournalQuery } from '@tribune/protocol';
+import type { Call } from '../../http/call';
 import { limitOf } from '../../http/limit';
 import { momentOf } from './moment';
-import { parseSubject } from './subject';
+import { parseSubject, subjectIn } from './subject';
 
 /** Reads `kind subject by since until limit cursor`. */
-export function eventQuery(query: Query, nowMs: number): JournalQuery {
+export function eventQuery(call: Call, nowMs: number): JournalQuery {
+  const { query } = call;
   const subject = query.get('subject');
   return {
     kinds: kindsOf(query.all('kind')),
-    subject: subject === '' ? undefined : parseSubject(subject),
+    subject: subject === '' ? undefined : subjectIn(call, parseSubject(subject)),
+    tenant: call.hasTenants ? call.tenant : undefined,
     author: query.get('by') || undefined,
     sinceMs: momentOf('since', query.get('since'), nowMs),
     untilMs: momentOf('until', query.get('until'), nowMs),

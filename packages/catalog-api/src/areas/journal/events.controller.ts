@@ -39,7 +39,7 @@ export class EventsController {
   async list(call: Call): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { consistency, index, waitMs } = readOptions(call, 0);
-    const given = eventQuery(call.query, this.clock.wallMs());
+    const given = eventQuery(call, this.clock.wallMs());
     if (consistency !== 'stale') await this.fence.pass();
     const query = asStored(given, this.view.tables);
     // Later pages are about the past.

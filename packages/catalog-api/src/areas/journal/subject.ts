@@ -1,29 +1,36 @@
-import { quoteGo } from '@tribune/http-api';
-import { isKeyChange } from '@tribune/model';
+import { ANY_NAMESPACE, localName, quoteGo, showsTenants } from '@tribune/http-api';
+import { entryKind, isKeyChange, PARTITION, TENANCY } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';
+import type { Call } from '../../http/call';
+import { noWildcard } from '../../http/request-tenant';
 
 /**
  * What a change is about, in the form that `?subject=` takes: `key/app/color`, `service/web`, `node/n1`, or kind and name of an
  * entry, such as `service-defaults/web`. A check belongs to its service, or to its node if it has none.
  */
-export function subjectOf({ table, row }: Change): string {
+export function subjectOf(change: Change): string {
+  const [of, name] = subjectParts(change);
+  return `${of}/${showsTenants() ? localName(name) : name}`;
+}
+
+function subjectParts({ table, row }: Change): readonly [of: string, name: string] {
   switch (table) {
     case 'kv':
-      return `key/${row.key}`;
+      return ['key', row.key];
     case 'services':
-      return `service/${row.service}`;
+      return ['service', row.service];
     case 'checks':
-      return row.serviceName === '' ? `node/${row.node}` : `service/${row.serviceName}`;
+      return row.serviceName === '' ? ['node', row.node] : ['service', row.serviceName];
     case 'nodes':
     case 'sessions':
-      return `node/${row.node}`;
+      return ['node', row.node];
     case 'entries':
-      if (isKeyChange(row)) return `key/${row.name}`;
-      return isIncident(row) ? `service/${row.name}` : `${row.kind}/${row.name}`;
+      if (isKeyChange(row)) return ['key', row.name];
+      return [isIncident(row) ? 'service' : row.kind, row.name];
     case 'settings':
-      return `${SETTING}/${row.name}`;
+      return [SETTING, row.name];
   }
 }
 
@@ -37,4 +44,18 @@ export function parseSubject(text: string): JournalSubject {
       `Invalid subject ${quoteGo(text)}: it must be like key/app/color, key/app/, service/web, node/n1 or acl-policy/<id>`,
     );
   return of === 'service' || of === 'node' ? { of, name } : { of: 'entry', kind: of, name };
+}
+
+/** Returns the subject with its stored name in the tenant of the request. */
+export function subjectIn(call: Call, subject: JournalSubject): JournalSubject {
+  if (subject.of === 'node') return { ...subject, name: call.qualifyNode(subject.name) };
+  if (subject.of === 'entry' && hasPlainName(subject.kind)) return subject;
+  if (subject.of !== 'keyPrefix' && call.tenant.namespace === ANY_NAMESPACE) throw noWildcard();
+  return { ...subject, name: call.qualify(subject.name) };
+}
+
+/** These are named by an id, or exist once in the cluster. */
+function hasPlainName(kind: string): boolean {
+  const history = entryKind(kind)?.history;
+  return history === 'acl' || history === 'query' || [SETTING, PARTITION, TENANCY.kind].includes(kind);
 }

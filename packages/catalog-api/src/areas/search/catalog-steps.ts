@@ -1,4 +1,4 @@
-import type { ServiceInstance } from '@tribune/model';
+import { localName, type ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
 import { Matches, type Position, type Step, type Visited } from './finding';
 import type { Needle } from './needle';
@@ -30,7 +30,7 @@ class ServiceGroup {
     needle: Needle,
   ) {
     this.matches = new Matches(needle);
-    this.matches.look('Service', name);
+    this.matches.look('Service', localName(name));
   }
 
   has({ service }: ServiceInstance): boolean {
@@ -46,7 +46,7 @@ class ServiceGroup {
   }
 
   visited(): Visited {
-    return this.matches.visited([this.name], { Kind: 'service', Service: this.name });
+    return this.matches.visited([this.name], { Kind: 'service', Service: localName(this.name) });
   }
 }
 
@@ -59,7 +59,7 @@ export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Posit
       yield undefined;
       continue;
     }
-    const { node: Node, service: Service, id: ServiceID } = instance;
+    const [Node, Service, ServiceID] = [localName(instance.node), localName(instance.service), localName(instance.id)];
     const matches = new Matches(needle);
     if (scope.covers('services')) {
       // Ids usually contain the name of the service, which has been found already.
@@ -67,12 +67,12 @@ export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Posit
       const tagged = Object.values(instance.taggedAddresses ?? {}).map(({ address }) => address);
       matches.lookInAddresses(instance.address, tagged);
       // As it stands in a log line.
-      const address = instance.address || scope.tables.nodes.get(Node)?.address;
+      const address = instance.address || scope.tables.nodes.get(instance.node)?.address;
       if (needle.hasPort && address) matches.look('Address', joinHostPort(address, instance.port));
     }
     if (scope.covers('metadata')) matches.lookInMeta(instance.meta);
-    for (const output of scope.outputsOf(Node, ServiceID)) matches.look('Output', output);
-    yield matches.visited([Node, ServiceID], { Kind: 'instance', Node, Service, ServiceID });
+    for (const output of scope.outputsOf(instance.node, instance.id)) matches.look('Output', output);
+    yield matches.visited([instance.node, instance.id], { Kind: 'instance', Node, Service, ServiceID });
   }
 }
 
@@ -85,12 +85,12 @@ export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Ste
     }
     const matches = new Matches(scope.needle);
     if (scope.covers('nodes')) {
-      matches.look('Node', row.node);
+      matches.look('Node', localName(row.node));
       matches.look('ID', row.id);
       matches.lookInAddresses(row.address, Object.values(row.taggedAddresses ?? {}));
     }
     if (scope.covers('metadata')) matches.lookInMeta(row.meta);
     for (const output of scope.outputsOf(row.node, '')) matches.look('Output', output);
-    yield matches.visited([row.node], { Kind: 'node', Node: row.node });
+    yield matches.visited([row.node], { Kind: 'node', Node: localName(row.node) });
   }
 }

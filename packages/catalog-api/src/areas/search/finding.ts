@@ -1,8 +1,10 @@
+import { tenantOf } from '@tribune/model';
+import { tenantJson } from '../../http/tenant-json';
 import { matchIn, type Match } from './match';
 import type { Needle } from './needle';
 
 /** A thing in which the text was found, as JSON. */
-export type Finding = Thing & { readonly Matches: readonly Match[] };
+export type Finding = Thing & ReturnType<typeof tenantJson> & { readonly Matches: readonly Match[] };
 
 type Thing =
   | { readonly Kind: 'service'; readonly Service: string }
@@ -51,7 +53,9 @@ export class Matches {
     if (match) this.found.push(match);
   }
 
+  /** The last name of the position tells the tenant. */
   visited(at: Position, thing: Thing): Visited {
-    return { at, finding: this.found.length === 0 ? undefined : { ...thing, Matches: this.found } };
+    if (this.found.length === 0) return { at, finding: undefined };
+    return { at, finding: { ...thing, ...tenantJson(tenantOf(at.at(-1)!)), Matches: this.found } };
   }
 }

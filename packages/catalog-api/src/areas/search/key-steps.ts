@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { localName } from '@tribune/model';
 import { Matches, type Position, type Step } from './finding';
 import { matchAt, type Match } from './match';
 import type { Needle } from './needle';
@@ -16,10 +17,11 @@ export function* keySteps(scope: SearchScope, [after]: Position): Generator<Step
       yield undefined;
       continue;
     }
+    const Key = localName(entry.key);
     const matches = new Matches(scope.needle);
-    if (scope.covers('keys')) matches.look('Key', entry.key);
+    if (scope.covers('keys')) matches.look('Key', Key);
     if (scope.covers('values')) matches.add(yield* valueSteps(entry.value, scope.needle));
-    yield matches.visited([entry.key], { Kind: 'key', Key: entry.key });
+    yield matches.visited([entry.key], { Kind: 'key', Key });
   }
 }
 

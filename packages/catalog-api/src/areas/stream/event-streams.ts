@@ -1,10 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, type AccessControl, type Grant } from '@tribune/acl';
+import { withLocalNames } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
+import { historyStart } from '@tribune/state-store';
 import type { Caller } from '../../http/caller';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import type { Call } from '../../http/call';
@@ -79,8 +81,10 @@ export class EventStreams {
     const opened = await this.opened(topics, grant, call.caller);
     if (since > 0) for (const { watched } of opened) await watched.subject.recall(since);
     const stream = new EventStream(opened, since);
-    // With other rules, or other values for some clients, the client has seen other rows.
-    const changedAt = Math.max(grant.changedAt ?? 0, keysOf(topics).length > 0 ? stagedAt(watches.view.tables) : 0);
+    // With other rules, other values for some clients, or an earlier namespace of this name, the client has seen other rows.
+    const { tables } = watches.view;
+    const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;
+    const changedAt = Math.max(grant.changedAt ?? 0, staged, historyStart(tables, call.tenant));
     if (since > 0 && changedAt > since) stream.reset();
     const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.queue);
     this.add(connection, grant);
@@ -140,7 +144,7 @@ export class EventStreams {
       this.follow(connection, grant);
       if (opened) connection.replace(opened);
     } catch (error) {
-      connection.end(messageOf(error));
+      connection.end(withLocalNames(messageOf(error)));
     }
   }
 

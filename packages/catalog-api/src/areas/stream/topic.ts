@@ -1,11 +1,13 @@
 import { serverSecret, type Authorizer, type Requirement } from '@tribune/acl';
-import { encodeJson, encodeString, instanceRecord, nodeRecord } from '@tribune/http-api';
+import { encodeJson, encodeString, instanceRecord, nodeRecord, showsTenants } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
-import { type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
-import type { CheckServiceNode, KvEntry } from '@tribune/model';
+import { ANY_NAMESPACE, localName, qualify, tenantOf, type CheckServiceNode, type KvEntry, type Tenant } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
-import type { KeyReader } from '@tribune/state-store';
+import { historyStart, type KeyReader } from '@tribune/state-store';
+import type { Call } from '../../http/call';
+import { noWildcard } from '../../http/request-tenant';
+import { tenantJson } from '../../http/tenant-json';
 import { checkRows } from '../catalog/catalog.json';
 import { healthRows } from '../health/health.json';
 import { eventJson } from '../journal/entry.json';
@@ -51,61 +53,74 @@ const TOPICS_MAX = 64;
 const KINDS = 'services, nodes, events, service:<name>, node:<name> and kv:<prefix>';
 
 /** `topic=services,nodes&topic=kv:app/`: names can contain commas, so each topic with a name has a parameter of its own. */
-export function topicsOf(query: Query): readonly Topic[] {
-  const given = query.all('topic').flatMap((value) => (value.includes(':') ? [value] : value.split(',')));
+export function topicsOf(call: Call): readonly Topic[] {
+  const given = call.query.all('topic').flatMap((value) => (value.includes(':') ? [value] : value.split(',')));
   const names = [...new Set(given.filter((name) => name !== ''))];
   if (names.length === 0) throw badRequest(`Missing parameter topic: there are ${KINDS}`);
   if (names.length > TOPICS_MAX) throw badRequest(`Invalid parameter topic: more than ${TOPICS_MAX} topics`);
-  return names.map(topicNamed);
+  return names.map((name) => topicNamed(name, call));
 }
 
-function topicNamed(topic: string): Topic {
+function topicNamed(topic: string, call: Call): Topic {
+  const { tenant } = call;
   const colon = topic.indexOf(':');
   const kind = colon < 0 ? topic : topic.slice(0, colon + 1);
   const name = colon < 0 ? '' : topic.slice(colon + 1);
-  if (kind === 'services') return summaries(topic, serviceSummaries);
-  if (kind === 'nodes') return summaries(topic, nodeSummaries);
-  if (kind === 'events') return EVENTS;
-  if (kind === 'kv:') return keys(topic, name);
+  if (kind === 'services') return summaries(topic, serviceSummaries, tenant);
+  if (kind === 'nodes') return summaries(topic, nodeSummaries, tenant);
+  if (kind === 'events') return events(tenant);
+  if (kind === 'kv:') return keys(topic, call.qualify(name));
   if (kind !== 'service:' && kind !== 'node:')
     throw badRequest(`Invalid parameter topic: there is no topic ${encodeString(topic)}, only ${KINDS}`);
   if (name === '') throw badRequest(`Invalid parameter topic: ${kind} needs a name`);
-  return kind === 'service:' ? instances(topic, name) : onNode(topic, name);
+  if (kind === 'node:') return onNode(topic, call.qualifyNode(name), tenant);
+  if (tenant.namespace === ANY_NAMESPACE) throw noWildcard();
+  return instances(topic, call.qualify(name));
 }
 
-const summaries = (name: string, summary: Summary): Topic<SummaryRow, string> => ({
+/** Subjects keep encoded rows and past changes, so each tenant has its own, and so has a later one of the same name. */
+const subjectName = ({ view }: Watches, tenant: Tenant, name: string): string =>
+  showsTenants() ? `${qualify(tenant, name)}#${historyStart(view.tables, tenant)}` : name;
+
+/** A removed row is named by a string. In a stream of all namespaces, an object tells its tenant, too. */
+const removedText = (scope: Tenant, member: string, name: string): string =>
+  scope.namespace === ANY_NAMESPACE
+    ? encodeJson({ [member]: localName(name), ...tenantJson(tenantOf(name)) })
+    : encodeString(localName(name));
+
+const summaries = (name: string, summary: Summary, tenant: Tenant): Topic<SummaryRow, string> => ({
   name,
   open: ({ watches, clock }, rules) =>
     watches.take(
-      `summaries/${name}`,
+      subjectName(watches, tenant, `summaries/${name}`),
       rules,
       summary.topics,
-      (sources) => new SummarySubject(sources, summary, rules, clock, watches.limits),
+      (sources) => new SummarySubject(sources, summary, rules, tenant, clock, watches.limits),
     ),
   rowText: ({ text }) => text,
-  keyText: encodeString,
+  keyText: (key) => removedText(tenant, 'Name', key),
 });
 
-const EVENTS: Topic<RecordedEvent, never> = {
+const events = (tenant: Tenant): Topic<RecordedEvent, never> => ({
   name: 'events',
   async open({ watches, journal, clock, logger }, rules) {
     // Says now if there is no journal.
     await journal.page({ order: 'newestFirst', limit: 1 }, serverSecret(watches.view.tables) ?? '');
-    const own = { journal: journal.api, clock, logger };
-    return watches.take('events', rules, [], (sources) => new JournalSubject(sources, rules, own, watches.limits));
+    const own = { journal: journal.api, clock, logger, tenant };
+    return watches.take(subjectName(watches, tenant, 'events'), rules, [], (sources) => new JournalSubject(sources, rules, own, watches.limits));
   },
   rowText: ({ entry, change }) => encodeJson(eventJson(entry, change)),
   keyText: String,
-};
+});
 
 const keys = (topic: string, prefix: string): Topic<KvEntry, string> => ({
   name: topic,
-  // Only with `enable_key_list_policy`.
+  // Only with `enable_key_list_policy`. For `*`, every namespace must allow it.
   requires: { resource: 'key', permission: 'list', name: prefix },
   keyPrefix: prefix,
   open: ({ watches }, rules, reader) => watchedKeys(watches, prefix, rules, reader),
   rowText: (entry) => encodeKvEntry(entry, false),
-  keyText: encodeString,
+  keyText: (key) => removedText(tenantOf(prefix), 'Key', key),
 });
 
 const instances = (topic: string, service: string): Topic<CheckServiceNode, InstanceKey> => ({
@@ -113,19 +128,20 @@ const instances = (topic: string, service: string): Topic<CheckServiceNode, Inst
   open: ({ watches }, rules) =>
     watches.rows(`service/${service.toLowerCase()}`, rules, (own) => instanceProjection(service, false, own)),
   rowText: (instance) => healthRows.encode(instance, false),
-  keyText: ({ node, serviceId }) => encodeJson({ Node: node, ServiceID: serviceId }),
+  keyText: ({ node, serviceId }) => encodeJson({ Node: localName(node), ServiceID: localName(serviceId) }),
 });
 
 const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const;
 
-const onNode = (topic: string, node: string): Topic<RowOnNode, RowOnNodeKey> => ({
+const onNode = (topic: string, node: string, tenant: Tenant): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
-    watches.rows(`on-node/${node.toLowerCase()}`, rules, (own) => onNodeProjection(node, own)),
+    watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) => onNodeProjection(node, own, tenant)),
   rowText: (one) => `{"${MEMBERS[one.table]}":${textOnNode(one)}}`,
   keyText(key) {
     const slash = key.indexOf('/');
-    return `{"${MEMBERS[key.slice(0, slash) as RowOnNode['table']]}":${encodeString(key.slice(slash + 1))}}`;
+    const [member, name] = [MEMBERS[key.slice(0, slash) as RowOnNode['table']], key.slice(slash + 1)];
+    return encodeJson({ [member]: localName(name), ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name))) });
   },
 });
 

@@ -1,3 +1,4 @@
+import { isInTenant, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { ABSENT, type Severity } from './severity';
 import { StatusRuns } from './status-runs';
@@ -71,6 +72,12 @@ export class HealthRecord {
     runs.forget(minute - MINUTES);
     this.changed.set(key, { name, runs });
     this.earlier.delete(key);
+  }
+
+  /** A later tenant of the same name must not get this one's past. */
+  forget(deleted: Tenant): void {
+    for (const known of [this.present, this.changed, this.earlier])
+      for (const name of known.keys()) if (isInTenant(deleted, name)) known.delete(name);
   }
 
   /** Those that exist and have changed after the minute `start`. */

@@ -1,7 +1,8 @@
 import { serverSecret } from '@tribune/acl';
+import { ANY_NAMESPACE, localName, NAMESPACE, PARTITION, tenantOf, type Tenant } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import type { JournalPage, JournalQuery } from '@tribune/protocol';
-import { frozenTables, type Tables, type View } from '@tribune/state-store';
+import { frozenTables, type Delta, type Tables, type View } from '@tribune/state-store';
 import type { JournalReads } from '../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { EARLIER_MINUTES, HealthRecord, MINUTES, type Changed, type LastChange } from './health-record';
@@ -60,7 +61,11 @@ export class HealthRecording {
       node: (name) => this.touch(this.records.nodes, name),
     };
     const follow: Parameters<View['follow']>[0] = (_, deltas) => {
-      for (const delta of deltas) touchedBy(view.tables, delta, touch);
+      for (const delta of deltas) {
+        touchedBy(view.tables, delta, touch);
+        const deleted = deletedTenant(delta);
+        if (deleted) for (const record of [this.records.services, this.records.nodes]) record.forget(deleted);
+      }
     };
     this.unfollow = view.follow(follow, ['nodes', 'services', 'checks']);
   }
@@ -140,6 +145,12 @@ export class HealthRecording {
     });
     return this.work;
   }
+}
+
+function deletedTenant({ table, op, row }: Delta): Tenant | undefined {
+  if (table !== 'entries' || op !== 'delete') return undefined;
+  if (row.kind === PARTITION) return { partition: row.name, namespace: ANY_NAMESPACE };
+  return row.kind === NAMESPACE ? { partition: tenantOf(row.name).partition, namespace: localName(row.name) } : undefined;
 }
 
 /** The pages until they have so many changes. */

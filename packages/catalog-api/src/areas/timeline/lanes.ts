@@ -1,4 +1,4 @@
-import type { HealthCheck } from '@tribune/model';
+import { localName, type HealthCheck } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
 
 /** Something that has changed, and what it was before its first change. */
@@ -28,10 +28,11 @@ type InstanceRow = Extract<Change, { readonly table: 'services' }>['row'];
 export class Lanes {
   private readonly nodes = new Map<string, Place>();
   private readonly instances = new Map<string, Place>();
+  private readonly storedNames = new Set<string>();
 
   /** The nodes that were named. */
   get nodeNames(): readonly string[] {
-    return [...new Set([...this.nodes.values(), ...this.instances.values()].map(({ Node }) => Node))];
+    return [...this.storedNames];
   }
 
   addNode(node: string, checks: readonly HealthCheck[]): void {
@@ -75,15 +76,19 @@ export class Lanes {
   private laneOf({ node, serviceId, serviceName, checkId, name }: HealthCheck): CheckLane {
     const place =
       serviceId === '' ? this.nodeNamed(node) : this.instanceOf({ node, id: serviceId, service: serviceName });
-    let lane = place.Checks.find(({ CheckID }) => CheckID === checkId);
-    if (!lane) place.Checks.push((lane = { CheckID: checkId, Name: name, AtStart: '', Changes: [] }));
+    const id = localName(checkId);
+    let lane = place.Checks.find(({ CheckID }) => CheckID === id);
+    if (!lane) place.Checks.push((lane = { CheckID: id, Name: name, AtStart: '', Changes: [] }));
     return lane;
   }
 
   private nodeNamed(node: string): Place {
     const key = node.toLowerCase();
     let place = this.nodes.get(key);
-    if (!place) this.nodes.set(key, (place = { Node: node, AtStart: '', Changes: [], Checks: [] }));
+    if (!place) {
+      this.storedNames.add(node);
+      this.nodes.set(key, (place = { Node: localName(node), AtStart: '', Changes: [], Checks: [] }));
+    }
     return place;
   }
 
@@ -91,7 +96,8 @@ export class Lanes {
     const key = `${node}\0${id}`.toLowerCase();
     let place = this.instances.get(key);
     if (!place) {
-      place = { Node: node, ServiceID: id, ServiceName: service, AtStart: '', Changes: [], Checks: [] };
+      this.storedNames.add(node);
+      place = { Node: localName(node), ServiceID: localName(id), ServiceName: localName(service), AtStart: '', Changes: [], Checks: [] };
       this.instances.set(key, place);
     }
     return place;

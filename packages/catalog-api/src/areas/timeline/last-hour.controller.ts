@@ -1,5 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
+import { isInTenant, localName, tenantOf } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { Content } from '../../http/answers/content';
@@ -50,10 +51,12 @@ export class LastHourController {
   }
 
   private serve(call: Call, of: keyof HealthRecords, mayKnow: MayKnow): Answering | Promise<Answering> {
+    const { tenant } = call;
+    const isOwn = (name: string): boolean =>
+      of === 'nodes' ? tenantOf(name).partition === tenant.partition : isInTenant(tenant, name);
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
-      const isVisible = authorizer.isUnlimited
-        ? () => true
-        : (name: string) => mayKnow(authorizer, this.view.tables, name);
+      const isVisible = (name: string): boolean =>
+        isOwn(name) && (authorizer.isUnlimited || mayKnow(authorizer, this.view.tables, name));
       return {
         ...catalogVersion(tables),
         content: { kind: 'deferred', make: (run) => this.list(of, isVisible, run) },
@@ -68,11 +71,11 @@ export class LastHourController {
     const { start, changed, earlier } = await this.lastHour.pulses(of);
     const pulses = new Map<string, string>();
     await run.each(changed, ({ name, runs }) => {
-      if (isVisible(name)) pulses.set(name, runs.text(start));
+      if (isVisible(name)) pulses.set(localName(name), runs.text(start));
     });
     const calmFor = new Map<string, number>();
     await run.each(earlier, ({ name, minute }) => {
-      if (isVisible(name)) calmFor.set(name, start - minute);
+      if (isVisible(name)) calmFor.set(localName(name), start - minute);
     });
     return { kind: 'members', members: { Start: timeJson(start * 60_000), [MEMBERS[of]]: pulses, CalmFor: calmFor } };
   }

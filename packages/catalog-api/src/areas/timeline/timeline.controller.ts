@@ -24,7 +24,7 @@ export class TimelineController {
 
   @Serves('GET /v1/health/timeline/service/{service}')
   service(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing service name');
+    const name = call.qualify(call.requiredTail('Missing service name'));
     const spanFor = this.spansOf(call);
     return this.serve(call, (tables) => {
       const { index, watch } = serviceHealth(tables, name);
@@ -35,7 +35,7 @@ export class TimelineController {
 
   @Serves('GET /v1/health/timeline/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing node name');
+    const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const spanFor = this.spansOf(call);
     return this.serve(call, (tables) => {
       const { index } = catalogVersion(tables);
@@ -51,13 +51,14 @@ export class TimelineController {
   }
 
   /** What is read later belongs to the tables as they are now. */
-  private spansOf({ query, caller }: Call): (tables: ReadTables) => Span {
+  private spansOf({ query, caller, tenant }: Call): (tables: ReadTables) => Span {
     const spanMs = spanOf(query, '6h');
     return (tables) => ({
       tables: frozenTables(tables),
       revision: this.view.revision,
       startMs: this.clock.wallMs() - spanMs,
       token: caller.token,
+      tenant,
     });
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { serverSecret } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
@@ -17,6 +18,7 @@ export interface Span {
   readonly startMs: number;
   /** The secret of who asks. */
   readonly token: string;
+  readonly tenant: Tenant;
 }
 
 /** In one answer. */
@@ -83,9 +85,9 @@ class Reading {
   }
 
   async add(subject: JournalQuery['subject'], isWanted: (change: Change) => boolean): Promise<void> {
-    const { revision: throughRevision, token } = this.span;
+    const { revision: throughRevision, token, tenant } = this.span;
     const { afterRevision } = this;
-    const query = { subject, kinds: ['node', 'service', 'check'], afterRevision, throughRevision } as const;
+    const query = { subject, tenant, kinds: ['node', 'service', 'check'], afterRevision, throughRevision } as const;
     const pages = this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE }, token);
     for await (const { entries, completeAfterMs } of pages) {
       this.startMs = Math.max(this.startMs, completeAfterMs);

@@ -1,6 +1,6 @@
 import type { Authorizer } from '@tribune/acl';
-import type { HealthCheck, Node, ServiceInstance } from '@tribune/model';
-import type { Delta, ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT, type HealthCheck, type Node, type ServiceInstance } from '@tribune/model';
+import { inTenant, isRowIn, type Delta, type ReadTables } from '@tribune/state-store';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
 /** A row that belongs to a node. */
@@ -12,17 +12,18 @@ export type RowOnNode =
 /** Table and id: `services/web-1`. */
 export type RowOnNodeKey = string;
 
-/** A node, its instances and its checks, each as a row of its own. */
-export function onNodeProjection(name: string, rules: Authorizer): Projection<RowOnNode, RowOnNodeKey> {
+/** A node, the instances of a tenant on it, and their checks, each as a row of its own. */
+export function onNodeProjection(name: string, rules: Authorizer, tenant = DEFAULT_TENANT): Projection<RowOnNode, RowOnNodeKey> {
   const wanted = name.toLowerCase();
-  const isVisible = ({ table, row }: RowOnNode): boolean =>
+  const isReadable = ({ table, row }: RowOnNode): boolean =>
     rules.allows('node', 'read', row.node) &&
     (table === 'nodes' || readsService(rules, table === 'services' ? row.service : row.serviceName));
+  const isVisible = (one: RowOnNode): boolean => isRowIn(tenant, one) && isReadable(one);
   return {
     topics: [{ kind: 'node', node: name }],
     watch: [`node/${wanted}`],
     bytesOf: ({ table, row }) => ROW_BYTES + (table === 'checks' ? row.output.length : 0),
-    items: (tables) => rowsOn(visibleTo(rules, tables), name),
+    items: (tables) => rowsOn(visibleTo(rules, inTenant(tables, tenant)), name),
     changes: (_tables, revisions) =>
       rowChanges<RowOnNode>(revisions, (delta, changed) => {
         const one = rowOf(delta);

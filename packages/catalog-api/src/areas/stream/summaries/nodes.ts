@@ -1,5 +1,5 @@
 import { compareUtf8, encodeJson, nodeRecord } from '@tribune/http-api';
-import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import { localName, tenantOf, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import { nodeHealthJson } from '../../ui/instance-health';
 import type { Summary } from './summary';
 
@@ -34,11 +34,12 @@ export const nodeSummaries: Summary = {
       ...nodeHealthJson(tables.checks.ofInstance(name, '')),
     });
   },
+  isIn: ({ partition }, name) => tenantOf(name).partition === partition,
   mayRead: (rules, name) => rules.allows('node', 'read', name),
 };
 
 function placed(services: readonly ServiceInstance[]): object {
-  const names = [...new Set(services.map(({ service }) => service))].sort(compareUtf8);
+  const names = [...new Set(services.map(({ service }) => localName(service)))].sort(compareUtf8);
   return { InstanceCount: services.length, ServiceCount: names.length, Services: names.slice(0, SERVICES_MAX) };
 }
 

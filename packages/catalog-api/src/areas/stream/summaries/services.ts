@@ -1,7 +1,7 @@
 import { encodeJson } from '@tribune/http-api';
-import type { ServiceInstance } from '@tribune/model';
-import { instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
-import { additionsJson, destinationOf, ServiceSummary, summaryJson } from '../../ui/service-summary';
+import { isInTenant, type ServiceInstance } from '@tribune/model';
+import { connectTarget, instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
+import { additionsJson, ServiceSummary, summaryJson } from '../../ui/service-summary';
 import type { Summary } from './summary';
 
 /** One row for each service with its health, as in `/v1/internal/ui/services`, without what gateways add. */
@@ -21,7 +21,7 @@ export const serviceSummaries: Summary = {
       if (row) summary.add(row);
     }
     for (const instance of tables.services.connectFor(name)) {
-      const isProxy = instance.kind === 'connect-proxy' && destinationOf(instance.proxy) === name;
+      const isProxy = instance.kind === 'connect-proxy' && connectTarget(instance) === name;
       const row = isProxy ? instanceHealth(tables, instance) : undefined;
       if (row) summary.addProxy(row);
     }
@@ -32,13 +32,14 @@ export const serviceSummaries: Summary = {
       ...additionsJson(summary),
     });
   },
+  isIn: isInTenant,
   mayRead: (rules, name) => rules.allows('service', 'read', name),
 };
 
 /** A proxy counts for the service behind it, too. */
-function namesOf({ kind, service, proxy }: ServiceInstance): readonly string[] {
-  const destination = kind === 'connect-proxy' ? destinationOf(proxy) : '';
-  return destination === '' ? [service] : [service, destination];
+function namesOf(instance: ServiceInstance): readonly string[] {
+  const destination = instance.kind === 'connect-proxy' && connectTarget(instance);
+  return destination ? [instance.service, destination] : [instance.service];
 }
 
 function concerned({ services }: ReadTables, delta: Delta): readonly ServiceInstance[] {

@@ -1,6 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import { eventLoopTurns, type Clock } from '@tribune/platform';
-import { frozenTables, type ReadTables } from '@tribune/state-store';
+import { frozenTables, inTenant, type ReadTables } from '@tribune/state-store';
 import { BackgroundSubject, type Evaluation } from '../../../watch/background-subject';
 import type { Change } from '../../../watch/change-log';
 import { visibleTo } from '../../../watch/projections/projection';
@@ -15,6 +16,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
     sources: SubjectSources,
     private readonly summary: Summary,
     private readonly rules: Authorizer,
+    private readonly tenant: Tenant,
     clock: Clock,
     limits: SubjectLimits,
   ) {
@@ -32,7 +34,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
   protected async evaluate(signal: AbortSignal): Promise<Evaluation<SummaryRow, string>> {
     const { view, recent } = this.sources;
     const { revision } = view;
-    const tables = frozenTables(view.tables);
+    const tables = frozenTables(inTenant(view.tables, this.tenant));
     const isContinued = this.isReady && recent.reaches(this.through);
     const names = isContinued ? this.touchedAfter(this.through, tables) : this.all(tables);
     const { upserts, removals } = await this.differences(names, visibleTo(this.rules, tables), signal);
@@ -87,7 +89,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
   private touchedAfter(revision: number, tables: ReadTables): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { deltas } of this.sources.recent.after(revision))
-      for (const delta of deltas) for (const name of this.summary.touched(tables, delta)) names.add(name);
+      for (const delta of deltas) for (const name of this.summary.touched(tables, delta)) if (this.summary.isIn(this.tenant, name)) names.add(name);
     return names;
   }
 }

@@ -1,4 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { Delta, ReadTables, WatchKey } from '@tribune/state-store';
 
@@ -13,6 +14,8 @@ export interface Summary {
   touched(tables: ReadTables, delta: Delta): Iterable<string>;
   /** As JSON; undefined if there is no such row. `tables` has only what the reader may see. */
   row(tables: ReadTables, name: string): string | undefined;
+  /** Whether a row with this name can be one of the tenant's. */
+  isIn(tenant: Tenant, name: string): boolean;
   mayRead(rules: Authorizer, name: string): boolean;
 }
 

@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
+import { localName } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
-import { allTenants } from '@tribune/state-store';
+import { allTenants, historyStart } from '@tribune/state-store';
 import { CATALOG } from '../../../http/answers/discovery';
 import { SingleReads } from '../../../http/answers/single-reads';
 import type { Call } from '../../../http/call';
@@ -31,12 +32,14 @@ export class InstancesController {
       spanMs: spanOf(call.query, '3h'),
       untilMs: momentOf('until', call.query.get('until'), this.clock.wallMs()),
     };
+    const { tenant } = call;
     await this.past.ready();
     return this.reads.answer(call, CATALOG, async (tables, { authorizer }) => {
       const { index: revision } = catalogVersion(tables);
       const present = { tables: allTenants(tables), revision, timeMs: this.clock.wallMs() };
       const seesAll = authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read');
-      return { members: troubleJson(await this.history.of(span, authorizer, present)), isFiltered: !seesAll };
+      const own = { ...span, tenant, tenantStart: historyStart(tables, tenant) };
+      return { members: troubleJson(await this.history.of(own, authorizer, present)), isFiltered: !seesAll };
     });
   }
 }
@@ -47,5 +50,5 @@ const troubleJson = ({ startMs, stepMs, bars, failures, completeSinceMs }: Troub
   Critical: bars.map(({ critical }) => critical),
   Warning: bars.map(({ warning }) => warning),
   CompleteSince: timeJson(completeSinceMs),
-  FailedNodes: failures.map(({ timeMs, node }) => ({ Time: timeJson(timeMs), Node: node })),
+  FailedNodes: failures.map(({ timeMs, node }) => ({ Time: timeJson(timeMs), Node: localName(node) })),
 });

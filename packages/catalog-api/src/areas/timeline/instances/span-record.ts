@@ -1,5 +1,5 @@
 import { serverSecret, type Authorizer } from '@tribune/acl';
-import { isOrder } from '@tribune/model';
+import { isInTenant, isOrder, type Tenant } from '@tribune/model';
 import type { JournalEntry } from '@tribune/protocol';
 import { decodeChange, type Change, type Tables } from '@tribune/state-store';
 import type { JournalReads } from '../../journal/journal-reads';
@@ -28,6 +28,9 @@ export interface TroubleSpan {
   readonly spanMs: number;
   /** Where it ends; undefined: it goes on with time. */
   readonly untilMs?: number;
+  readonly tenant: Tenant;
+  /** The revision at which the tenant was created tells it from a deleted one of the same name. */
+  readonly tenantStart: number;
 }
 
 /** The state up to which a record goes. */
@@ -57,14 +60,16 @@ export class SpanRecord {
   private beginsMs = 0;
   private readonly spanMs: number;
   private readonly untilMs: number;
+  private readonly tenant: Tenant;
 
   constructor(
-    { spanMs, untilMs = Infinity }: TroubleSpan,
+    { spanMs, untilMs = Infinity, tenant }: TroubleSpan,
     private readonly rules: Authorizer,
     private readonly journal: JournalReads,
   ) {
     this.spanMs = spanMs;
     this.untilMs = untilMs;
+    this.tenant = tenant;
     this.stepMs = spanMs / BARS;
     this.bars = new Bars(this.stepMs);
   }
@@ -82,7 +87,7 @@ export class SpanRecord {
   }
 
   private async read({ tables, revision, timeMs }: Present, run: QueryRun): Promise<void> {
-    const counter = new Counter(tables, ({ node, service }) => this.maySee(node, service));
+    const counter = new Counter(tables, ({ node, service }) => isInTenant(this.tenant, service) && this.maySee(node, service));
     await counter.begin(run);
     const fromMs = Math.max(this.seen.timeMs, Math.min(timeMs, this.untilMs) - this.spanMs);
     let untilMs = timeMs + 1;
@@ -122,7 +127,7 @@ export class SpanRecord {
   ): AsyncGenerator<readonly JournalEntry[]> {
     const { revision: afterRevision } = this.seen;
     const since = afterRevision > 0 ? { afterRevision } : { sinceMs };
-    const query = { kinds: ['node', 'service', 'check'], throughRevision, ...since } as const;
+    const query = { kinds: ['node', 'service', 'check'], tenant: this.tenant, throughRevision, ...since } as const;
     let count = 0;
     for await (const page of this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE }, token)) {
       yield page.entries;

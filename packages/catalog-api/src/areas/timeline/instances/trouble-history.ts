@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
+import { qualify } from '@tribune/model';
 import { JournalReads } from '../../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
 import { QUERY_RESOURCES } from '../../../http/tokens';
@@ -35,7 +36,7 @@ export class TroubleHistory {
   }
 
   private recordOf(span: TroubleSpan, rules: Authorizer): Kept {
-    const times = `${span.spanMs} ${span.untilMs ?? ''}`;
+    const times = `${span.spanMs} ${span.untilMs ?? ''} ${qualify(span.tenant, String(span.tenantStart))}`;
     const key = rules.isUnlimited ? times : `${times}@${rules.id}`;
     const kept = this.kept.get(key) ?? {
       record: new SpanRecord(span, rules, this.journal),

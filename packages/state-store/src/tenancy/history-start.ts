@@ -1,0 +1,16 @@
+import { ANY_NAMESPACE, DEFAULT_NAME, NAMESPACE, namespaceEntryName, PARTITION, type Tenant } from '@tribune/model';
+import { hasTenants } from '../queries/tenancy';
+import type { ReadTables } from '../tables/tables';
+
+/**
+ * Returns the first revision that belongs to a tenant as it exists now. Earlier changes with its name are those of a deleted one, and
+ * so are all changes of a tenant that does not exist. A tenant whose deletion was undone keeps its first start, as `HistoryAfter`.
+ */
+export function historyStart(tables: Pick<ReadTables, 'entries'>, tenant: Tenant): number {
+  const isPartition = tenant.namespace === DEFAULT_NAME || tenant.namespace === ANY_NAMESPACE;
+  if ((isPartition && tenant.partition === DEFAULT_NAME) || !hasTenants(tables)) return 0;
+  const { entries } = tables;
+  const row = isPartition ? entries.get(PARTITION, tenant.partition) : entries.get(NAMESPACE, namespaceEntryName(tenant));
+  if (!row) return Infinity;
+  return (JSON.parse(row.value) as { readonly HistoryAfter?: number }).HistoryAfter ?? row.createIndex;
+}
