@@ -37,7 +37,12 @@ export class OutageCache {
     if (method !== 'GET' || query.size === 0 || !query.has('cached')) return undefined;
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
     // A prepared query can sort by the address of its client.
-    const asker = [caller.token, call.remoteAddress, call.header('x-consul-partition'), call.header('x-consul-namespace')];
+    const asker = [
+      caller.token,
+      call.remoteAddress,
+      call.header('x-consul-partition'),
+      call.header('x-consul-namespace'),
+    ];
     const key = JSON.stringify([...asker, call.hasTenants, path, query.canonical(NOT_IN_KEY), isGzipped]);
     const permit = this.permits.get(caller, undefined, true);
     return {

@@ -40,7 +40,12 @@ export const session = operations(COMMON, {
     needs: ['session:read'],
     ...SESSIONS,
   },
-  'GET /v1/session/node/{node}': { summary: 'The sessions of a node', needs: ['session:read'], hasAnyNamespace: true, ...SESSIONS },
+  'GET /v1/session/node/{node}': {
+    summary: 'The sessions of a node',
+    needs: ['session:read'],
+    hasAnyNamespace: true,
+    ...SESSIONS,
+  },
   'GET /v1/session/locks': {
     answeredBy: 'servers',
     summary: 'The keys that sessions have locked',

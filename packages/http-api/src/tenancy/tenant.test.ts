@@ -1,4 +1,4 @@
-import { quoteGo } from '../index';
+import { quoteGo } from '../text/quote-go';
 import { as, JsonReading, record, selectorsOf } from '../type';
 import { showTenants } from './display';
 import { localText, tenantFields } from './fields';
@@ -24,9 +24,9 @@ test('names of the default tenant are stored as they are', () => {
 });
 
 test.each(['web', '', 'a/b', 'inner\x1fmarker'])('the stored form of %j keeps its tenant and local name', (name) => {
-  for (const of of [DEFAULT_TENANT, team, shop]) {
-    const stored = qualify(of, name);
-    expect([tenantOf(stored), localName(stored), qualifyLike(stored, 'db')]).toEqual([of, name, qualify(of, 'db')]);
+  for (const one of [DEFAULT_TENANT, team, shop]) {
+    const stored = qualify(one, name);
+    expect([tenantOf(stored), localName(stored), qualifyLike(stored, 'db')]).toEqual([one, name, qualify(one, 'db')]);
   }
 });
 

@@ -89,8 +89,7 @@ export const readable = (message: string): string =>
 export const displayName = (name: string): string => (isQualified(name) ? readable(name) : name);
 
 /** Removes the tenants from the stored names in a message, for a response to a request that has named its tenant. */
-export const withLocalNames = (message: string): string =>
-  message.replace(QUALIFIER, '');
+export const withLocalNames = (message: string): string => message.replace(QUALIFIER, '');
 
 /** Returns where the local name begins, which is 0 for a name without a complete qualifier. */
 function localStart(name: string): number {

@@ -101,7 +101,9 @@ export class Reader {
       return changesBy(database, ranges, reverse);
     }
     const wanted = (line: Line): boolean =>
-      (!kinds || kinds.includes(line.kind)) && (!prefix || line.entity.startsWith(prefix)) && (!tenant || !line.entity.startsWith('k') || isInTenant(tenant, line.entity.slice(1)));
+      (!kinds || kinds.includes(line.kind)) &&
+      (!prefix || line.entity.startsWith(prefix)) &&
+      (!tenant || !line.entity.startsWith('k') || isInTenant(tenant, line.entity.slice(1)));
     return changesListed(database, direction, { line: wanted, author: isAuthor(author) });
   }
 }
@@ -124,7 +126,11 @@ function filterOf({ kinds, author, sinceMs = 0, untilMs = Infinity }: JournalQue
 }
 
 /** Undefined if the token may not see it. */
-function entryOf({ place, entity, record }: Found, authorizer: Authorizer, isOfTenant: ReturnType<typeof tenantFilter>): JournalEntry | undefined {
+function entryOf(
+  { place, entity, record }: Found,
+  authorizer: Authorizer,
+  isOfTenant: ReturnType<typeof tenantFilter>,
+): JournalEntry | undefined {
   const stored = readRecord(record, entity);
   if (!stored || !isOfTenant(stored.change, place.revision)) return undefined;
   const visible = authorizer.isUnlimited ? stored.change : visibleChange(authorizer, stored.change);

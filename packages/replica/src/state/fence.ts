@@ -13,7 +13,12 @@ export class Fence {
   ) {}
 
   /** Runs one query on the view, which keeps these topics until the query has ended. With a tenant, its lists have only that tenant's rows. */
-  async read<T>(topics: readonly Topic[], isStale: boolean, query: (tables: ReadTables) => T, tenant?: Tenant): Promise<Revisioned<T>> {
+  async read<T>(
+    topics: readonly Topic[],
+    isStale: boolean,
+    query: (tables: ReadTables) => T,
+    tenant?: Tenant,
+  ): Promise<Revisioned<T>> {
     return this.view.withTopics(topics, async () => {
       if (!isStale) await this.pass();
       const { revision, tables } = this.view;

@@ -36,7 +36,8 @@ export function kvKeys(tables: ReadTables, prefix: string, separator = ''): Inde
 }
 
 /** The qualifiers of namespaces have different lengths. */
-const prefixEnd = (prefix: string, key: string): number => key.length - localName(key).length + localName(prefix).length;
+const prefixEnd = (prefix: string, key: string): number =>
+  key.length - localName(key).length + localName(prefix).length;
 
 function cutAfter(key: string, from: number, separator: string): string {
   if (separator === '') return key;

@@ -25,7 +25,12 @@ export const firstProblem = (choice: string): string | undefined =>
  * Whether a client is among those that get a value first. A label is metadata of the node whose agent it asks; `node` is the name of that
  * node, and `token` the accessor of its token. Nodes are those of the key's partition.
  */
-export function isFirst(first: readonly string[], reader: KeyReader, { nodes }: Pick<ReadTables, 'nodes'>, partition = DEFAULT_NAME): boolean {
+export function isFirst(
+  first: readonly string[],
+  reader: KeyReader,
+  { nodes }: Pick<ReadTables, 'nodes'>,
+  partition = DEFAULT_NAME,
+): boolean {
   const node = localName(reader.node);
   return first.some((choice) => {
     const share = SHARE.exec(choice);
@@ -38,7 +43,8 @@ export function isFirst(first: readonly string[], reader: KeyReader, { nodes }: 
 }
 
 /** Programs beside an agent have its node; others ask any server, so their address counts. */
-const machineOf = (node: string, address: string): string => (address === '' || isLocalClient(address) ? node : address);
+const machineOf = (node: string, address: string): string =>
+  address === '' || isLocalClient(address) ? node : address;
 
 /** FNV-1a: the same machines are always first, on every server. 0 to 99. */
 function percentileOf(text: string): number {

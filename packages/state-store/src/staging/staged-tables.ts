@@ -28,7 +28,8 @@ function stagedIn(row: EntryRow): Staged | undefined {
 
 /** Whether some clients have another value for a key that begins like this. Here the empty prefix includes all tenants. */
 export const hasStaged = ({ indexes, entries }: ReadTables, prefix: string): boolean =>
-  indexes.get(STAGED_INDEX) > 0 && entries.ofKind(STAGED_KEY).some(({ name }) => prefix === '' || coversKey(prefix, name));
+  indexes.get(STAGED_INDEX) > 0 &&
+  entries.ofKind(STAGED_KEY).some(({ name }) => prefix === '' || coversKey(prefix, name));
 
 /** The entry as this client sees it. A later write of the key is for everybody, and ends the staged value at once. */
 function entryFor(tables: ReadTables, entry: KvEntry, reader: KeyReader): KvEntry {

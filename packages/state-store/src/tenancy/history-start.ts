@@ -10,7 +10,9 @@ export function historyStart(tables: Pick<ReadTables, 'entries'>, tenant: Tenant
   const isPartition = tenant.namespace === DEFAULT_NAME || tenant.namespace === ANY_NAMESPACE;
   if ((isPartition && tenant.partition === DEFAULT_NAME) || !hasTenants(tables)) return 0;
   const { entries } = tables;
-  const row = isPartition ? entries.get(PARTITION, tenant.partition) : entries.get(NAMESPACE, namespaceEntryName(tenant));
+  const row = isPartition
+    ? entries.get(PARTITION, tenant.partition)
+    : entries.get(NAMESPACE, namespaceEntryName(tenant));
   if (!row) return Infinity;
   return (JSON.parse(row.value) as { readonly HistoryAfter?: number }).HistoryAfter ?? row.createIndex;
 }

@@ -8,35 +8,39 @@ import { inTenant } from './tenant-tables';
 const [a, ab, eu] = [tenant('', 'a'), tenant('', 'ab'), tenant('eu', 'a')];
 const ALL = [DEFAULT_TENANT, a, ab, eu];
 const ANY = tenant('', '*');
-const sessionOf = (of) => `${ALL.indexOf(of)}1111111-1111-1111-1111-111111111111`;
+const sessionOf = (own) => `${ALL.indexOf(own)}1111111-1111-1111-1111-111111111111`;
 
 function populated() {
   const state = harness();
   state.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
-  for (const of of ALL) {
-    const node = inPartition(of.partition, 'n1');
+  for (const own of ALL) {
+    const node = inPartition(own.partition, 'n1');
     // The first key sorts before the qualified names.
-    for (const key of ['\x01low', 'app/color']) state.set(qualify(of, key), of.namespace);
+    for (const key of ['\x01low', 'app/color']) state.set(qualify(own, key), own.namespace);
     state.register(node, {
-      service: { id: qualify(of, 'web') },
-      checks: [{ checkId: 'serfHealth' }, { checkId: qualify(of, 'alive'), serviceId: qualify(of, 'web') }],
+      service: { id: qualify(own, 'web') },
+      checks: [{ checkId: 'serfHealth' }, { checkId: qualify(own, 'alive'), serviceId: qualify(own, 'web') }],
     });
-    state.createSession(sessionOf(of), { node, ...(of !== DEFAULT_TENANT && { tenant: of }) });
+    state.createSession(sessionOf(own), { node, ...(own !== DEFAULT_TENANT && { tenant: own }) });
   }
   return state;
 }
 
-test.each(ALL)('lists have only the rows of $partition/$namespace, and the checks of its nodes', (of) => {
-  const { kv, services, checks, sessions, nodes } = frozenTables(inTenant(populated().tables, of));
-  const node = inPartition(of.partition, 'n1');
-  for (const keys of [[...kv.rows()], kv.withPrefix(qualify(of, ''))])
-    expect(keys.map(({ key }) => key)).toEqual([qualify(of, '\x01low'), qualify(of, 'app/color')]);
+test.each(ALL)('lists have only the rows of $partition/$namespace, and the checks of its nodes', (own) => {
+  const { kv, services, checks, sessions, nodes } = frozenTables(inTenant(populated().tables, own));
+  const node = inPartition(own.partition, 'n1');
+  for (const keys of [[...kv.rows()], kv.withPrefix(qualify(own, ''))])
+    expect(keys.map(({ key }) => key)).toEqual([qualify(own, '\x01low'), qualify(own, 'app/color')]);
   for (const rows of [[...services.rows()], [...services.byName()], services.onNode(node)])
-    expect(rows.map(({ id }) => id)).toEqual([qualify(of, 'web')]);
+    expect(rows.map(({ id }) => id)).toEqual([qualify(own, 'web')]);
   for (const rows of [[...checks.rows()], checks.withStatus('passing'), checks.onNode(node)])
-    expect(rows.map(({ checkId }) => checkId)).toEqual([qualify(of, 'alive'), 'serfHealth']);
-  for (const rows of [[...sessions.rows()], sessions.onNode(node), ALL.flatMap((one) => sessions.get(sessionOf(one)) ?? [])])
-    expect(rows.map(({ id }) => id)).toEqual([sessionOf(of)]);
+    expect(rows.map(({ checkId }) => checkId)).toEqual([qualify(own, 'alive'), 'serfHealth']);
+  for (const rows of [
+    [...sessions.rows()],
+    sessions.onNode(node),
+    ALL.flatMap((one) => sessions.get(sessionOf(one)) ?? []),
+  ])
+    expect(rows.map(({ id }) => id)).toEqual([sessionOf(own)]);
   expect([...nodes.rows()].map((row) => row.node)).toEqual([node]);
 });
 
@@ -44,23 +48,23 @@ test('the wildcard has all namespaces of one partition, and can go on behind any
   const tables = inTenant(populated().tables, ANY);
   const inOrder = [a, ab, DEFAULT_TENANT];
   const prefix = qualify(ANY, 'app');
-  expect(kvList(tables, prefix).value.map(({ key }) => key)).toEqual(inOrder.map((of) => qualify(of, 'app/color')));
-  expect(kvKeys(tables, prefix, '/').value).toEqual(inOrder.map((of) => qualify(of, 'app/')));
+  expect(kvList(tables, prefix).value.map(({ key }) => key)).toEqual(inOrder.map((own) => qualify(own, 'app/color')));
+  expect(kvKeys(tables, prefix, '/').value).toEqual(inOrder.map((own) => qualify(own, 'app/')));
   const after = { node: 'n1', serviceId: qualify(a, 'web') };
   expect([...tables.services.rows(after)].map(({ id }) => id)).toEqual([qualify(ab, 'web'), 'web']);
   expect([...tables.sessions.rows()]).toHaveLength(3);
 });
 
-test.each(ALL)('the empty prefix of $partition/$namespace reaches no other tenant', (of) => {
+test.each(ALL)('the empty prefix of $partition/$namespace reaches no other tenant', (own) => {
   const state = populated();
-  const key = qualify(of, '');
+  const key = qualify(own, '');
   const topic = [...topicSnapshot(state.tables, { kind: 'kvPrefix', prefix: key })];
   expect(topic.filter(({ table }) => table === 'kv')).toHaveLength(2);
   expect(state.txn({ kind: 'kv', operation: { verb: 'get-tree', key } }).results).toHaveLength(2);
-  const other = qualify(of === a ? ab : a, 'app/');
+  const other = qualify(own === a ? ab : a, 'app/');
   const { index } = kvList(state.tables, other);
   state.kv({ verb: 'delete-tree', key });
-  expect([state.tables.kv.size, state.entry(qualify(of, 'app/color'))]).toEqual([6, undefined]);
+  expect([state.tables.kv.size, state.entry(qualify(own, 'app/color'))]).toEqual([6, undefined]);
   expect(kvList(state.tables, other).index).toBe(index);
 });
 
@@ -76,7 +80,7 @@ test.each(['\x1f', partitionPrefix('default'), '\x1fdefault\x1fa', qualify(ANY, 
 
 test('a session locks only keys of its own tenant', () => {
   const state = populated();
-  const locks = (key, of) => state.lock(qualify(key, 'lock'), sessionOf(of)).kind;
+  const locks = (key, own) => state.lock(qualify(key, 'lock'), sessionOf(own)).kind;
   expect([locks(a, ab), locks(a, DEFAULT_TENANT), locks(DEFAULT_TENANT, a), locks(a, eu), locks(a, a)]).toEqual([
     ...Array(4).fill('error'),
     'done',

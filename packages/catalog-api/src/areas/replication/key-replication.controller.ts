@@ -60,7 +60,8 @@ export class KeyReplicationController {
     const given = decodeBytes(body, keyRuleRequest, true, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (!this.options.server) throw serverError('only servers copy keys: this is a client agent');
-    const isElsewhere = call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));
+    const isElsewhere =
+      call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));
     if (isElsewhere) throw badRequest('Only keys of the default namespace and partition can be replicated');
     const { count, changes } = await this.pass.run(this.ruleOf(given), call.caller, call.signal);
     return json({

@@ -38,7 +38,10 @@ export class LocksController {
         .flatMap(({ id }) => kv.heldBy(id).map(({ key }) => ({ Session: id, Key: key })));
       const maySee = authorizer.allows('session', 'read', qualify(call.tenant, name));
       const visible = held.filter(({ Key }) => maySee && authorizer.allows('key', 'read', Key));
-      return { members: { Locks: visible.map(({ Session, Key }) => ({ Session, Key: localName(Key) })) }, isFiltered: visible.length < held.length };
+      return {
+        members: { Locks: visible.map(({ Session, Key }) => ({ Session, Key: localName(Key) })) },
+        isFiltered: visible.length < held.length,
+      };
     });
   }
 }

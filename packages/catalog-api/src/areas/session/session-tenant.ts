@@ -9,7 +9,8 @@ export async function sessionIn(call: Call, tenant: Tenant, given: Unindexed<Ses
   });
   // The result tells whether such a check exists, and whether it is critical.
   for (const namespace of new Set(serviceChecks?.map((check) => check.namespace)))
-    if (namespace !== tenant.namespace) await call.caller.require('service', 'read', qualify({ ...tenant, namespace }, ''));
+    if (namespace !== tenant.namespace)
+      await call.caller.require('service', 'read', qualify({ ...tenant, namespace }, ''));
   return {
     ...given,
     node: call.qualifyNode(given.node, tenant),

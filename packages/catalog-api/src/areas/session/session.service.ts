@@ -56,14 +56,14 @@ export class SessionService {
     if (behavior !== 'release' && behavior !== 'delete') throw serverError(`Invalid Behavior setting '${behavior}'`);
     this.checkTtl(request.ttl);
     const given = {
-        id: this.random.uuid(),
-        name: request.name,
-        node: request.node,
-        lockDelayNs: request.lockDelayNs,
-        behavior,
-        ttl: request.ttl,
-        nodeChecks: nodeChecksOf(request),
-        serviceChecks: request.serviceChecks,
+      id: this.random.uuid(),
+      name: request.name,
+      node: request.node,
+      lockDelayNs: request.lockDelayNs,
+      behavior,
+      ttl: request.ttl,
+      nodeChecks: nodeChecksOf(request),
+      serviceChecks: request.serviceChecks,
     } as const;
     const created = call.hasTenants ? await sessionIn(call, call.tenantWith(request), given) : given;
     const outcome = await this.writes.propose({ type: 'session-create', session: created }, call.caller);

@@ -2,7 +2,15 @@ import { serverSecret, type Authorizer, type Requirement } from '@tribune/acl';
 import { encodeJson, encodeString, instanceRecord, nodeRecord, showsTenants } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import { ANY_NAMESPACE, localName, qualify, tenantOf, type CheckServiceNode, type KvEntry, type Tenant } from '@tribune/model';
+import {
+  ANY_NAMESPACE,
+  localName,
+  qualify,
+  tenantOf,
+  type CheckServiceNode,
+  type KvEntry,
+  type Tenant,
+} from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { historyStart, type KeyReader } from '@tribune/state-store';
 import type { Call } from '../../http/call';
@@ -107,7 +115,12 @@ const events = (tenant: Tenant): Topic<RecordedEvent, never> => ({
     // Says now if there is no journal.
     await journal.page({ order: 'newestFirst', limit: 1 }, serverSecret(watches.view.tables) ?? '');
     const own = { journal: journal.api, clock, logger, tenant };
-    return watches.take(subjectName(watches, tenant, 'events'), rules, [], (sources) => new JournalSubject(sources, rules, own, watches.limits));
+    return watches.take(
+      subjectName(watches, tenant, 'events'),
+      rules,
+      [],
+      (sources) => new JournalSubject(sources, rules, own, watches.limits),
+    );
   },
   rowText: ({ entry, change }) => encodeJson(eventJson(entry, change)),
   keyText: String,
@@ -136,12 +149,17 @@ const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const
 const onNode = (topic: string, node: string, tenant: Tenant): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
-    watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) => onNodeProjection(node, own, tenant)),
+    watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) =>
+      onNodeProjection(node, own, tenant),
+    ),
   rowText: (one) => `{"${MEMBERS[one.table]}":${textOnNode(one)}}`,
   keyText(key) {
     const slash = key.indexOf('/');
     const [member, name] = [MEMBERS[key.slice(0, slash) as RowOnNode['table']], key.slice(slash + 1)];
-    return encodeJson({ [member]: localName(name), ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name))) });
+    return encodeJson({
+      [member]: localName(name),
+      ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name))),
+    });
   },
 });
 

@@ -150,7 +150,9 @@ export class HealthRecording {
 function deletedTenant({ table, op, row }: Delta): Tenant | undefined {
   if (table !== 'entries' || op !== 'delete') return undefined;
   if (row.kind === PARTITION) return { partition: row.name, namespace: ANY_NAMESPACE };
-  return row.kind === NAMESPACE ? { partition: tenantOf(row.name).partition, namespace: localName(row.name) } : undefined;
+  return row.kind === NAMESPACE
+    ? { partition: tenantOf(row.name).partition, namespace: localName(row.name) }
+    : undefined;
 }
 
 /** The pages until they have so many changes. */

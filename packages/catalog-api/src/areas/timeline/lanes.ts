@@ -97,7 +97,14 @@ export class Lanes {
     let place = this.instances.get(key);
     if (!place) {
       this.storedNames.add(node);
-      place = { Node: localName(node), ServiceID: localName(id), ServiceName: localName(service), AtStart: '', Changes: [], Checks: [] };
+      place = {
+        Node: localName(node),
+        ServiceID: localName(id),
+        ServiceName: localName(service),
+        AtStart: '',
+        Changes: [],
+        Checks: [],
+      };
       this.instances.set(key, place);
     }
     return place;

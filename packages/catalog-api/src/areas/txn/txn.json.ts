@@ -203,4 +203,7 @@ export function resultJson(result: TxnResult): Record<string, unknown> {
   }
 }
 
-export const errorJson = ({ opIndex, what }: TxnError): object => ({ OpIndex: opIndex, What: showsTenants() ? withLocalNames(what) : what });
+export const errorJson = ({ opIndex, what }: TxnError): object => ({
+  OpIndex: opIndex,
+  What: showsTenants() ? withLocalNames(what) : what,
+});

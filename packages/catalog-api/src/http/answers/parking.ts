@@ -40,7 +40,10 @@ export class Parking implements Startable {
 
   async start(): Promise<void> {
     this.sweep ??= this.scheduleSweep();
-    this.unfollow ??= this.view.follow((_, deltas) => deltas.some(switchesTenancy) && this.answers.renewAll(), ['entries']);
+    this.unfollow ??= this.view.follow(
+      (_, deltas) => deltas.some(switchesTenancy) && this.answers.renewAll(),
+      ['entries'],
+    );
   }
 
   async stop(): Promise<void> {

@@ -77,7 +77,11 @@ export function grantedRead(request: ReadRequest, grant: Grant, tables: ReadTabl
   const { scope, evaluate } = isOfPeer
     ? { scope: '', evaluate: queryOfPeer(call, spec.evaluate, grant) }
     : queryFor(spec.access, spec.evaluate, grant);
-  const question = { key: scope === '' ? key : `${key}@${scope}`, layout: call.layout, evaluate: isOfPeer ? evaluate : ofTenant(request, evaluate) };
+  const question = {
+    key: scope === '' ? key : `${key}@${scope}`,
+    layout: call.layout,
+    evaluate: isOfPeer ? evaluate : ofTenant(request, evaluate),
+  };
   // Named one by one: V8 is slow to spread an object and add to it.
   return {
     call,

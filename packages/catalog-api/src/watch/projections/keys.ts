@@ -1,7 +1,16 @@
 import type { Authorizer } from '@tribune/acl';
 import { isQualified, STAGED_KEY, tenantOf, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { coversKey, inTenant, kvList, plainPrefixes, prefixWatch, rowAfter, StagedTables, type KeyReader } from '@tribune/state-store';
+import {
+  coversKey,
+  inTenant,
+  kvList,
+  plainPrefixes,
+  prefixWatch,
+  rowAfter,
+  StagedTables,
+  type KeyReader,
+} from '@tribune/state-store';
 import { rowChanges, visibleTo, type Projection } from './projection';
 
 /** Values that some clients get first, and the metadata of the node by which they are chosen. */

@@ -13,7 +13,11 @@ export type RowOnNode =
 export type RowOnNodeKey = string;
 
 /** A node, the instances of a tenant on it, and their checks, each as a row of its own. */
-export function onNodeProjection(name: string, rules: Authorizer, tenant = DEFAULT_TENANT): Projection<RowOnNode, RowOnNodeKey> {
+export function onNodeProjection(
+  name: string,
+  rules: Authorizer,
+  tenant = DEFAULT_TENANT,
+): Projection<RowOnNode, RowOnNodeKey> {
   const wanted = name.toLowerCase();
   const isReadable = ({ table, row }: RowOnNode): boolean =>
     rules.allows('node', 'read', row.node) &&

@@ -1,6 +1,13 @@
 import { CLUSTER_ID } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { encodeChunks, hasTenants, TopicFilter, topicSnapshot, type ReadTables, type StateMachine } from '@tribune/state-store';
+import {
+  encodeChunks,
+  hasTenants,
+  TopicFilter,
+  topicSnapshot,
+  type ReadTables,
+  type StateMachine,
+} from '@tribune/state-store';
 import type { FeedSource } from './feed-hub';
 import { candidateTopics } from './topic-candidates';
 

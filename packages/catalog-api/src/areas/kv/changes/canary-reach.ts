@@ -8,7 +8,9 @@ const BY_TOKEN = 'token=';
 export function canaryNodes(first: readonly string[], tables: ReadTables, authorizer: Authorizer): readonly string[] {
   const choices = first.filter((choice) => !choice.startsWith(BY_TOKEN));
   return Array.from(tables.nodes.rows(), ({ node }) => node).filter(
-    (node) => isFirst(choices, { node, address: '', accessor: '' }, tables, tenantOf(node).partition) && authorizer.allows('node', 'read', node),
+    (node) =>
+      isFirst(choices, { node, address: '', accessor: '' }, tables, tenantOf(node).partition) &&
+      authorizer.allows('node', 'read', node),
   );
 }
 

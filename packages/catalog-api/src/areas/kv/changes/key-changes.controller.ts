@@ -141,10 +141,15 @@ export class KeyChangesController {
   private async reachOf(key: string, options: Omit<Proposed, 'value'>, { caller, tenant }: Call) {
     await caller.require('key', 'write', key);
     const { authorizer } = await caller.grant();
-    const { value } = await this.fence.read([CATALOG], false, (tables) => ({
-      nodes: canaryNodes(options.first, tables, authorizer).length,
-      warnings: canaryWarnings(options, tables, authorizer).map(withLocalNames),
-    }), tenant);
+    const { value } = await this.fence.read(
+      [CATALOG],
+      false,
+      (tables) => ({
+        nodes: canaryNodes(options.first, tables, authorizer).length,
+        warnings: canaryWarnings(options, tables, authorizer).map(withLocalNames),
+      }),
+      tenant,
+    );
     return value;
   }
 

@@ -69,7 +69,10 @@ export function keyState(tables: ReadTables, key: string): KeyState {
 /** Descriptions of tokens are for those who may read access control. */
 export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, change, state }: StoredChange): object {
   const author = tokenWithAccessor(tables, change.Author);
-  const token = author && authorizer.allows('acl', 'read', qualify(tenantOfRow({ table: 'entries', row: author }), '')) ? author : undefined;
+  const token =
+    author && authorizer.allows('acl', 'read', qualify(tenantOfRow({ table: 'entries', row: author }), ''))
+      ? author
+      : undefined;
   const before = tables.kv.get(row.name)?.value;
   const { Value = null, Flags, Author, Reason, AtMs, First = null, Service = '', ApprovedBy = '', UntilMs } = change;
   return {

@@ -7,7 +7,11 @@ const changeJson = ({ key, now, then }: KeyChange): object => ({
   Action: !then ? 'delete' : now ? 'update' : 'create',
 });
 
-const keptJson = ({ key, reason, session }: KeptKey): object => ({ Key: localName(key), Reason: reason, Session: session });
+const keptJson = ({ key, reason, session }: KeptKey): object => ({
+  Key: localName(key),
+  Reason: reason,
+  Session: session,
+});
 
 export const restoredJson = ({ revision, restoredTo, changes, kept }: Restored): object => ({
   Revision: revision,

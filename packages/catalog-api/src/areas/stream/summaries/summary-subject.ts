@@ -89,7 +89,9 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
   private touchedAfter(revision: number, tables: ReadTables): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { deltas } of this.sources.recent.after(revision))
-      for (const delta of deltas) for (const name of this.summary.touched(tables, delta)) if (this.summary.isIn(this.tenant, name)) names.add(name);
+      for (const delta of deltas)
+        for (const name of this.summary.touched(tables, delta))
+          if (this.summary.isIn(this.tenant, name)) names.add(name);
     return names;
   }
 }

@@ -87,7 +87,10 @@ export class SpanRecord {
   }
 
   private async read({ tables, revision, timeMs }: Present, run: QueryRun): Promise<void> {
-    const counter = new Counter(tables, ({ node, service }) => isInTenant(this.tenant, service) && this.maySee(node, service));
+    const counter = new Counter(
+      tables,
+      ({ node, service }) => isInTenant(this.tenant, service) && this.maySee(node, service),
+    );
     await counter.begin(run);
     const fromMs = Math.max(this.seen.timeMs, Math.min(timeMs, this.untilMs) - this.spanMs);
     let untilMs = timeMs + 1;
