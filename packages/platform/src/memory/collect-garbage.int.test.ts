@@ -8,14 +8,24 @@ const PROGRAM = `
   v8.setFlagsFromString = (flag) => (flags++, set(flag));
   const { collectGarbage } = require(${JSON.stringify(join(__dirname, '../../dist/memory/collect-garbage.js'))});
   globalThis.garbage = Array.from({ length: 1e6 }, (_, index) => ({ index }));
+  // Objects that survive two minor collections become old.
+  for (let round = 0; round < 3; round++) collectGarbage({ type: 'minor' });
   globalThis.garbage = undefined;
   const before = process.memoryUsage().heapUsed;
   collectGarbage();
   console.log(JSON.stringify({ flags, freed: before - process.memoryUsage().heapUsed }));`;
 
+function collected(tuning) {
+  const env = { ...process.env, TRIBUNE_V8_TUNING: tuning };
+  return JSON.parse(execFileSync(process.execPath, ['-e', PROGRAM], { env, encoding: 'utf8' }));
+}
+
+test('old objects are collected', () => {
+  expect(collected('on').freed).toBeGreaterThan(16 << 20);
+});
+
 test('with tuning off, garbage is still collected at once, and no flag of V8 changes', () => {
-  const env = { ...process.env, TRIBUNE_V8_TUNING: 'off' };
-  const { flags, freed } = JSON.parse(execFileSync(process.execPath, ['-e', PROGRAM], { env, encoding: 'utf8' }));
+  const { flags, freed } = collected('off');
   expect(flags).toBe(0);
   expect(freed).toBeGreaterThan(16 << 20);
 });
