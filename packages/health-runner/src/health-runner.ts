@@ -1,5 +1,6 @@
 import { messageOf, type Logger, type Startable } from '@tribune/platform';
 import {
+  inPartition,
   localInstance,
   maintenanceCheck,
   type CheckDefinition,
@@ -15,6 +16,7 @@ import type {
   LocalService,
   Origin,
 } from '@tribune/protocol';
+import { hasTenants } from '@tribune/state-store';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners, type Report } from './checks/check-runners';
 import { LeasedChecks } from './leased/leased-checks';
@@ -41,6 +43,7 @@ import { openAgentStore, type AgentStore } from './persistence/agent-store';
 import { ChangeOrigins, checkSubject, serviceSubject } from './sync/change-origins';
 import { SyncTokens } from './sync/sync-tokens';
 import { Syncer } from './sync/syncer';
+import { readableLog } from './readable-log';
 
 /** The local agent of one node: connects its parts and implements `agent.v1`. */
 export class HealthRunner implements AgentApi, Startable {
@@ -76,7 +79,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.discardsOutput = this.settings.discardCheckOutput;
     const { clock, random, view, state } = collaborators;
     const { local, settings } = this;
-    const logger = (this.logger = collaborators.logger);
+    const logger = (this.logger = readableLog(collaborators.logger));
     const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local));
     const report: CheckRegistry['report'] = (...seen) => this.registry.report(...seen);
     this.store = openAgentStore(settings.dataDir, logger);
@@ -91,9 +94,9 @@ export class HealthRunner implements AgentApi, Startable {
     );
     this.leasedChecks = this.createLeasedChecks(collaborators);
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
-    this.overrides = new ServerOverrides({ node: () => this.localNode.node, local, state, view, clock, logger });
+    this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
     const { adopt } = this.overrides;
-    this.aliases = new AliasWatcher(this.localNode.node, { local, adopt, view, clock, random, logger, report });
+    this.aliases = new AliasWatcher(this.storedName, { local, adopt, view, clock, random, logger, report });
     const reroute = (serviceId: string): void => this.registry.reroute(serviceId);
     this.exposingProxies = new ExposingProxies({ local, view, clock, logger, reroute });
     this.results = new LastResults(this.store.results, local, clock);
@@ -119,7 +122,8 @@ export class HealthRunner implements AgentApi, Startable {
         syncRetryMaxMs: settings.syncRetryMaxMs,
       },
       {
-        node: () => this.localNode,
+        node: () => ({ ...this.localNode, node: this.storedName }),
+        hasTenants: () => collaborators.tenancy?.isEnabled ?? hasTenants(view.tables),
         origins: this.origins,
         tokens: this.syncTokens,
         isViewPartial: collaborators.isViewPartial ?? (() => false),
@@ -203,7 +207,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   checks(): Promise<readonly HealthCheck[]> {
-    const own = this.local.checks().map((record) => checkRow(record, this.localNode.node));
+    const own = this.local.checks().map((record) => checkRow(record, this.storedName));
     return Promise.resolve(this.overrides.adopt(own));
   }
 
@@ -325,6 +329,11 @@ export class HealthRunner implements AgentApi, Startable {
       this.logger.error('change not stored', { error: messageOf(thrown) });
       return failed(`failed to persist: ${messageOf(thrown)}`);
     }
+  }
+
+  /** The name of the node in the catalog, which includes its partition. */
+  private get storedName(): string {
+    return inPartition(this.settings.partition, this.localNode.node);
   }
 
   private get restoring(): RestoreCollaborators {

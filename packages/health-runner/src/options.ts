@@ -1,11 +1,13 @@
 import type { AgentTls } from './checks/probe';
 import { CONSUL_VERSION, type Clock, type Logger, type Metrics, type Random } from '@tribune/platform';
-import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
+import { DEFAULT_NAME, type CheckDefinition, type ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 
 export interface HealthRunnerOptions {
   readonly node: LocalNode;
+  /** The admin partition of the node. @default 'default' */
+  readonly partition?: string;
   /** Directory for registrations; without it they are kept in memory (`-dev`). */
   readonly dataDir?: string;
   /** From configuration files. */
@@ -65,6 +67,8 @@ export interface HealthRunnerCollaborators {
   readonly tokens?: AgentTokens;
   /** Whether the view has only the rows that the agent's token may read. @default never */
   readonly isViewPartial?: () => boolean;
+  /** Whether the cluster has namespaces and partitions. @default as the view says */
+  readonly tenancy?: { readonly isEnabled: boolean };
   /** Number of members of the cluster, for the interval of full syncs. @default the nodes in the view */
   readonly clusterSize?: () => number;
   /** With which a server writes the results of leased instances' checks. @default none */
@@ -74,6 +78,7 @@ export interface HealthRunnerCollaborators {
 }
 
 const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
+  partition: DEFAULT_NAME,
   services: [],
   checks: [],
   awaitDefinitions: false,

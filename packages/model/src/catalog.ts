@@ -1,4 +1,4 @@
-import type { JsonObject } from '@tribune/http-api';
+import { localName, qualifyLike, type JsonObject } from '@tribune/http-api';
 import type { Lease } from './lease';
 
 /**
@@ -135,6 +135,10 @@ export const SERVICE_MAINTENANCE_CHECK_PREFIX = '_service_maintenance:';
 
 /** Whether a check stands for the maintenance mode of its node or instance. */
 export const isMaintenance = ({ checkId }: Pick<HealthCheck, 'checkId'>): boolean =>
-  checkId === NODE_MAINTENANCE_CHECK_ID || checkId.startsWith(SERVICE_MAINTENANCE_CHECK_PREFIX);
+  checkId === NODE_MAINTENANCE_CHECK_ID || localName(checkId).startsWith(SERVICE_MAINTENANCE_CHECK_PREFIX);
+
+/** Returns the ID of a check that is made from the ID of its instance, in the same tenant. */
+export const derivedCheckId = (prefix: string, serviceId: string): string =>
+  qualifyLike(serviceId, prefix + localName(serviceId));
 
 export const CONSUL_SERVICE_NAME = 'consul';

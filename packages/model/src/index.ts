@@ -9,6 +9,7 @@ export {
   NODE_MAINTENANCE_CHECK_ID,
   SERF_HEALTH_CHECK_ID,
   SERVICE_MAINTENANCE_CHECK_PREFIX,
+  derivedCheckId,
   type CheckServiceNode,
   type HealthCheck,
   type JsonObject,
@@ -66,6 +67,7 @@ export {
   isLeasedNode,
   LEASED_NODE,
   leasedNode,
+  leasedNodeOf,
   type Lease,
   type LeaseKey,
   type LeaseRenewal,
@@ -184,6 +186,19 @@ export {
 export { EMPTY_CHECK_DEFINITION } from './check-definition';
 export { LEASE_TTL_MAX_MS, LEASE_TTL_MIN_MS, LEASE_TTL_MS, type LeaseRegistration } from './lease-registration';
 export { type CheckDefinition, type ServiceDefinition } from './service-definition';
+export {
+  checkDefinitionIn,
+  checkIn,
+  dnsTenantLabels,
+  instanceIn,
+  markedNameOf,
+  proxyDestination,
+  proxyDestinationId,
+  recordsOf,
+  serviceDefinitionIn,
+  upstreamService,
+} from './catalog-tenants';
+export { checkOfFile, serviceOfFile } from './definitions/file-tenant';
 export { checkDefinitionFromJson } from './definitions/check-definition-json';
 export { defaultPortOf, serviceDefinitionFromJson } from './definitions/service-definition-json';
 export {

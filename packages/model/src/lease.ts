@@ -1,4 +1,5 @@
-import type { HealthCheck, Node, Unindexed } from './catalog';
+import { inPartition, localName, tenantOf } from '@tribune/http-api';
+import { derivedCheckId, type HealthCheck, type Node, type Unindexed } from './catalog';
 
 /**
  * An instance without an agent belongs to a lease: it is removed when the lease is not renewed in time. A new process that
@@ -27,23 +28,26 @@ export interface LeaseKey {
  */
 export type LeaseRenewal = 'renewed' | 'unknown' | 'replaced' | 'denied';
 
-/** The node of all leased instances, so that their ids are unique in the datacenter. It has no agent and no checks. */
+/** The node of all leased instances of a partition, so that their ids are unique. It has no agent and no checks. */
 export const LEASED_NODE = 'leased';
 
-export const isLeasedNode = (name: string): boolean => name.toLowerCase() === LEASED_NODE;
+export const isLeasedNode = (name: string): boolean => localName(name).toLowerCase() === LEASED_NODE;
+
+/** Returns the stored name of that node in the partition of another stored name, such as the ID of an instance. */
+export const leasedNodeOf = (name: string): string => inPartition(tenantOf(name).partition, LEASED_NODE);
 
 /** The critical check of an instance whose lease was not renewed, and that stays for a while because its service is guarded. */
 export const expiredLeaseCheck = (
   serviceId: string,
 ): Pick<HealthCheck, 'checkId' | 'name' | 'notes' | 'output' | 'type'> => ({
-  ...{ checkId: `_lease:${serviceId}`, name: 'Lease', notes: '', type: 'lease' },
+  ...{ checkId: derivedCheckId('_lease:', serviceId), name: 'Lease', notes: '', type: 'lease' },
   output: 'The lease was not renewed',
 });
 
 /** Every instance on it has an address of its own. */
-export const leasedNode = (datacenter: string): Unindexed<Node> => ({
+export const leasedNode = (datacenter: string, node = LEASED_NODE): Unindexed<Node> => ({
   id: '',
-  node: LEASED_NODE,
+  node,
   address: '0.0.0.0',
   datacenter,
   taggedAddresses: null,

@@ -1,4 +1,6 @@
+import { localName, qualifyLike } from '@tribune/http-api';
 import {
+  derivedCheckId,
   isMaintenance,
   NODE_MAINTENANCE_CHECK_ID,
   SERVICE_MAINTENANCE_CHECK_PREFIX,
@@ -44,7 +46,7 @@ const SERVICE_DRAIN_PREFIX = '_service_drain:';
 
 /** Whether a check stands for a drain of its node or instance. */
 export const isDrain = ({ checkId }: Pick<HealthCheck, 'checkId'>): boolean =>
-  checkId === NODE_DRAIN || checkId.startsWith(SERVICE_DRAIN_PREFIX);
+  checkId === NODE_DRAIN || localName(checkId).startsWith(SERVICE_DRAIN_PREFIX);
 
 /** Whether a check stands for an order, to drain or for maintenance: its node or instance is out of use, but not ill. */
 export const isOrder = (check: Pick<HealthCheck, 'checkId'>): boolean => isMaintenance(check) || isDrain(check);
@@ -64,7 +66,7 @@ type OverridingCheck = Pick<HealthCheck, 'checkId' | 'name' | 'notes' | 'type'>;
 export function maintenanceCheck(serviceId: string, reason = ''): OverridingCheck {
   const [what, Name] = serviceId === '' ? ['node', 'Node'] : ['service', 'Service'];
   return {
-    checkId: serviceId === '' ? NODE_MAINTENANCE_CHECK_ID : SERVICE_MAINTENANCE_CHECK_PREFIX + serviceId,
+    checkId: serviceId === '' ? NODE_MAINTENANCE_CHECK_ID : derivedCheckId(SERVICE_MAINTENANCE_CHECK_PREFIX, serviceId),
     name: `${Name} Maintenance Mode`,
     notes:
       reason || `Maintenance mode is enabled for this ${what}, but no reason was provided. This is a default message.`,
@@ -76,7 +78,7 @@ export function maintenanceCheck(serviceId: string, reason = ''): OverridingChec
 export function drainCheck(serviceId: string, reason = ''): OverridingCheck {
   const what = serviceId === '' ? 'Node' : 'Service';
   return {
-    checkId: serviceId === '' ? NODE_DRAIN : SERVICE_DRAIN_PREFIX + serviceId,
+    checkId: serviceId === '' ? NODE_DRAIN : derivedCheckId(SERVICE_DRAIN_PREFIX, serviceId),
     name: `${what} Drain`,
     notes: reason || `This ${what.toLowerCase()} is drained: it gets no new requests.`,
     type: 'drain',
@@ -98,14 +100,16 @@ export function overridingCheckOf(
   checkId: string,
 ): { readonly field: 'maintenance' | 'drain'; readonly serviceId: string } | undefined {
   // Called for every check that is registered.
-  if (!checkId.startsWith('_')) return undefined;
+  const local = localName(checkId);
+  if (!local.startsWith('_')) return undefined;
   const id = checkId.toLowerCase();
   if (id === NODE_MAINTENANCE_CHECK_ID) return { field: 'maintenance', serviceId: '' };
   if (id === NODE_DRAIN) return { field: 'drain', serviceId: '' };
-  if (id.startsWith(SERVICE_MAINTENANCE_CHECK_PREFIX))
-    return { field: 'maintenance', serviceId: checkId.slice(SERVICE_MAINTENANCE_CHECK_PREFIX.length) };
-  if (id.startsWith(SERVICE_DRAIN_PREFIX))
-    return { field: 'drain', serviceId: checkId.slice(SERVICE_DRAIN_PREFIX.length) };
+  const hasPrefix = (prefix: string): boolean => localName(id).startsWith(prefix);
+  const behind = (prefix: string): string => qualifyLike(checkId, local.slice(prefix.length));
+  if (hasPrefix(SERVICE_MAINTENANCE_CHECK_PREFIX))
+    return { field: 'maintenance', serviceId: behind(SERVICE_MAINTENANCE_CHECK_PREFIX) };
+  if (hasPrefix(SERVICE_DRAIN_PREFIX)) return { field: 'drain', serviceId: behind(SERVICE_DRAIN_PREFIX) };
   return undefined;
 }
 

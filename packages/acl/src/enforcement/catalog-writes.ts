@@ -1,4 +1,11 @@
-import { LEASED_NODE, leasedNode, type HealthCheck, type Node, type ServiceInstance } from '@tribune/model';
+import {
+  leasedNode,
+  leasedNodeOf,
+  proxyDestination,
+  type HealthCheck,
+  type Node,
+  type ServiceInstance,
+} from '@tribune/model';
 import {
   changesNode,
   overrideOf,
@@ -54,8 +61,8 @@ const inOrder = (row: object): [string, unknown][] => Object.entries(row).sort((
 /** The node of leased instances belongs to nobody: the first of them creates it as it must be. */
 const isFirstLease = ({ node, service }: RegisterCommand, { nodes }: ReadTables): boolean =>
   service?.lease !== undefined &&
-  !nodes.get(LEASED_NODE) &&
-  JSON.stringify(node) === JSON.stringify(leasedNode(node.datacenter));
+  !nodes.get(node.node) &&
+  JSON.stringify(node) === JSON.stringify(leasedNode(node.datacenter, leasedNodeOf(service.id)));
 
 /** Names are compared without regard to case, and a known id with another name renames its node: all of them are written. */
 export function enforceNode(grant: Grant, node: GivenNode, tables: ReadTables): void {
@@ -70,7 +77,7 @@ export function enforceInstance(grant: Grant, instance: GivenInstance, { service
   const { node, id, service, kind, proxy } = instance;
   enforce(grant, write('service', service));
   // A proxy receives the requests for its destination.
-  if (kind === 'connect-proxy') enforce(grant, write('service', String(proxy?.DestinationServiceName ?? '')));
+  if (kind === 'connect-proxy') enforce(grant, write('service', proxyDestination(instance)));
   enforceEnvoyCode(grant, proxy);
   const replaced = services.get(node, id);
   // The answer must not tell which service has this id.
@@ -123,7 +130,7 @@ export function vetDeregistration(
 
 /** Leases that are over are no secret, and their end need not be logged. */
 export function vetLeaseEnd(grant: Grant, { leases }: LeaseEndCommand, { services }: ReadTables): Outcome | undefined {
-  const instances = leases.flatMap(({ instance }) => services.get(LEASED_NODE, instance) ?? []);
+  const instances = leases.flatMap(({ instance }) => services.get(leasedNodeOf(instance), instance) ?? []);
   for (const { service } of instances) enforce(grant, write('service', service));
   return instances.length === 0 ? { kind: 'done', ok: true } : undefined;
 }

@@ -95,6 +95,8 @@ export interface CatalogApiOptions {
   readonly locality?: Locality | undefined;
   /** The network segment of this agent. @default the default one, where all servers are */
   readonly segment?: string;
+  /** The admin partition of this agent. @default 'default' */
+  readonly partition?: string;
   readonly nodeId: string;
   readonly server: boolean;
   readonly grpcPorts: GrpcPorts;

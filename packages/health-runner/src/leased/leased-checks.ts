@@ -3,9 +3,12 @@ import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platfor
 import {
   aimedCheck,
   CONSUL_SERVICE_NAME,
+  inPartition,
   isLeasedNode,
   LEASED_NODE,
   leasedDefinitionFrom,
+  leasedNodeOf,
+  PARTITION,
   SERF_HEALTH_CHECK_ID,
   type CheckDefinition,
   type HealthCheck,
@@ -17,8 +20,8 @@ import { initialState, observe, type CheckState, type Observation } from '../cor
 import { aliveServers, ownerOf } from './check-owner';
 
 const TOPICS: readonly Topic[] = [
-  { kind: 'node', node: LEASED_NODE },
   { kind: 'service', service: CONSUL_SERVICE_NAME },
+  { kind: 'entries', of: PARTITION },
 ];
 /** Changes are looked at together: an instance is registered with its checks. */
 const REVIEW_MS = 50;
@@ -76,18 +79,40 @@ export class LeasedChecks {
 
   private async follow(ended: Promise<void>): Promise<void> {
     const { view, clock, logger } = this.collaborators;
+    const { end } = this;
+    if (!end) return;
     try {
       await view.withTopics(TOPICS, async () => {
-        if (!this.end) return;
-        const unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services', 'checks']);
-        this.reviewAll();
-        await ended;
-        unfollow();
+        while (this.end === end) await this.followNodes(ended);
       });
     } catch (thrown) {
       logger.debug('the checks of leased instances cannot be read', { error: messageOf(thrown) });
       if (this.end) this.fullReview = clock.setTimer(RETRY_MS, () => void this.follow(ended));
     }
+  }
+
+  /** Follows the node of leased instances in each partition, until the partitions change. */
+  private async followNodes(ended: Promise<void>): Promise<void> {
+    const { view } = this.collaborators;
+    let release = (): void => undefined;
+    const changed = new Promise<void>((resolve) => (release = view.park([`entries/${PARTITION}`], resolve)));
+    const topics = this.leasedNodes().map((node): Topic => ({ kind: 'node', node }));
+    try {
+      await view.withTopics(topics, async () => {
+        if (!this.end) return;
+        const unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services', 'checks']);
+        this.reviewAll();
+        await Promise.race([ended, changed]);
+        unfollow();
+      });
+    } finally {
+      release();
+    }
+  }
+
+  private leasedNodes(): readonly string[] {
+    const partitions = this.collaborators.view.tables.entries.ofKind(PARTITION);
+    return [...new Set([LEASED_NODE, ...partitions.map(({ name }) => inPartition(name, LEASED_NODE))])];
   }
 
   private observe(deltas: readonly Delta[]): void {
@@ -99,7 +124,8 @@ export class LeasedChecks {
   }
 
   private noteInstance(id: string): void {
-    for (const { checkId } of this.collaborators.view.tables.checks.ofInstance(LEASED_NODE, id)) this.note(checkId);
+    for (const { checkId } of this.collaborators.view.tables.checks.ofInstance(leasedNodeOf(id), id))
+      this.note(checkId);
   }
 
   private note(checkId: string): void {
@@ -119,7 +145,9 @@ export class LeasedChecks {
   private reviewAll(): void {
     const { tables } = this.collaborators.view;
     this.servers = aliveServers(tables);
-    const known = tables.checks.onNode(LEASED_NODE).map(({ checkId }) => checkId);
+    const known = this.leasedNodes()
+      .flatMap((node) => tables.checks.onNode(node))
+      .map(({ checkId }) => checkId);
     for (const id of new Set([...known, ...this.running.keys()])) this.look(id);
     this.planFullReview(FULL_REVIEW_MS);
   }
@@ -128,7 +156,7 @@ export class LeasedChecks {
   private look(checkId: string): void {
     const { tables } = this.collaborators.view;
     const { runners, clock, node } = this.collaborators;
-    const row = tables.checks.get(LEASED_NODE, checkId);
+    const row = tables.checks.get(leasedNodeOf(checkId), checkId);
     const isOwn = row !== undefined && ownerOf(row.checkId, this.servers) === node();
     const definition = isOwn ? this.definitionOf(row) : undefined;
     const running = this.running.get(checkId);
@@ -144,7 +172,7 @@ export class LeasedChecks {
   }
 
   private definitionOf({ checkId, serviceId, definition }: HealthCheck): CheckDefinition | undefined {
-    const instance = this.collaborators.view.tables.services.get(LEASED_NODE, serviceId);
+    const instance = this.collaborators.view.tables.services.get(leasedNodeOf(serviceId), serviceId);
     const given = instance?.lease && leasedDefinitionFrom(definition, checkId);
     return given && aimedCheck(given, instance);
   }
@@ -152,7 +180,7 @@ export class LeasedChecks {
   /** The result of a run. */
   readonly report = (checkId: string, seen: Observation): void => {
     const running = this.running.get(checkId);
-    const row = this.collaborators.view.tables.checks.get(LEASED_NODE, checkId);
+    const row = this.collaborators.view.tables.checks.get(leasedNodeOf(checkId), checkId);
     if (!running || !row) return;
     running.state = observe(running.state, running.definition, seen, this.collaborators.clock.monotonicMs());
     const { status, output } = running.state;

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Logger } from '@tribune/platform';
-import type { CheckDefinition } from '@tribune/model';
+import { localName, type CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
@@ -159,7 +159,8 @@ export class CheckRegistry {
     const record = local.check(checkId);
     if (!record) return notFound(unknownCheck(checkId));
     const { definition } = record;
-    if (!ttl || !definition) return failed(`CheckID ${JSON.stringify(checkId)} does not have associated TTL`);
+    if (!ttl || !definition)
+      return failed(`CheckID ${JSON.stringify(localName(checkId))} does not have associated TTL`);
     const published = ttl.set(status, output);
     const expiresAtMs = clock.wallMs() + definition.ttlNs / 1e6;
     // Not synced to disk: after a crash the check is critical until its next update.

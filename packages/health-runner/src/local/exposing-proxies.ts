@@ -1,6 +1,7 @@
-import { entryOf, GLOBAL, nameKey, proxyDefaults, serviceDefaults, type ServiceDefaults } from '@tribune/config-entry';
+import { entryOf, nameKey, proxyDefaults, serviceDefaults, type ServiceDefaults } from '@tribune/config-entry';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
+import { inPartition, proxyDestination, tenantOf } from '@tribune/model';
 import type { LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
 
@@ -17,8 +18,8 @@ const RETRY_MS = 5_000;
 const KINDS = [proxyDefaults.kind, serviceDefaults.kind];
 const TOPICS = KINDS.map((of) => ({ kind: 'entries', of }) as const);
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
-/** In the place of a name: all services. */
-const ALL = '*';
+/** Returns what stands for all services in the partition of a stored name. */
+const allBeside = (name: string): string => inPartition(tenantOf(name).partition, '*');
 
 /** Proxies that pass on the checks of their service (`Expose.Checks`): as registered, or as configuration entries say. */
 export class ExposingProxies {
@@ -47,10 +48,10 @@ export class ExposingProxies {
 
   /** The proxy through which the checks of a service go. */
   of = (serviceId: string): LocalServiceRecord | undefined =>
-    this.collaborators.local.proxiesOf(serviceId).find(({ service: { proxy } }) => {
-      const expose = proxy?.Expose as { readonly Checks?: boolean } | undefined;
+    this.collaborators.local.proxiesOf(serviceId).find(({ service }) => {
+      const expose = service.proxy?.Expose as { readonly Checks?: boolean } | undefined;
       return (
-        expose?.Checks || this.exposed.has(ALL) || this.exposed.has(nameKey(String(proxy?.DestinationServiceName)))
+        expose?.Checks || this.exposed.has(allBeside(serviceId)) || this.exposed.has(nameKey(proxyDestination(service)))
       );
     });
 
@@ -85,11 +86,10 @@ export class ExposingProxies {
 }
 
 function exposedIn({ entries }: ReadTables): ReadonlySet<string> {
-  const global = entries.get(proxyDefaults.kind, GLOBAL);
   // There can be thousands, and decoding each takes longer than this.
   const candidates = entries.ofKind(serviceDefaults.kind).filter(({ value }) => value.includes('"Checks":true'));
-  const names = [...(global ? [global] : []), ...candidates]
+  const names = [...entries.ofKind(proxyDefaults.kind), ...candidates]
     .filter((row) => (entryOf(row) as ServiceDefaults).Expose.Checks)
-    .map((row) => (row === global ? ALL : nameKey(row.name)));
+    .map((row) => (row.kind === proxyDefaults.kind ? allBeside(row.name) : nameKey(row.name)));
   return new Set(names);
 }

@@ -1,3 +1,4 @@
+import { proxyDestinationId } from '@tribune/model';
 import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 
 /** A change. A change of `output` alone may be synced later; everything else is synced at once. */
@@ -154,8 +155,8 @@ export class LocalState {
 }
 
 /** The id of the service whose sidecar this is; undefined for most services. */
-const servedBy = ({ service: { kind, proxy } }: LocalServiceRecord): string | undefined =>
-  kind === 'connect-proxy' ? String(proxy?.DestinationServiceID ?? '') : undefined;
+const servedBy = ({ service }: LocalServiceRecord): string | undefined =>
+  service.kind === 'connect-proxy' ? proxyDestinationId(service) : undefined;
 
 function isSameButState(a: LocalCheckRecord, b: LocalCheckRecord): boolean {
   return (

@@ -1,4 +1,5 @@
 import type { AgentOutcome } from '@tribune/protocol';
+import { localName } from '@tribune/model';
 
 export const DONE: AgentOutcome = { ok: true };
 export const failed = (reason: string): AgentOutcome => ({ ok: false, kind: 'failed', reason });
@@ -6,6 +7,6 @@ export const notFound = (reason: string): AgentOutcome => ({ ok: false, kind: 'n
 export const invalid = (reason: string): AgentOutcome => ({ ok: false, kind: 'invalid', reason });
 
 export const unknownService = (id: string): string =>
-  `Unknown service ID ${JSON.stringify(id)}. Ensure that the service ID is passed, not the service name.`;
+  `Unknown service ID ${JSON.stringify(localName(id))}. Ensure that the service ID is passed, not the service name.`;
 export const unknownCheck = (id: string): string =>
-  `Unknown check ID ${JSON.stringify(id)}. Ensure that the check ID is passed, not the check name.`;
+  `Unknown check ID ${JSON.stringify(localName(id))}. Ensure that the check ID is passed, not the check name.`;

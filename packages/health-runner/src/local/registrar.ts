@@ -1,6 +1,13 @@
 import { isIP } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckDefinition, ServiceAddress, ServiceDefinition } from '@tribune/model';
+import {
+  derivedCheckId,
+  localName,
+  proxyDestinationId,
+  type CheckDefinition,
+  type ServiceAddress,
+  type ServiceDefinition,
+} from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckOrigin, CheckRegistry } from './check-registry';
@@ -76,7 +83,8 @@ export class Registrar {
     const refusal = refusalOf(definition, fromFile, this.options);
     if (refusal) return refusal;
     const { serviceId } = definition;
-    if (serviceId !== '' && !local.service(serviceId)) return notFound(`ServiceID "${serviceId}" does not exist`);
+    if (serviceId !== '' && !local.service(serviceId))
+      return notFound(`ServiceID "${localName(serviceId)}" does not exist`);
     registry.add(definition, { fromFile, isPartOfService, keepState: fromFile });
     await this.storeCheck(definition, { fromFile, isPartOfService });
     return DONE;
@@ -135,8 +143,7 @@ export class Registrar {
 
   /** Of the service behind a proxy. */
   private rerouteChecks({ service }: LocalServiceRecord): void {
-    if (service.kind === 'connect-proxy')
-      this.collaborators.registry.reroute(String(service.proxy?.DestinationServiceID ?? ''));
+    if (service.kind === 'connect-proxy') this.collaborators.registry.reroute(proxyDestinationId(service));
   }
 
   private async removeService(id: string): Promise<void> {
@@ -154,8 +161,8 @@ export class Registrar {
 function namedChecks({ service, checks }: ServiceDefinition): CheckDefinition[] {
   return checks.map((check, i) => ({
     ...check,
-    checkId: check.checkId || (checks.length > 1 ? `service:${service.id}:${i + 1}` : `service:${service.id}`),
-    name: check.name || `Service '${service.service}' check`,
+    checkId: check.checkId || derivedCheckId('service:', checks.length > 1 ? `${service.id}:${i + 1}` : service.id),
+    name: check.name || `Service '${localName(service.service)}' check`,
     serviceId: service.id,
   }));
 }

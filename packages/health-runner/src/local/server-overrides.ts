@@ -1,6 +1,7 @@
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import {
   indexedCheck,
+  localName,
   overriddenWeights,
   overrideKind,
   overrideName,
@@ -109,7 +110,11 @@ export class ServerOverrides {
     if (set === undefined || set === enable) return DONE;
     const node = this.collaborators.node();
     const command = { type: 'override', node, serviceId: serviceId || undefined, maintenance: null } as const;
-    const result = await this.collaborators.state.propose(encodeCommand(command), token, origin ?? ownChange(node));
+    const result = await this.collaborators.state.propose(
+      encodeCommand(command),
+      token,
+      origin ?? ownChange(localName(node)),
+    );
     if (result.kind === 'noLeader') return failed('maintenance was set at a server, and there is no cluster leader');
     if (result.kind !== 'applied') return failed(`maintenance was set at a server: ${result.reason}`);
     const outcome = decodeOutcome(result.outcome);

@@ -1,6 +1,7 @@
 import { ipVersion } from '@tribune/platform';
 import {
   EMPTY_CHECK_DEFINITION,
+  localName,
   type CheckDefinition,
   type JsonObject,
   type ServiceDefinition,
@@ -58,8 +59,8 @@ export function expandSidecar(
 function sidecarProxy(given: JsonObject, owner: ServiceDefinition['service'], loopback: string): JsonObject {
   return proxyOf({
     ...given,
-    DestinationServiceName: given.DestinationServiceName || owner.service,
-    DestinationServiceID: given.DestinationServiceID || owner.id,
+    DestinationServiceName: given.DestinationServiceName || localName(owner.service),
+    DestinationServiceID: given.DestinationServiceID || localName(owner.id),
     ...(given.LocalServiceSocketPath ? {} : localService(given, owner, loopback)),
     ...(!given.LocalServicePorts && owner.ports?.length && { LocalServicePorts: owner.ports.map(portJson) }),
   });
@@ -95,6 +96,6 @@ function defaultChecks(ownerId: string, address: string, port: number): CheckDef
   const host = address.includes(':') ? `[${address}]` : address;
   return [
     { ...EMPTY_CHECK_DEFINITION, name: 'Connect Sidecar Listening', tcp: `${host}:${port}`, intervalNs: 10e9 },
-    { ...EMPTY_CHECK_DEFINITION, name: `Connect Sidecar Aliasing ${ownerId}`, aliasService: ownerId },
+    { ...EMPTY_CHECK_DEFINITION, name: `Connect Sidecar Aliasing ${localName(ownerId)}`, aliasService: ownerId },
   ];
 }

@@ -1,5 +1,5 @@
 import { formatGoDuration, instanceRecord, serviceCheckRecord } from '@tribune/http-api';
-import type { CheckDefinition } from '@tribune/model';
+import { isQualified, localName, tenantOf, type CheckDefinition } from '@tribune/model';
 import { kindOf } from '../checks/probe-of';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
@@ -10,7 +10,15 @@ import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
 export function serviceForConsul({ service, token, sidecarOf }: StoredService): object {
   return {
-    service: instanceRecord.print({ ...instanceRecord.zero, ...service }),
+    service: {
+      ...instanceRecord.print({
+        ...instanceRecord.zero,
+        ...service,
+        id: localName(service.id),
+        service: localName(service.service),
+      }),
+      ...tenantMembers(service.id),
+    },
     Token: token,
     Source: 'remote',
     LocallyRegisteredAsSidecar: sidecarOf !== '',
@@ -20,18 +28,32 @@ export function serviceForConsul({ service, token, sidecarOf }: StoredService): 
 export function checkForConsul({ definition, name, notes, serviceId, type, token }: StoredCheck, id: string): object {
   return {
     check: {
-      CheckID: id,
+      CheckID: localName(id),
       Name: name,
       Notes: notes,
-      ServiceID: serviceId,
+      ServiceID: localName(serviceId),
       Status: 'critical',
       ...displayed(definition, type),
+      ...tenantMembers(id),
     },
-    ChkType: definition ? serviceCheckRecord.http.print(definition) : null,
+    ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(definition)) : null,
     Token: token ?? definition?.token ?? '',
     Source: 'remote',
   };
 }
+
+/** Files of the default tenant do not change when tenants are enabled. */
+function tenantMembers(id: string): object {
+  const { partition, namespace } = isQualified(id) ? tenantOf(id) : {};
+  return { Partition: partition, Namespace: namespace };
+}
+
+const withLocalNames = (check: CheckDefinition): CheckDefinition => ({
+  ...check,
+  checkId: localName(check.checkId),
+  aliasNode: localName(check.aliasNode),
+  aliasService: localName(check.aliasService),
+});
 
 /** Consul derives these fields at the registration, but not when it restores a check. */
 function displayed(definition: CheckDefinition | undefined, type: string): object {

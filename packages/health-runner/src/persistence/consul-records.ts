@@ -1,4 +1,13 @@
-import { checkDefinitionFromJson, serviceDefinitionFromJson, type JsonObject } from '@tribune/model';
+import {
+  checkDefinitionFromJson,
+  checkDefinitionIn,
+  instanceIn,
+  proxyDestinationId,
+  serviceDefinitionFromJson,
+  tenant,
+  type JsonObject,
+  type Tenant,
+} from '@tribune/model';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
 interface Converted<T> {
@@ -9,8 +18,9 @@ interface Converted<T> {
 /** Converts Consul's file for a registered service. Undefined when it is not one. */
 export function serviceFromConsul(file: JsonObject): Converted<StoredService> | undefined {
   if (!isObject(file.Service)) return undefined;
-  const { service } = serviceDefinitionFromJson({ ...file.Service, Name: textOf(file.Service.Service) }).definition;
-  const sidecarOf = file.LocallyRegisteredAsSidecar === true ? textOf(service.proxy?.DestinationServiceID) : '';
+  const { definition } = serviceDefinitionFromJson({ ...file.Service, Name: textOf(file.Service.Service) });
+  const service = instanceIn(tenantIn(file.Service), definition.service);
+  const sidecarOf = file.LocallyRegisteredAsSidecar === true ? proxyDestinationId(service) : '';
   return { id: service.id, value: { service, token: textOf(file.Token), sidecarOf } };
 }
 
@@ -18,20 +28,19 @@ export function serviceFromConsul(file: JsonObject): Converted<StoredService> | 
 export function checkFromConsul(file: JsonObject): Converted<StoredCheck> | undefined {
   const { Check: check, ChkType: type } = file;
   if (!isObject(check)) return undefined;
-  const [id, name, notes, serviceId] = [check.CheckID, check.Name, check.Notes, check.ServiceID].map(textOf) as [
-    string,
-    string,
-    string,
-    string,
-  ];
-  if (!isObject(type))
-    return {
-      id,
-      value: { name, notes, serviceId, type: textOf(check.Type) || 'maintenance', token: textOf(file.Token) },
-    };
-  const given = { ...type, ID: id, Name: name, Notes: notes, ServiceID: serviceId, Token: textOf(file.Token) };
-  const { definition } = checkDefinitionFromJson(given);
-  return { id, value: { definition: { ...definition, checkId: id }, name, notes, serviceId, type: '' } };
+  const [name, notes, token] = [textOf(check.Name), textOf(check.Notes), textOf(file.Token)];
+  const given = {
+    ID: textOf(check.CheckID),
+    Name: name,
+    Notes: notes,
+    ServiceID: textOf(check.ServiceID),
+    Token: token,
+  };
+  const decoded = checkDefinitionFromJson({ ...(isObject(type) && type), ...given }).definition;
+  const definition = checkDefinitionIn(tenantIn(check), { ...decoded, checkId: given.ID });
+  const { checkId: id, serviceId } = definition;
+  if (isObject(type)) return { id, value: { definition, name, notes, serviceId, type: '' } };
+  return { id, value: { name, notes, serviceId, type: textOf(check.Type) || 'maintenance', token } };
 }
 
 /** Converts Consul's file for the last update of a TTL check. Undefined when it is not one. */
@@ -40,6 +49,8 @@ export function ttlFromConsul({ CheckID: id, Status, Output, Expires }: JsonObje
   return { id, value: { status: textOf(Status), output: textOf(Output), expiresAtMs: Expires * 1000 } };
 }
 
+/** Only Consul Enterprise writes these members. */
+const tenantIn = ({ Partition, Namespace }: JsonObject): Tenant => tenant(textOf(Partition), textOf(Namespace));
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

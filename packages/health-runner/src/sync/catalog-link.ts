@@ -1,5 +1,5 @@
 import { sleep, type Clock } from '@tribune/platform';
-import { overrideKind } from '@tribune/model';
+import { isQualified, localName, overrideKind } from '@tribune/model';
 import { ownChange, type AgentOutcome, type LocalNode, type StateApi, type Topic } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
 import { DONE, failed } from '../local/outcomes';
@@ -17,12 +17,18 @@ export interface CatalogLinkCollaborators {
   readonly clock: Clock;
   readonly log: SyncLog;
   readonly tokens: SyncTokens;
+  readonly hasTenants: () => boolean;
+  /** Is called for a write that has to be tried again later, and that must not delay the others. */
+  readonly postponed: () => void;
 }
 
 /** Commands in progress: enough to fill a group commit, and few enough not to fill the leader's queue. */
 const COMMANDS_AT_ONCE = 64;
 /** Maximum time to wait until the feed has reached the required revision. */
 const FEED_WAIT_MS = 5_000;
+
+const NO_TENANTS = 'namespaces and admin partitions are not enabled in this cluster';
+const OF_QUOTA = /\bquota\b/i;
 
 /** The agent's connection to the catalog: sends commands, and reads rows that include them. */
 export class CatalogLink {
@@ -98,11 +104,18 @@ export class CatalogLink {
     const { state, node, tokens, log } = this.collaborators;
     const command = token === tokens.agent ? undefined : worseChecks(refused, this.tables);
     if (!command) return DONE;
-    const result = await state.propose(encodeCommand(command), tokens.agent, ownChange(node().node));
+    const result = await state.propose(encodeCommand(command), tokens.agent, ownChange(localName(node().node)));
     if (result.kind !== 'applied')
       return result.kind === 'refused' && result.denied ? DONE : failed('No cluster leader');
     this.requiredRevision = Math.max(this.requiredRevision, result.revision);
     log.worsened(command);
+    return DONE;
+  }
+
+  /** A missing namespace or an exhausted quota is the problem of one team. */
+  private postpone(command: Command, reason: string): AgentOutcome {
+    this.collaborators.log.postponed(command, reason);
+    this.collaborators.postponed();
     return DONE;
   }
 
@@ -111,25 +124,41 @@ export class CatalogLink {
   }
 
   private async propose({ command, token }: CatalogWrite): Promise<AgentOutcome> {
-    const { state, node, origins } = this.collaborators;
-    const origin = origins.of(command) ?? ownChange(node().node);
+    const { state, node, origins, hasTenants } = this.collaborators;
+    const isOfTenant = isAboutTenant(command);
+    // Servers without tenants would store the names as they are.
+    if (isOfTenant && !hasTenants()) return this.postpone(command, NO_TENANTS);
+    const origin = origins.of(command) ?? ownChange(localName(node().node));
     const result = await state.propose(encodeCommand(command), token, origin);
     switch (result.kind) {
       case 'applied': {
         this.requiredRevision = Math.max(this.requiredRevision, result.revision);
         const outcome = decodeOutcome(result.outcome);
-        if (outcome.kind === 'error') return failed(outcome.message);
+        if (outcome.kind === 'error')
+          return isOfTenant ? this.postpone(command, outcome.message) : failed(outcome.message);
         this.collaborators.log.synced(command);
         return DONE;
       }
       case 'noLeader':
         return failed('No cluster leader');
       case 'refused':
-        if (!result.denied) return failed(result.reason);
+        if (!result.denied)
+          return isOfTenant || OF_QUOTA.test(result.reason)
+            ? this.postpone(command, result.reason)
+            : failed(result.reason);
         this.collaborators.log.refused(command, result.reason);
         return this.writeWorse(command, token);
       case 'unknown':
         return failed(result.reason);
     }
   }
+}
+
+/** Whether a command names anything outside of the default tenant. */
+function isAboutTenant(command: Command): boolean {
+  if (command.type === 'deregister')
+    return [command.node, command.serviceId ?? '', command.checkId ?? ''].some(isQualified);
+  if (command.type !== 'register') return false;
+  const { node, service, checks } = command;
+  return [node.node, service?.id ?? '', ...checks.map(({ checkId }) => checkId)].some(isQualified);
 }

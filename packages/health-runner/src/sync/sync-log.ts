@@ -31,14 +31,27 @@ export class SyncLog {
       this.logger.warn("Check written with the agent's token, as its own one is refused", { check, status });
   }
 
+  /** Every retry repeats the refusal, but only a new reason is a warning. */
+  postponed(command: Command, reason: string): void {
+    const key = keyOf(command);
+    const level = this.refusals.get(key) === reason ? 'debug' : 'warn';
+    this.remember(key, reason);
+    for (const [subject, fields] of linesOf(command).slice(0, 1))
+      this.logger[level](`${refusalOf(command, subject)} postponed`, { ...fields, reason });
+  }
+
+  private remember(key: string, reason: string): void {
+    if (this.refusals.size >= REFUSALS_MAX) this.refusals.clear();
+    this.refusals.set(key, reason);
+  }
+
   /** The same refusal is repeated by every full sync, and a warning once. */
   refused(command: Command, reason: string): void {
     const key = keyOf(command);
     const known = this.refusals.get(key);
     const isEarly = known === undefined && reason.startsWith(NO_TOKENS);
     const level = isEarly || known === reason ? 'debug' : 'warn';
-    if (this.refusals.size >= REFUSALS_MAX) this.refusals.clear();
-    this.refusals.set(key, isEarly ? NO_TOKENS : reason);
+    this.remember(key, isEarly ? NO_TOKENS : reason);
     for (const [subject, fields] of linesOf(command).slice(0, 1)) {
       this.logger[level](`${refusalOf(command, subject)} blocked by ACLs`, { ...fields, reason });
       this.blocked(

@@ -26,6 +26,7 @@ export interface SyncerCollaborators {
   readonly tokens: SyncTokens;
   /** The view has only the rows that the agent's token may read. */
   readonly isViewPartial: () => boolean;
+  readonly hasTenants: () => boolean;
   readonly local: LocalState;
   readonly state: StateApi;
   readonly view: View;
@@ -51,6 +52,9 @@ export class Syncer {
   /** Monotonic time of the next full sync. */
   private nextFullMs = 0;
   private failures = 0;
+  /** Whether the running sync has postponed a write, and how many full syncs in a row have. */
+  private hasPostponed = false;
+  private postponements = 0;
   private running: Promise<AgentOutcome> | undefined;
   private timer: Timer | undefined;
   private unfollow: (() => void) | undefined;
@@ -69,7 +73,7 @@ export class Syncer {
   }
 
   private newLink(): CatalogLink {
-    return new CatalogLink({ ...this.collaborators, log: this.log });
+    return new CatalogLink({ ...this.collaborators, log: this.log, postponed: () => void (this.hasPostponed = true) });
   }
 
   start(): void {
@@ -163,6 +167,7 @@ export class Syncer {
     const startedMs = clock.monotonicMs();
     const { local, origins } = this.collaborators;
     origins.syncBegins();
+    this.hasPostponed = false;
     const registered = local.takeRegistrations();
     const outcome = await this.attempt(this.takeScope(), registered).catch((thrown: unknown) =>
       failed(messageOf(thrown)),
@@ -173,6 +178,7 @@ export class Syncer {
       origins.synced();
       this.failures = 0;
       if (kind === 'full') this.scheduleFull();
+      if (this.hasPostponed) this.retryPostponed();
     } else {
       this.failures++;
       this.fullWanted = true;
@@ -184,7 +190,15 @@ export class Syncer {
 
   private scheduleFull(): void {
     const { clock, random, clusterSize } = this.collaborators;
+    this.postponements = this.hasPostponed ? this.postponements + 1 : 0;
     this.nextFullMs = clock.monotonicMs() + fullSyncDelayMs(this.options.syncIntervalMs, clusterSize(), random);
+  }
+
+  /** Brings the next full sync forward, with backoff. Other changes are still synced immediately. */
+  private retryPostponed(): void {
+    const { clock, random } = this.collaborators;
+    const delayMs = retryDelayMs(this.postponements + 1, this.options.syncRetryMaxMs, random);
+    this.nextFullMs = Math.min(this.nextFullMs, clock.monotonicMs() + delayMs);
   }
 
   /** The rows to compare; undefined for all. Later changes belong to the next sync. */

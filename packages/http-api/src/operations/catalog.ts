@@ -72,6 +72,7 @@ export const catalog = operations(COMMON, {
     answer: json(ofNode(schema.map(instanceRecord.printedSchema()))),
   },
   'GET /v1/catalog/node-services/{node}': {
+    hasAnyNamespace: true,
     hasAddresses: true,
     summary: 'A node and its service instances, as a list',
     needs: ['node:read', 'service:read'],

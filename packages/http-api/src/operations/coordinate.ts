@@ -12,7 +12,10 @@ export const coordinateSchema = schema.titled(
     Height: schema.number,
   }),
 );
-const row = schema.object({ Node: schema.string, Segment: schema.string, Coord: coordinateSchema });
+const row = schema.object(
+  { Node: schema.string, Segment: schema.string, Coord: coordinateSchema },
+  { Partition: schema.string },
+);
 const ROWS = {
   query: [...READ, parameter('segment', 'Only nodes in this network segment')],
   answer: json(schema.list(row)),

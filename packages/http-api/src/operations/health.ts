@@ -81,6 +81,7 @@ export const health = operations(COMMON, {
     ...INSTANCES,
   },
   'GET /v1/health/node/{node}': {
+    hasAnyNamespace: true,
     summary: 'The checks of a node',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'filter'],
@@ -93,6 +94,7 @@ export const health = operations(COMMON, {
     answer: checks,
   },
   'GET /v1/health/state/{state}': {
+    hasAnyNamespace: true,
     summary: 'All checks with a status: `passing`, `warning`, `critical` or `any`',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'node-meta', 'near', 'filter'],

@@ -15,16 +15,19 @@ const leasedInstanceSchema = schema.titled(
 
 const leaseRowSchema = schema.titled(
   'Lease',
-  schema.object({
-    ID: schema.string,
-    Service: schema.string,
-    Address: schema.string,
-    Port: schema.integer,
-    TTL: schema.string,
-    Draining: schema.described('Released: it gets no new requests, and is removed after its TTL', schema.boolean),
-    CreateIndex: schema.integer,
-    ModifyIndex: schema.integer,
-  }),
+  schema.object(
+    {
+      ID: schema.string,
+      Service: schema.string,
+      Address: schema.string,
+      Port: schema.integer,
+      TTL: schema.string,
+      Draining: schema.described('Released: it gets no new requests, and is removed after its TTL', schema.boolean),
+      CreateIndex: schema.integer,
+      ModifyIndex: schema.integer,
+    },
+    { Partition: schema.string, Namespace: schema.string },
+  ),
 );
 
 const LEASE = required(parameter('lease', 'As the registration has returned it'));

@@ -1,4 +1,5 @@
 import { as, bool, int, list, map, preset, readableDuration, record, text, titled, type RecordOptions } from '../type';
+import { tenantFields } from '../tenancy/fields';
 
 const texts = preset(list(text), []);
 
@@ -55,7 +56,7 @@ const ALIASES = {
   deregister_critical_service_after: 'DeregisterCriticalServiceAfter',
 };
 const PROXY_TARGETS = ['ProxyHTTP', 'ProxyGRPC'];
-/** In files, where there is one namespace and one partition. */
+/** A check inside of a service definition has the tenant of the service. */
 const TENANCY = ['Namespace', 'Partition'];
 
 const STANDALONE: RecordOptions = { goName: 'structs.CheckDefinition', isCustom: true };
@@ -65,9 +66,17 @@ const standalone = { ID: id, ...serviceId, ...fields, ...token };
 export const checkDefinitionRecord = {
   http: titled(
     'CheckDefinition',
-    record('', standalone, { ...STANDALONE, aliases: { ...ALIASES, service_id: 'ServiceID' } }),
+    record(
+      '',
+      { ...standalone, ...tenantFields('checkId') },
+      { ...STANDALONE, aliases: { ...ALIASES, service_id: 'ServiceID' } },
+    ),
   ),
-  file: record('', { ...standalone, CheckID: id }, { ...STANDALONE, aliases: ARGS, ignored: TENANCY }),
+  file: record(
+    '',
+    { ...standalone, CheckID: id, Namespace: as('namespace', text), Partition: as('partition', text) },
+    { ...STANDALONE, aliases: ARGS },
+  ),
 };
 
 const OF_SERVICE: RecordOptions = { goName: 'structs.CheckType', isCustom: true };

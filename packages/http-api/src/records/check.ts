@@ -20,6 +20,7 @@ import {
 } from '../type';
 import { asItIs } from '../type/type';
 import { indexes, peerName } from './parts';
+import { localText, namespaceField, partitionField } from '../tenancy/fields';
 
 const definitionFields = {
   HTTP: omitEmpty(text),
@@ -87,14 +88,14 @@ const definition: Type<JsonObject, unknown, unknown> = {
 };
 
 const fields = {
-  Node: as('node', text),
-  CheckID: as('checkId', named('types.CheckID')),
+  Node: as('node', localText),
+  CheckID: as('checkId', { ...named('types.CheckID'), print: localText.print }),
   Name: as('name', text),
   Status: as('status', described('`passing`, `warning` or `critical`', text)),
   Notes: as('notes', text),
   Output: as('output', text),
-  ServiceID: as('serviceId', text),
-  ServiceName: as('serviceName', text),
+  ServiceID: as('serviceId', localText),
+  ServiceName: as('serviceName', localText),
   ServiceTags: as('serviceTags', filled(list(text), [])),
   Type: as('type', text),
   Interval: as('interval', text),
@@ -102,6 +103,9 @@ const fields = {
   ExposedPort: as('exposedPort', int),
   PeerName: as('peerName', peerName),
   Definition: as('definition', definition),
+  // The ID of a node's own check has no tenant.
+  Partition: partitionField('node'),
+  Namespace: namespaceField('checkId'),
   ...indexes,
 };
 const last = ['Interval', 'Timeout'];

@@ -26,6 +26,8 @@ import {
 import { nodeOfInstance, type nodeRecord } from './node';
 import { addresses, clientLocality, indexes, locality, noPeer, peerName, ports, weightsOrDefault } from './parts';
 import { clientProxy, proxyRecord } from './proxy';
+import { localText, tenantFields } from '../tenancy/fields';
+import { printingUpstreamTenants, withUpstreamTenants } from '../tenancy/upstreams';
 
 const tags = list(text);
 type Connect = Type<{ readonly Native: boolean }, unknown, { readonly Native?: boolean }>;
@@ -50,8 +52,8 @@ const connect = connectIn(
 /** The fields of an instance, as the catalog prints them. */
 export const instanceFields = {
   Kind: as('kind', named('structs.ServiceKind')),
-  ID: as('id', text),
-  Service: as('service', text),
+  ID: as('id', localText),
+  Service: as('service', localText),
   Tags: as('tags', filled(tags, [])),
   Address: as('address', text),
   TaggedAddresses: as('taggedAddresses', omitEmpty(addresses)),
@@ -75,14 +77,19 @@ const catalogFields = {
       unselected(maybe(bool)),
     ),
   ),
+  ...tenantFields('id'),
   PeerName: as('peerName', noPeer),
   ...indexes,
 };
 
 /** An instance of a service. */
-export const instanceRecord = record('NodeService', catalogFields, { documented: { title: 'Instance' } });
+export const instanceRecord = printingUpstreamTenants(
+  record('NodeService', catalogFields, { documented: { title: 'Instance' } }),
+);
 /** In transactions and for the web UI, no tags are null. */
-export const instanceWithTagsOrNull = record('NodeService', { ...catalogFields, Tags: as('tags', tags) });
+export const instanceWithTagsOrNull = printingUpstreamTenants(
+  record('NodeService', { ...catalogFields, Tags: as('tags', tags) }),
+);
 
 const { Service: name, ...others } = instanceFields;
 const flatFields = first(
@@ -92,33 +99,36 @@ const flatFields = first(
 );
 
 /** An instance of this agent, as Consul's client library has it. */
-export const agentServiceRecord = record(
-  'AgentService',
-  first(
-    {
-      ...omitting(instanceFields, 'Kind', 'Ports', 'SocketPath'),
-      Meta: flatFields.Meta,
-      ContentHash: as('contentHash', maybe(text)),
-      Proxy: as('proxy', clientProxy),
-      Connect: as('connectNative', omitUnset(connect)),
-      Datacenter: as('datacenter', text),
-      Locality: as('locality', optional(clientLocality)),
-    },
-    ...([
-      'Kind',
-      'ID',
-      'Service',
-      'Tags',
-      'Meta',
-      'Port',
-      'Ports',
-      'Address',
-      'SocketPath',
-      'TaggedAddresses',
-    ] as const),
-    ...(['Weights', 'EnableTagOverride', 'ContentHash', 'Proxy', 'Connect', 'Datacenter'] as const),
+export const agentServiceRecord = printingUpstreamTenants(
+  record(
+    'AgentService',
+    first(
+      {
+        ...omitting(instanceFields, 'Kind', 'Ports', 'SocketPath'),
+        Meta: flatFields.Meta,
+        ContentHash: as('contentHash', maybe(text)),
+        Proxy: as('proxy', clientProxy),
+        Connect: as('connectNative', omitUnset(connect)),
+        ...tenantFields('id'),
+        Datacenter: as('datacenter', text),
+        Locality: as('locality', optional(clientLocality)),
+      },
+      ...([
+        'Kind',
+        'ID',
+        'Service',
+        'Tags',
+        'Meta',
+        'Port',
+        'Ports',
+        'Address',
+        'SocketPath',
+        'TaggedAddresses',
+      ] as const),
+      ...(['Weights', 'EnableTagOverride', 'ContentHash', 'Proxy', 'Connect', 'Datacenter'] as const),
+    ),
+    { goName: 'api.AgentService', documented: { title: 'AgentService' } },
   ),
-  { goName: 'api.AgentService', documented: { title: 'AgentService' } },
 );
 
 interface ServiceNode {
@@ -129,8 +139,13 @@ interface ServiceNode {
 export const serviceNodeRecord = joined(
   [nodeOfInstance, (row: ServiceNode) => row.node],
   [
-    record('ServiceNode', { ...prefixed('Service', flatFields), ...indexes, PeerName: as('peerName', peerName) }),
-    (row: ServiceNode) => row.service,
+    record('ServiceNode', {
+      ...prefixed('Service', flatFields),
+      ...tenantFields('id'),
+      ...indexes,
+      PeerName: as('peerName', peerName),
+    }),
+    (row: ServiceNode) => withUpstreamTenants(row.service),
   ],
   'ServiceNode',
 );

@@ -1,9 +1,10 @@
 import { as, map, nullable, omitting, record, text } from '../type';
 import { indexes, locality, peerName } from './parts';
+import { localText, partitionField } from '../tenancy/fields';
 
 export const nodeFields = {
   ID: as('id', text),
-  Node: as('node', text),
+  Node: as('node', localText),
   Address: as('address', text),
   Datacenter: as('datacenter', text),
   TaggedAddresses: as('taggedAddresses', map(text)),
@@ -14,7 +15,12 @@ export const nodeFields = {
 /** A node of the catalog. */
 export const nodeRecord = record(
   'Node',
-  { ...omitting(nodeFields, 'Locality'), ...indexes, PeerName: as('peerName', peerName) },
+  {
+    ...omitting(nodeFields, 'Locality'),
+    Partition: partitionField('node'),
+    ...indexes,
+    PeerName: as('peerName', peerName),
+  },
   { documented: { title: 'Node', last: ['Datacenter', 'CreateIndex', 'ModifyIndex'] } },
 );
 
@@ -27,4 +33,9 @@ export const nodeOfInstance = record('ServiceNode', {
 });
 
 /** The same as a part of what the web UI shows. */
-export const shownNode = record('NodeInfo', { ...common, Meta: meta, PeerName: as('peerName', peerName) });
+export const shownNode = record('NodeInfo', {
+  ...common,
+  Meta: meta,
+  Partition: partitionField('node'),
+  PeerName: as('peerName', peerName),
+});

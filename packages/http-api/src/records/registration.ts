@@ -3,6 +3,7 @@ import { checkRecord, untimedCheckFields } from './check';
 import { connectIn, instanceFields } from './instance';
 import { nodeFields } from './node';
 import { indexes } from './parts';
+import { tenantFields } from '../tenancy/fields';
 
 /** What clients write into the catalog. Members without a name are read, but not kept. */
 
@@ -16,7 +17,8 @@ export const registerRequest = record('RegisterRequest', {
   ...node,
   ID: as('id', named('types.NodeID')),
   NodeMeta: meta,
-  Service: as('service', nullable(record('NodeService', instance))),
+  ...tenantFields('node'),
+  Service: as('service', nullable(record('NodeService', { ...instance, ...tenantFields('id') }))),
   Check: as('check', nullable(checkRecord)),
   Checks: as('checks', list(nullable(checkRecord), 'structs.HealthChecks')),
   SkipNodeUpdate: as('skipNodeUpdate', bool),
@@ -34,14 +36,15 @@ export const deregisterRequest = record(
     Node: as('node', text),
     ServiceID: as('serviceId', text),
     CheckID: as('checkId', named('types.CheckID')),
+    ...tenantFields('serviceId'),
     Token: as('', text),
   },
   { goName: 'struct { Address string; *structs.Alias }' },
 );
 
 /** The same records in a transaction, where Consul takes the types of its client library. */
-const partition = { Partition: as('', text) };
-const tenancy = { Namespace: as('', text), ...partition };
+const partition = { Partition: as('partition', maybe(text)) };
+const tenancy = { Namespace: as('namespace', maybe(text)), ...partition };
 const client = {
   ...instance,
   Connect: as(

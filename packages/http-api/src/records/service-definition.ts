@@ -14,6 +14,7 @@ import {
 } from '../type';
 import { serviceCheckRecord } from './check-definition';
 import { instanceFields } from './instance';
+import { tenantFields } from '../tenancy/fields';
 
 const { Service: name, Connect: _connect, ...fields } = instanceFields;
 
@@ -63,12 +64,16 @@ const inFile = (): Type<unknown> => serviceDefinitionRecord.file;
 export const serviceDefinitionRecord = {
   http: titled(
     TITLE,
-    record('', membersWith(serviceCheckRecord.http, inHttp), {
-      ...OPTIONS,
-      aliases: { tagged_addresses: 'TaggedAddresses', enable_tag_override: 'EnableTagOverride' },
-    }),
+    record(
+      '',
+      { ...membersWith(serviceCheckRecord.http, inHttp), ...tenantFields('id') },
+      {
+        ...OPTIONS,
+        aliases: { tagged_addresses: 'TaggedAddresses', enable_tag_override: 'EnableTagOverride' },
+      },
+    ),
   ),
-  /** There is one namespace and one partition. */
+  /** Files are read before the agent knows whether tenants are enabled. */
   file: record(
     '',
     {

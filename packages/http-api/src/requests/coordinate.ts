@@ -1,4 +1,5 @@
 import { float64, list, optional, record, text } from '../type';
+import { partitionField } from '../tenancy/fields';
 
 const coord = record(
   'Coordinate',
@@ -11,6 +12,7 @@ export const coordinateRequest = record('CoordinateUpdateRequest', {
   Datacenter: text,
   Node: text,
   Segment: text,
+  Partition: partitionField('Node'),
   Coord: optional(coord),
   Token: text,
 });

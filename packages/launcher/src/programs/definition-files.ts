@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { messageOf, type Logger } from '@tribune/platform';
 import {
   checkDefinitionFromJson,
+  checkOfFile,
+  DEFAULT_NAME,
   serviceDefinitionFromJson,
+  serviceOfFile,
   type CheckDefinition,
   type DecodedDefinition,
   type JsonValue,
@@ -32,8 +35,10 @@ export async function loadDefinitionFiles(folder: string, logger: Logger): Promi
     };
     try {
       const file = JSON.parse(await readFile(path, 'utf8')) as Record<string, JsonValue>;
-      for (const one of listed(file.service, file.services)) take(services, serviceDefinitionFromJson(one, 'file'));
-      for (const one of listed(file.check, file.checks)) take(checks, checkDefinitionFromJson(one, 'file'));
+      for (const one of listed(file.service, file.services))
+        take(services, serviceOfFile(serviceDefinitionFromJson(one, 'file'), DEFAULT_NAME));
+      for (const one of listed(file.check, file.checks))
+        take(checks, checkOfFile(checkDefinitionFromJson(one, 'file'), DEFAULT_NAME));
     } catch (thrown) {
       logger.error('definition file skipped', { path, error: messageOf(thrown) });
     }

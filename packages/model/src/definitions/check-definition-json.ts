@@ -4,6 +4,7 @@ import type { JsonValue } from '../catalog';
 import { checkTypeProblems, isCheckStatus } from './check-rules';
 import {
   decodeProblems,
+  namedTenant,
   type DecodedDefinition,
   type DefinitionProblem,
   type DefinitionSource,
@@ -15,8 +16,10 @@ export function checkDefinitionFromJson(
   source: DefinitionSource = 'http',
 ): DecodedDefinition<CheckDefinition> {
   const reading = new JsonReading(true, source === 'file');
-  const definition = withKnownStatus(checkDefinitionRecord[source].read(value, reading), source);
-  return { definition, problems: [...decodeProblems(reading), ...standaloneProblems(definition, source)] };
+  const { partition, namespace, ...given } = checkDefinitionRecord[source].read(value, reading);
+  const definition = withKnownStatus(given, source);
+  const problems = [...decodeProblems(reading), ...standaloneProblems(definition, source)];
+  return { definition, problems, tenant: namedTenant(partition, namespace) };
 }
 
 /** In files, an id is enough for Consul. */

@@ -1,4 +1,4 @@
-import type { JsonReading } from '@tribune/http-api';
+import type { JsonReading, Tenant } from '@tribune/http-api';
 
 /**
  * What is wrong with a definition. `decode` problems are about the JSON itself (Consul's HTTP API prefixes them with
@@ -15,6 +15,8 @@ export interface DefinitionProblem {
 export interface DecodedDefinition<T> {
   readonly definition: T;
   readonly problems: readonly DefinitionProblem[];
+  /** The parts of a tenant that the JSON names. The names in the definition are still local. */
+  readonly tenant?: Partial<Tenant>;
 }
 
 /**
@@ -25,3 +27,6 @@ export type DefinitionSource = 'http' | 'file';
 
 export const decodeProblems = ({ problems }: JsonReading): readonly DefinitionProblem[] =>
   problems.map(({ path, text }) => ({ kind: 'decode', field: path, text }));
+
+export const namedTenant = (partition = '', namespace = ''): Partial<Tenant> | undefined =>
+  partition === '' && namespace === '' ? undefined : { partition, namespace };

@@ -1,3 +1,4 @@
+import { showsTenants, tenantNameProblem } from '@tribune/http-api';
 import type { JsonObject, JsonValue, Locality, ServiceInstance, ServicePort, Unindexed, Weights } from '../catalog';
 
 /** The fields that the rules check. */
@@ -104,6 +105,8 @@ function upstreamProblem(upstream: JsonObject): string | undefined {
   }
   if (name === '') return 'upstream destination name cannot be empty';
   if (name === '*') return 'upstream destination name cannot be a wildcard';
+  const wrongTenant = tenantProblem(upstream);
+  if (wrongTenant !== undefined) return wrongTenant;
   if (text(upstream.DestinationPeer) !== '' && text(upstream.Datacenter) !== '') {
     return 'upstream cannot specify both destination peer and datacenter';
   }
@@ -111,6 +114,18 @@ function upstreamProblem(upstream: JsonObject): string | undefined {
   return hasPort && hasSocket
     ? 'only one of upstream local bind port or local socket path can be defined and nonzero'
     : undefined;
+}
+
+/** Without tenants these members have no effect, and Consul accepts any text in them. */
+function tenantProblem({ DestinationNamespace, DestinationPartition }: JsonObject): string | undefined {
+  const parts = showsTenants()
+    ? Object.entries({ namespace: text(DestinationNamespace), partition: text(DestinationPartition) })
+    : [];
+  for (const [part, name] of parts) {
+    const problem = name && tenantNameProblem(name);
+    if (problem) return `upstream destination ${part} ${problem}`;
+  }
+  return undefined;
 }
 
 function targetOf(upstream: JsonObject): string {

@@ -7,7 +7,7 @@ import { serviceDefinitionFromJson } from './service-definition-json';
 /** The members of a service definition that mean something without an agent. */
 const OF_SERVICE = [
   ...['Name', 'ID', 'Port', 'Ports', 'Address', 'TaggedAddresses', 'Tags', 'Meta', 'Weights', 'Locality'],
-  ...['Check', 'Checks'],
+  ...['Check', 'Checks', 'Namespace', 'Partition'],
 ];
 const OWN = ['TTL', 'Lease'];
 const KNOWN = new Map([...OF_SERVICE, ...OWN].map((name) => [name.toLowerCase(), name]));
@@ -32,7 +32,7 @@ export function leaseRegistrationFromJson(value: JsonValue): DecodedDefinition<L
     const known = KNOWN.get(name.toLowerCase()) ?? name;
     (OWN.includes(known) ? own : ofService)[known] = one;
   }
-  const { definition, problems } = serviceDefinitionFromJson(isObject(value) ? ofService : value);
+  const { definition, problems, tenant } = serviceDefinitionFromJson(isObject(value) ? ofService : value);
   const { service, checks } = definition;
   const lease = own.Lease ?? '';
   return {
@@ -44,6 +44,7 @@ export function leaseRegistrationFromJson(value: JsonValue): DecodedDefinition<L
       ...(lease !== '' && { lease: String(lease) }),
     },
     problems: [...(unknown ? [unknownField(unknown[0])] : []), ...problems, ...ownProblems(own)],
+    tenant,
   };
 }
 

@@ -5,6 +5,7 @@ import { EMPTY_CHECK_DEFINITION } from '../check-definition';
 import { withKnownStatus } from './check-definition-json';
 import {
   decodeProblems,
+  namedTenant,
   type DecodedDefinition,
   type DefinitionProblem,
   type DefinitionSource,
@@ -28,10 +29,11 @@ export function serviceDefinitionFromJson(
     definition: withDefaultPort(definition),
     problems: [
       ...decodeProblems(reading),
-      ...tenancyProblems(given),
+      ...sidecarTenantProblems(given),
       ...roleProblems(given.ai as JsonValue),
       ...serviceProblems(definition),
     ],
+    tenant: namedTenant(...TENANT_PARTS.map((part) => given[part] || sidecarIn(given)?.[part])),
   };
 }
 
@@ -73,22 +75,18 @@ function checksOf({ check, checks }: GivenService, source: DefinitionSource): re
 const isEmpty = (check: GivenCheck): boolean =>
   Object.entries(serviceCheckRecord.http.zero).every(([field, zero]) => check[field as keyof GivenCheck] === zero);
 
-function tenancyProblems(given: GivenService, path = ''): readonly DefinitionProblem[] {
-  const { namespace = '', partition = '', connect } = given;
-  const sidecar = connect?.sidecar as GivenService | null | undefined;
-  return [
-    ...(isDefault(namespace) ? [] : [onlyDefault('namespace', path)]),
-    ...(isDefault(partition) ? [] : [onlyDefault('partition', path)]),
-    ...(sidecar ? tenancyProblems(sidecar, `${path}Connect.SidecarService.`) : []),
-  ];
-}
+const TENANT_PARTS = ['partition', 'namespace'] as const;
+const sidecarIn = ({ connect }: GivenService) => connect?.sidecar as GivenService | null | undefined;
 
-const isDefault = (name: string): boolean => ['', 'default'].includes(name);
-const onlyDefault = (field: string, path: string): DefinitionProblem => ({
-  kind: 'invalid',
-  field: path + field,
-  text: `Invalid ${field}: only "default" exists`,
-});
+/** A sidecar proxy has the tenant of its service. */
+function sidecarTenantProblems(given: GivenService): readonly DefinitionProblem[] {
+  return TENANT_PARTS.flatMap((part) => {
+    const [own, ofSidecar] = [given[part], sidecarIn(given)?.[part]];
+    if (!own || !ofSidecar || own.toLowerCase() === ofSidecar.toLowerCase()) return [];
+    const text = `Invalid ${part}: a sidecar must be in the ${part} of its service`;
+    return [{ kind: 'invalid', field: `Connect.SidecarService.${part}`, text } as const];
+  });
+}
 
 /**
  * Consul's agent starts with a file that has 0.0.0.0 as the address of a service, and its servers then refuse the service.

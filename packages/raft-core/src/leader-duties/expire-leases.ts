@@ -1,6 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Timer } from '@tribune/platform';
-import { LEASED_NODE, type HealthCheck, type LeaseKey, type LeaseRenewal, type ServiceInstance } from '@tribune/model';
+import {
+  inPartition,
+  LEASED_NODE,
+  leasedNodeOf,
+  PARTITION,
+  type HealthCheck,
+  type LeaseKey,
+  type LeaseRenewal,
+  type ServiceInstance,
+} from '@tribune/model';
 import { hasExpiredLease, type Delta } from '@tribune/state-store';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
@@ -49,7 +58,9 @@ export class ExpireLeases implements Duty {
     this.tickedAtMs = clock.monotonicMs();
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
     this.grace.begin();
-    for (const instance of view.tables.services.onNode(LEASED_NODE)) this.arm(instance);
+    const inPartitions = view.tables.entries.ofKind(PARTITION).map(({ name }) => inPartition(name, LEASED_NODE));
+    for (const node of new Set([LEASED_NODE, ...inPartitions]))
+      for (const instance of view.tables.services.onNode(node)) this.arm(instance);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services']);
     this.wake();
   }
@@ -81,7 +92,7 @@ export class ExpireLeases implements Duty {
   ): Promise<readonly LeaseRenewal[] | undefined> {
     const { view } = this.collaborators;
     for (const { instance, lease } of leases) {
-      const row = view.tables.services.get(LEASED_NODE, instance);
+      const row = view.tables.services.get(leasedNodeOf(instance), instance);
       const isCurrent = row?.lease?.id === lease && !row.lease.isEnding && !this.isExpired(row);
       if (this.unfollow && isCurrent) this.arm(row);
     }
@@ -92,7 +103,7 @@ export class ExpireLeases implements Duty {
   }
 
   private stateOf({ instance, lease }: LeaseKey): LeaseRenewal {
-    const row = this.collaborators.view.tables.services.get(LEASED_NODE, instance);
+    const row = this.collaborators.view.tables.services.get(leasedNodeOf(instance), instance);
     if (!row || this.ending.get(keyOf(row)) === lease) return 'unknown';
     if (row.lease?.id !== lease) return 'replaced';
     // A registration makes it healthy again. A last renewal that arrives after the release must not lead to one.
@@ -150,7 +161,7 @@ export class ExpireLeases implements Duty {
   }
 
   private runOut(key: string): void {
-    const ttlMs = this.collaborators.view.tables.services.get(LEASED_NODE, key)?.lease?.ttlMs ?? 0;
+    const ttlMs = this.collaborators.view.tables.services.get(leasedNodeOf(key), key)?.lease?.ttlMs ?? 0;
     const leftMs = this.grace.leftMs(ttlMs);
     if (leftMs > 0) this.deadlines.set(key, this.countedMs + leftMs);
     else this.overdue.add(key);
@@ -171,7 +182,7 @@ export class ExpireLeases implements Duty {
     for (const key of this.overdue) {
       if (leases.length === BATCH) break;
       this.overdue.delete(key);
-      const lease = services.get(LEASED_NODE, key)?.lease?.id;
+      const lease = services.get(leasedNodeOf(key), key)?.lease?.id;
       if (lease === undefined) continue;
       this.ending.set(key, lease);
       leases.push({ instance: key, lease });

@@ -1,6 +1,6 @@
 import { write } from '@tribune/acl';
 import { sleep, type Clock, type Tally } from '@tribune/platform';
-import { LEASED_NODE } from '@tribune/model';
+import { leasedNodeOf } from '@tribune/model';
 import { permissionDenied, rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
@@ -221,7 +221,7 @@ export class StateBinding implements StateApi {
     if (!(await gate.pass())) return undefined;
     const isDenied = cached((service) => access.denialOf(token, write('service', service)) !== undefined);
     const denied = leases.map(({ instance }) => {
-      const row = view.tables.services.get(LEASED_NODE, instance);
+      const row = view.tables.services.get(leasedNodeOf(instance), instance);
       return row !== undefined && isDenied(row.service);
     });
     const results = await renewLeases(leases.filter((_, at) => !denied[at]));

@@ -1,4 +1,4 @@
-import { isOrder, LEASED_NODE, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import { isOrder, leasedNodeOf, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { LeaseEndCommand, RegisterCommand, Unindexed } from './command';
@@ -48,7 +48,7 @@ export function endRelease(txn: Transaction, { node, service }: RegisterCommand)
 export function applyLeaseEnd(txn: Transaction, { leases, drainMs, isExpired = false }: LeaseEndCommand): Outcome {
   let ok = true;
   for (const { instance, lease } of leases) {
-    const row = txn.read.services.get(LEASED_NODE, instance);
+    const row = txn.read.services.get(leasedNodeOf(instance), instance);
     if (!row) continue;
     if (row.lease?.id !== lease) ok = false;
     else if (drainMs !== undefined) drain(txn, row, drainMs);

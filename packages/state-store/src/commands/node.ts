@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { indexedNode, isLeasedNode, type Node, SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { indexedNode, isLeasedNode, SERF_HEALTH_CHECK_ID, tenantOf, type Node } from '@tribune/model';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { CoordinateUpdateCommand, Unindexed } from './command';
@@ -10,6 +10,7 @@ import { deleteService } from './service';
 import { touchInstancesOn } from './service-indexes';
 import { destroySession } from './session';
 import type { Outcome } from './outcome';
+import { hasTenants } from '../queries/tenancy';
 
 /**
  * Creates or updates a node. A known id with another name renames the node: the old name and everything on it are
@@ -20,6 +21,7 @@ export function ensureNode(txn: Transaction, node: Unindexed<Node>): string | un
   if (node.id !== '' && isLeasedNode(node.node) && isSynthetic(txn.read.nodes.get(node.node)))
     return `Node name ${node.node} is reserved for instances without an agent`;
   const byId = node.id === '' ? undefined : txn.read.nodes.byId(node.id);
+  if (byId && isElsewhere(txn, byId, node)) return `Node ID ${quoteGo(node.id)} is used in another partition`;
   const renames = byId !== undefined && !sameName(byId.node, node.node);
   if (node.id !== '' && (!byId || renames)) {
     const taken = nameTaken(txn, node, { byNodeWithoutId: renames });
@@ -33,6 +35,10 @@ export function ensureNode(txn: Transaction, node: Unindexed<Node>): string | un
   storeNode(txn, byId ?? txn.read.nodes.get(node.node), node);
   return undefined;
 }
+
+/** A node is never renamed into another partition: that would remove it from its own. */
+export const isElsewhere = ({ read }: Transaction, known: Node, given: Pick<Node, 'node'>): boolean =>
+  tenantOf(known.node).partition !== tenantOf(given.node).partition && hasTenants(read);
 
 /** An agent with this name would remove the instances that it does not know. */
 const isSynthetic = (node: Node | undefined): boolean => node?.id === '' && node.meta?.['synthetic-node'] === 'true';

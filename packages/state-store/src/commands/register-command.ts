@@ -84,7 +84,14 @@ export const nodeOf = (given: GivenNode | Registration, datacenter: string): Uni
 });
 
 /** The instance of a request, without defaults. Invalid weights are replaced, as in Consul. */
-export function instanceOf({ peerName: _, createIndex: _c, modifyIndex: _m, ...given }: GivenInstance): InstanceDraft {
+export function instanceOf({
+  peerName: _,
+  createIndex: _c,
+  modifyIndex: _m,
+  partition: _p,
+  namespace: _n,
+  ...given
+}: GivenInstance): InstanceDraft {
   return {
     ...given,
     ports: given.ports?.length ? given.ports : null,
@@ -93,7 +100,14 @@ export function instanceOf({ peerName: _, createIndex: _c, modifyIndex: _m, ...g
 }
 
 export function checkOf(
-  { peerName: _, createIndex: _c, modifyIndex: _m, ...given }: GivenCheck & Partial<Unindexed<HealthCheck>>,
+  {
+    peerName: _,
+    createIndex: _c,
+    modifyIndex: _m,
+    partition: _p,
+    namespace: _n,
+    ...given
+  }: GivenCheck & Partial<Unindexed<HealthCheck>>,
   node: string,
 ): Unindexed<HealthCheck> {
   return {

@@ -2,7 +2,7 @@ import { quoteGo } from '@tribune/http-api';
 import type { Transaction } from '../transaction/transaction';
 import { ensureCheck, removeCheck } from './check';
 import type { TxnOperation } from './command';
-import { ensureNode } from './node';
+import { ensureNode, isElsewhere } from './node';
 import type { OperationEffect, TxnResult } from './outcome';
 import { removeInstance, removeNode } from './removal';
 import { ensureService } from './service';
@@ -28,7 +28,10 @@ export function runNodeOperation(
   const { nodes } = txn.read;
   return run(verb, index, {
     // By id if there is one, except that conditions use the name.
-    find: () => (node.id !== '' && !verb.endsWith('cas') ? nodes.byId(node.id) : nodes.get(node.node)),
+    find() {
+      const found = node.id !== '' && !verb.endsWith('cas') ? nodes.byId(node.id) : nodes.get(node.node);
+      return found && isElsewhere(txn, found, node) ? undefined : found;
+    },
     ensure: () => ensureNode(txn, node),
     delete: () => removeNode(txn, node.node, lasts),
     result: (row) => ({ kind: 'node', node: row }),

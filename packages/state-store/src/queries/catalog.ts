@@ -1,4 +1,4 @@
-import type { Node, ServiceInstance } from '@tribune/model';
+import { localName, type Node, type ServiceInstance } from '@tribune/model';
 import { isIdPrefix } from '../tables/nodes';
 import { indexed, maxIndex, serviceIndex } from './indexed';
 import { linkedGateways, SERVICE_DEFAULTS, TERMINATING_GATEWAY, type LinkedGateways } from './linked-gateways';
@@ -39,9 +39,10 @@ export function listNodes(tables: ReadTables, filter: { readonly nodeMeta?: Meta
 
 /** By name or, if there is none, by node id (UUID text of two digits or more that matches only one node). */
 export function findNode(tables: ReadTables, nameOrId: string): Indexed<Node | undefined> {
-  const node = tables.nodes.get(nameOrId) ?? tables.nodes.byIdPrefix(nameOrId);
+  const id = localName(nameOrId);
+  const node = tables.nodes.get(nameOrId) ?? tables.nodes.byIdPrefix(id);
   // A missing node may be registered later with this name or, if the text looks like one, this id.
-  const watch = node || !isIdPrefix(nameOrId) ? nodeWatch(node?.node ?? nameOrId) : 'nodes';
+  const watch = node || !isIdPrefix(id) ? nodeWatch(node?.node ?? nameOrId) : 'nodes';
   return indexed(tables.indexes.get('nodes'), node, [watch]);
 }
 

@@ -1,4 +1,4 @@
-import { qualify, qualifyLike, type ServiceInstance, type Tenant } from '@tribune/model';
+import { proxyDestination, qualify, qualifyLike, type ServiceInstance, type Tenant } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
@@ -158,9 +158,6 @@ export const isPlainInstance = ({ kind, connectNative }: ServiceInstance): boole
 export function connectTarget(
   instance: Pick<ServiceInstance, 'kind' | 'service' | 'proxy' | 'connectNative'>,
 ): string | undefined {
-  if (instance.kind === 'connect-proxy') {
-    const destination = instance.proxy?.DestinationServiceName;
-    return typeof destination === 'string' ? destination : '';
-  }
+  if (instance.kind === 'connect-proxy') return proxyDestination(instance);
   return instance.connectNative ? instance.service : undefined;
 }

@@ -1,6 +1,6 @@
 import { parseGoDuration } from '@tribune/http-api';
 import type { Clock, Timer } from '@tribune/platform';
-import { LEASED_NODE, type LeaseKey, type LeaseRenewal, type ServiceInstance } from '@tribune/model';
+import { leasedNodeOf, type LeaseKey, type LeaseRenewal, type ServiceInstance } from '@tribune/model';
 import type { Command, Delta, View } from '@tribune/state-store';
 
 /** As in Consul, the leader ends a session after twice its TTL. */
@@ -25,7 +25,7 @@ export class ExpiryDuties {
   }
 
   renewLease({ instance, lease }: LeaseKey): LeaseRenewal {
-    const row = this.view.tables.services.get(LEASED_NODE, instance);
+    const row = this.view.tables.services.get(leasedNodeOf(instance), instance);
     if (!row) return 'unknown';
     if (row.lease?.id !== lease) return 'replaced';
     if (!row.lease.isEnding) this.timeLease(row);

@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { checkRecord, checkUpdate, selectorsOf, sortedMap } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
+import { isInTenant, isQualified, localName } from '@tribune/model';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -13,6 +14,7 @@ import { AGENT, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { checkEntryJson } from './check-entry.json';
 import { outcomeReply, readCheckDefinition } from './agent-request';
 import { LocalAccess } from './local-access';
+import { localTenant, storedTail } from './local-tenant';
 
 const STATUSES = ['passing', 'warning', 'critical'];
 
@@ -29,8 +31,15 @@ export class AgentChecksController {
   @Serves('GET /v1/agent/checks')
   async list(call: Call): Promise<Reply> {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(checkRecord));
-    const { rows, headers } = await this.access.visibleChecks(call.caller, await this.agent.checks());
-    const entries = rows.map((check) => [check.checkId, checkEntryJson(check)] as const);
+    const tenant = localTenant(call, this.options);
+    const all = await this.agent.checks();
+    // A check of the namespace comes last, so it hides a check of the node that has the same ID.
+    const own = [
+      ...all.filter(({ serviceId }) => serviceId === ''),
+      ...all.filter(({ serviceId }) => serviceId !== '' && isInTenant(tenant, serviceId)),
+    ];
+    const { rows, headers } = await this.access.visibleChecks(call.caller, own);
+    const entries = rows.map((check) => [localName(check.checkId), checkEntryJson(check)] as const);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);
@@ -38,7 +47,7 @@ export class AgentChecksController {
 
   @Serves('PUT /v1/agent/check/register')
   async register(call: Call): Promise<Reply> {
-    const definition = await readCheckDefinition(call, this.options.limits.bodyBytesMax);
+    const definition = await readCheckDefinition(call, this.options);
     await this.access.checkRegistration(call.caller, definition);
     const token = definition.token || call.caller.token;
     return outcomeReply(await this.agent.registerCheck({ ...definition, token }, call.caller.origin));
@@ -46,8 +55,9 @@ export class AgentChecksController {
 
   @Serves('PUT /v1/agent/check/deregister/{id}')
   async deregister(call: Call): Promise<Reply> {
-    await this.access.check(call.caller, call.tail);
-    return outcomeReply(await this.agent.deregisterCheck(call.tail, call.caller.origin));
+    const id = await this.checkIdOf(call);
+    await this.access.check(call.caller, id);
+    return outcomeReply(await this.agent.deregisterCheck(id, call.caller.origin));
   }
 
   @Serves('PUT /v1/agent/check/pass/{id}')
@@ -78,7 +88,17 @@ export class AgentChecksController {
   }
 
   private async setStatus(call: Call, status: string, output: string): Promise<Reply> {
-    await this.access.check(call.caller, call.tail);
-    return outcomeReply(await this.agent.updateTtl(call.tail, status, output));
+    const id = await this.checkIdOf(call);
+    await this.access.check(call.caller, id);
+    return outcomeReply(await this.agent.updateTtl(id, status, output));
+  }
+
+  /** In a namespace, the ID means a check of that namespace, or else one of the node itself. */
+  private async checkIdOf(call: Call): Promise<string> {
+    const id = storedTail(call, this.options);
+    if (!isQualified(id)) return id;
+    const checks = await this.agent.checks();
+    if (checks.some(({ checkId }) => checkId === id)) return id;
+    return checks.some(({ checkId, serviceId }) => checkId === call.tail && serviceId === '') ? call.tail : id;
   }
 }

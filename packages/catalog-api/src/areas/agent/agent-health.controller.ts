@@ -10,6 +10,7 @@ import { AGENT, OPTIONS } from '../../http/tokens';
 import { aggregatedCheckJson } from './check-entry.json';
 import { LocalServices } from './local-services';
 import { serviceEntryJson } from './service-entry.json';
+import { storedTail } from './local-tenant';
 
 type Aggregate = 'passing' | 'warning' | 'critical' | 'maintenance';
 
@@ -33,10 +34,10 @@ export class AgentHealthController {
 
   @Serves('GET /v1/agent/health/service/id/{id}')
   async byId(call: Call): Promise<Reply> {
-    const id = call.tail;
-    if (id === '') throw serverError('Missing serviceID');
+    if (call.tail === '') throw serverError('Missing serviceID');
+    const id = storedTail(call, this.options);
     const service = (await this.services.all()).find((entry) => entry.service.id === id);
-    if (!service) return unknownId(call, id);
+    if (!service) return unknownId(call, call.tail);
     await call.caller.require('service', 'read', service.service.service);
     const { status, entry } = aggregate(service, await this.agent.checks(), this.options.datacenter);
     return answer(call, status, entry);
@@ -44,11 +45,11 @@ export class AgentHealthController {
 
   @Serves('GET /v1/agent/health/service/name/{service}')
   async byName(call: Call): Promise<Reply> {
-    const name = call.tail;
-    if (name === '') throw serverError('Missing service Name');
+    if (call.tail === '') throw serverError('Missing service Name');
+    const name = storedTail(call, this.options);
     await call.caller.require('service', 'read', name);
     const services = (await this.services.all()).filter(({ service }) => service.service === name);
-    if (services.length === 0) return unknownName(call, name);
+    if (services.length === 0) return unknownName(call, call.tail);
     const checks = await this.agent.checks();
     const results = services.map((service) => aggregate(service, checks, this.options.datacenter));
     const worst = RANK[Math.max(...results.map(({ status }) => RANK.indexOf(status)))]!;

@@ -2,7 +2,10 @@ import { JsonSyntaxError, parseGoBool, parseJson } from '@tribune/http-api';
 import { badRequest, notFound, serverError, type HttpError } from '@tribune/platform/http-error';
 import {
   checkDefinitionFromJson,
+  checkDefinitionIn,
+  recordsOf,
   serviceDefinitionFromJson,
+  serviceDefinitionIn,
   type CheckDefinition,
   type DecodedDefinition,
   type DefinitionProblem,
@@ -12,23 +15,36 @@ import {
 import type { AgentOutcome } from '@tribune/protocol';
 import type { Call } from '../../http/call';
 import { empty, type Reply } from '../../http/reply';
+import type { CatalogApiOptions } from '../../http/options';
+import { refuseMarkedNames } from '../catalog/registration-tenant';
+import { localTenant } from './local-tenant';
 
 const PREFIX = 'Request decode failed: ';
 
-export const readServiceDefinition = (call: Call, bytesMax: number): Promise<ServiceDefinition> =>
-  readDefinition(call, bytesMax, serviceDefinitionFromJson);
+/** The definition has stored names. */
+export async function readServiceDefinition(call: Call, agent: CatalogApiOptions): Promise<ServiceDefinition> {
+  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, serviceDefinitionFromJson);
+  if (!call.hasTenants) return definition;
+  refuseMarkedNames(...recordsOf(definition));
+  return serviceDefinitionIn(localTenant(call, agent, tenant), definition);
+}
 
-export const readCheckDefinition = (call: Call, bytesMax: number): Promise<CheckDefinition> =>
-  readDefinition(call, bytesMax, checkDefinitionFromJson);
+/** The definition has stored names. */
+export async function readCheckDefinition(call: Call, agent: CatalogApiOptions): Promise<CheckDefinition> {
+  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, checkDefinitionFromJson);
+  if (!call.hasTenants) return definition;
+  refuseMarkedNames(definition);
+  return checkDefinitionIn(localTenant(call, agent, tenant), definition);
+}
 
 export async function readDefinition<T>(
   call: Call,
   bytesMax: number,
   decode: (value: JsonValue) => DecodedDefinition<T>,
-): Promise<T> {
-  const { definition, problems } = decode(parse((await call.body(bytesMax)).toString('utf8')));
-  if (problems.length > 0) throw refusal(problems[0]!);
-  return definition;
+): Promise<DecodedDefinition<T>> {
+  const decoded = decode(parse((await call.body(bytesMax)).toString('utf8')));
+  if (decoded.problems.length > 0) throw refusal(decoded.problems[0]!);
+  return decoded;
 }
 
 function parse(body: string): JsonValue {

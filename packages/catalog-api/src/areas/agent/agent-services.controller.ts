@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { instanceRecord, selectorsOf, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
+import { isInTenant, localName } from '@tribune/model';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -15,6 +16,7 @@ import { LocalBlocking } from './local-blocking';
 import { LocalServices } from './local-services';
 import { enableFlag, outcomeReply, readServiceDefinition } from './agent-request';
 import { serviceEntryJson } from './service-entry.json';
+import { localTenant, storedTail } from './local-tenant';
 
 /** `/v1/agent/services` and `/v1/agent/service/…`: this agent's own services. */
 @Controller()
@@ -31,12 +33,11 @@ export class AgentServicesController {
   @Serves('GET /v1/agent/services')
   async list(call: Call): Promise<Reply> {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(instanceRecord));
-    const { rows, headers } = await visible(call.caller, await this.services.listed(), ({ service }) => [
-      'service',
-      service.service,
-    ]);
+    const tenant = localTenant(call, this.options);
+    const own = (await this.services.listed()).filter(({ service }) => isInTenant(tenant, service.id));
+    const { rows, headers } = await visible(call.caller, own, ({ service }) => ['service', service.service]);
     const entries = rows.map(
-      ({ service }) => [service.id, serviceEntryJson(service, this.options.datacenter)] as const,
+      ({ service }) => [localName(service.id), serviceEntryJson(service, this.options.datacenter)] as const,
     );
     const run = new QueryRun(this.resources, () => !call.isOver);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
@@ -45,7 +46,7 @@ export class AgentServicesController {
 
   @Serves('GET /v1/agent/service/{id}')
   async get(call: Call): Promise<Reply> {
-    const id = call.tail;
+    const id = storedTail(call, this.options);
     const { datacenter } = this.options;
     const { entry, hash } = await this.blocking.until(call, async () => {
       const found = (await this.services.all()).find(({ service }) => service.id === id);
@@ -55,13 +56,13 @@ export class AgentServicesController {
       const hash = found ? contentHash(found.service) : 'gone';
       return { hash, entry: found && serviceEntryJson(found.service, datacenter, hash) };
     });
-    if (!entry) throw notFound(`unknown service ID: ${id}`);
+    if (!entry) throw notFound(`unknown service ID: ${call.tail}`);
     return json(entry, ['X-Consul-Contenthash', hash]);
   }
 
   @Serves('PUT /v1/agent/service/register')
   async register(call: Call): Promise<Reply> {
-    const definition = await readServiceDefinition(call, this.options.limits.bodyBytesMax);
+    const definition = await readServiceDefinition(call, this.options);
     const replaceExistingChecks = call.query.has('replace-existing-checks');
     await this.access.registration(call.caller, definition);
     const token = definition.token || call.caller.token;
@@ -71,16 +72,18 @@ export class AgentServicesController {
 
   @Serves('PUT /v1/agent/service/deregister/{id}')
   async deregister(call: Call): Promise<Reply> {
-    await this.access.service(call.caller, call.tail);
-    return outcomeReply(await this.agent.deregisterService(call.tail, call.caller.origin));
+    const id = storedTail(call, this.options);
+    await this.access.service(call.caller, id);
+    return outcomeReply(await this.agent.deregisterService(id, call.caller.origin));
   }
 
   @Serves('PUT /v1/agent/service/maintenance/{id}')
   async maintenance(call: Call): Promise<Reply> {
     if (call.tail === '') throw badRequest('Missing service ID');
     const enable = enableFlag(call);
-    await this.access.service(call.caller, call.tail);
+    const id = storedTail(call, this.options);
+    await this.access.service(call.caller, id);
     const reason = call.query.get('reason');
-    return outcomeReply(await this.agent.serviceMaintenance(call.tail, enable, reason, call.caller));
+    return outcomeReply(await this.agent.serviceMaintenance(id, enable, reason, call.caller));
   }
 }

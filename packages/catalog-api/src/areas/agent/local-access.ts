@@ -1,6 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEnvoyCode } from '@tribune/acl';
-import type { CheckDefinition, HealthCheck, ServiceDefinition } from '@tribune/model';
+import {
+  DEFAULT_NAME,
+  inPartition,
+  localName,
+  proxyDestination,
+  type CheckDefinition,
+  type HealthCheck,
+  type ServiceDefinition,
+} from '@tribune/model';
 import type { AgentApi } from '@tribune/protocol';
 import type { Caller } from '../../http/caller';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
@@ -15,18 +23,22 @@ type GivenInstance = Pick<ServiceDefinition['service'], 'id' | 'service' | 'kind
  */
 @Injectable()
 export class LocalAccess {
+  private readonly node: string;
+
   constructor(
     @Inject(AGENT) private readonly agent: AgentApi,
-    @Inject(OPTIONS) private readonly options: Pick<CatalogApiOptions, 'nodeName'>,
-  ) {}
+    @Inject(OPTIONS) { nodeName, partition = DEFAULT_NAME }: Pick<CatalogApiOptions, 'nodeName' | 'partition'>,
+  ) {
+    this.node = inPartition(partition, nodeName);
+  }
 
   /** The agent itself: its configuration, log and process. */
   async require(caller: Caller, permission: 'read' | 'write'): Promise<void> {
-    await caller.require('agent', permission, this.options.nodeName);
+    await caller.require('agent', permission, this.node);
   }
 
   async requireNode(caller: Caller): Promise<void> {
-    await caller.require('node', 'write', this.options.nodeName);
+    await caller.require('node', 'write', this.node);
   }
 
   /** Also for the service that it replaces, and for the one that a proxy can be found as. */
@@ -43,7 +55,7 @@ export class LocalAccess {
       kind: given.kind || 'connect-proxy',
       proxy: {
         ...given.proxy,
-        DestinationServiceName: given.proxy?.DestinationServiceName || service.service,
+        DestinationServiceName: given.proxy?.DestinationServiceName || localName(service.service),
       },
     });
     await owner.require('service', 'write', service.service);
@@ -53,7 +65,7 @@ export class LocalAccess {
     await caller.require('service', 'write', service);
     enforceEnvoyCode(await caller.grant(), proxy);
     await this.service(caller, id);
-    if (kind === 'connect-proxy') await caller.require('service', 'write', String(proxy?.DestinationServiceName ?? ''));
+    if (kind === 'connect-proxy') await caller.require('service', 'write', proxyDestination({ service, proxy }));
   }
 
   /** A change of a service. The agent itself refuses unknown ones. */
@@ -83,7 +95,7 @@ export class LocalAccess {
   /** Of the service, or of the node. */
   async visibleChecks(caller: Caller, checks: readonly HealthCheck[]): Promise<Visible<HealthCheck>> {
     return visible(caller, checks, ({ serviceName }) =>
-      serviceName === '' ? ['node', this.options.nodeName] : ['service', serviceName],
+      serviceName === '' ? ['node', this.node] : ['service', serviceName],
     );
   }
 }

@@ -8,6 +8,8 @@ import {
   selectorsOf,
   serviceNodeRecord,
 } from '@tribune/http-api';
+import { registerCommand } from '@tribune/state-store';
+import { serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -20,6 +22,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
 import { CatalogService } from './catalog.service';
 import { nodeMetaOf, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
+import { qualifiedRegistration } from './registration-tenant';
 
 @Controller()
 export class CatalogController {
@@ -37,7 +40,9 @@ export class CatalogController {
     const request = decodeBytes(body, registerRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
-    return json(await this.catalog.register(request, call.caller));
+    const command = registerCommand(request, this.options.datacenter);
+    if (typeof command === 'string') throw serverError(command);
+    return json(await this.catalog.register(qualifiedRegistration(call, request, command), call.caller));
   }
 
   @Serves('PUT /v1/catalog/deregister')
@@ -46,7 +51,13 @@ export class CatalogController {
     const request = decodeBytes(body, deregisterRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
-    return json(await this.catalog.deregister(request.node, request.serviceId, request.checkId, call.caller));
+    const { node, serviceId, checkId } = request;
+    if (node === '') throw serverError('Must provide node');
+    const tenant = call.tenantWith(request);
+    const stored = (id: string): string => id && call.qualify(id, tenant);
+    return json(
+      await this.catalog.deregister(call.qualifyNode(node, tenant), stored(serviceId), stored(checkId), call.caller),
+    );
   }
 
   /** The nearest first. */
@@ -80,7 +91,7 @@ export class CatalogController {
   }
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing service name');
+    const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect };
     const selection = rowSelectionOf(call, selectorsOf(serviceNodeRecord), this.options);
     const topics = topicsOfService(call, name, connect);
@@ -94,14 +105,14 @@ export class CatalogController {
 
   @Serves('GET /v1/catalog/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing node name');
+    const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const selection = rowSelectionOf(call, selectorsOf(instanceRecord), this.options);
     return serveDiscovery(this.reads, call, (tables) => this.catalog.node(tables, name, selection()));
   }
 
   @Serves('GET /v1/catalog/node-services/{node}')
   nodeServices(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing node name');
+    const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const selection = rowSelectionOf(call, selectorsOf(instanceRecord), this.options);
     return serveDiscovery(
       this.reads,
@@ -113,7 +124,7 @@ export class CatalogController {
 
   @Serves('GET /v1/catalog/gateway-services/{gateway}')
   gatewayServices(call: Call): Answering | Promise<Answering> {
-    const gateway = call.requiredTail('Missing gateway name');
+    const gateway = call.qualify(call.requiredTail('Missing gateway name'));
     return this.reads.serve(call, {
       topics: GATEWAY_TOPICS,
       access: { ...needs('service', 'read', gateway), isFiltered: true },

@@ -1,11 +1,13 @@
-import { checkRecord, instanceRecord, nodeRecord, serviceNodeRecord, sortedMap } from '@tribune/http-api';
+import { checkRecord, instanceRecord, localText, nodeRecord, serviceNodeRecord, sortedMap } from '@tribune/http-api';
 import type { HealthCheck, Node } from '@tribune/model';
 import type { NodeServices, ServiceNode } from '@tribune/state-store';
 import { RowMemo } from '../../http/answers/row-memo';
 
 /** `/v1/catalog/node/`: services by id. */
 export function nodeServicesJson({ node, services }: NodeServices): unknown {
-  const byId = Object.fromEntries(services.map((service) => [service.id, instanceRecord.print(service)]));
+  const byId = Object.fromEntries(
+    services.map((service) => [localText.print(service.id) as string, instanceRecord.print(service)]),
+  );
   return { Node: nodeRecord.print(node), Services: sortedMap(byId) };
 }
 

@@ -1,40 +1,37 @@
-import { Inject, Injectable } from '@nestjs/common';
-import { instanceRecord, sortedMap } from '@tribune/http-api';
-import { serverError } from '@tribune/platform/http-error';
-import { localityOf, type Node } from '@tribune/model';
-import { Writes, type Requester } from '@tribune/replica';
+import { Injectable } from '@nestjs/common';
+import { instanceRecord, showsTenants, sortedMap } from '@tribune/http-api';
+import { localityOf, localName, type Node } from '@tribune/model';
+import { Fence, Writes, type Requester } from '@tribune/replica';
 import {
   listInstances,
   listNodes,
   listServices,
   nodeServices,
-  registerCommand,
   serviceInstances,
   tagsByService,
   type InstanceFilter,
   type Meta,
   type NodeServices,
   type ReadTables,
-  type Registration,
+  type RegisterCommand,
   type ServiceNode,
 } from '@tribune/state-store';
 import { chain } from '../../http/chain';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { mergeCentralConfig, mergeOnNode } from '../config-entry/central-config';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
-import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS } from '../../http/tokens';
 import { nodeRows, nodeServiceListJson, nodeServicesJson, serviceNodeRows } from './catalog.json';
 import type { QueryRun } from '../../http/queries/query-run';
 import { watchNear } from './near';
 import { selectRows, type RowForm, type RowSelection } from './row-selection';
+import { meantCheckId } from './registration-tenant';
 
 /** Catalog of nodes and services: queries over the tables, and writes as commands. */
 @Injectable()
 export class CatalogService {
   constructor(
     private readonly writes: Writes,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    private readonly fence: Fence,
   ) {}
 
   nodes(tables: ReadTables, nodeMeta: Meta | undefined, selection: RowSelection): Evaluated {
@@ -71,19 +68,16 @@ export class CatalogService {
     return { index, watch, content: value ? onNode(value, filter, nodeServiceListJson) : nothing };
   }
 
-  async register(request: Registration, by: Requester): Promise<boolean> {
-    const command = registerCommand(request, this.options.datacenter);
-    if (typeof command === 'string') throw serverError(command);
+  async register(command: RegisterCommand, by: Requester): Promise<boolean> {
     return this.writes.ask(command, by);
   }
 
   async deregister(node: string, serviceId: string, checkId: string, by: Requester): Promise<boolean> {
-    if (node === '') throw serverError('Must provide node');
     const command = {
       type: 'deregister',
       node,
       serviceId: serviceId || undefined,
-      checkId: checkId || undefined,
+      checkId: (await meantCheckId(this.fence, node, checkId)) || undefined,
       lasts: true,
     } as const;
     return this.writes.ask(command, by);
@@ -99,7 +93,7 @@ const INSTANCE_FORM: RowForm<ServiceNode> = {
 
 const serviceNames = (tags: ReadonlyMap<string, readonly string[]>): Content => ({
   kind: 'json',
-  value: sortedMap(Object.fromEntries(tags)),
+  value: sortedMap(Object.fromEntries(showsTenants() ? [...tags].map(([name, own]) => [localName(name), own]) : tags)),
 });
 
 /** The filter looks at instances: a service is listed when the filter matches one of them, with the tags of the matching ones. */

@@ -16,7 +16,8 @@ export function rowSelectionOf(
   agent: Pick<CatalogApiOptions, 'nodeName' | 'locality'>,
 ): () => RowSelection {
   const text = call.query.get('filter');
-  const near = call.query.get('near') === '_agent' ? agent.nodeName : call.query.get('near');
+  const from = call.query.get('near');
+  const near = from && call.qualifyNode(from === '_agent' ? agent.nodeName : from);
   const locality = localityIn(call, agent);
   let selection: RowSelection | undefined;
   const isMerged = isMergeAsked(call);

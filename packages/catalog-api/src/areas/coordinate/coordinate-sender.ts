@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
-import { segmentsOf } from '@tribune/model';
+import { DEFAULT_NAME, inPartition, segmentsOf } from '@tribune/model';
 import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type CoordinateRow } from '@tribune/state-store';
 import type { CatalogApiOptions } from '../../http/options';
@@ -21,10 +21,11 @@ export class CoordinateSender implements Startable {
   /** Why the last update was refused; '' if it was not. */
   private refusal = '';
   private readonly node: string;
+  private readonly storedName: string;
   private readonly logger: Logger;
 
   constructor(
-    @Inject(OPTIONS) { nodeName }: Pick<CatalogApiOptions, 'nodeName'>,
+    @Inject(OPTIONS) { nodeName, partition = DEFAULT_NAME }: Pick<CatalogApiOptions, 'nodeName' | 'partition'>,
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
     @Inject(STATE) private readonly state: StateApi,
     /** The agent's own access token. */
@@ -34,6 +35,7 @@ export class CoordinateSender implements Startable {
     @Inject(LOGGER) logger: Logger,
   ) {
     this.node = nodeName;
+    this.storedName = inPartition(partition, nodeName);
     this.logger = logger.child('coordinate');
   }
 
@@ -84,6 +86,6 @@ export class CoordinateSender implements Startable {
     const { membership } = this;
     const segments = segmentsOf(await membership.localMember());
     const known = await Promise.all(segments.map((segment) => membership.coordinate('lan', this.node, segment)));
-    return segments.flatMap((segment, at) => (known[at] ? [{ node: this.node, segment, ...known[at] }] : []));
+    return segments.flatMap((segment, at) => (known[at] ? [{ node: this.storedName, segment, ...known[at] }] : []));
   }
 }

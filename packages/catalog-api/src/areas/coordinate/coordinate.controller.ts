@@ -56,8 +56,9 @@ export class CoordinateController {
   @Serves('GET /v1/coordinate/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
     const segment = segmentOf(call);
-    return this.read(call, needs('node', 'read', call.tail), (tables) => {
-      const { index, watch, value } = coordinates(tables, call.tail);
+    const node = call.qualifyNode(call.tail);
+    return this.read(call, needs('node', 'read', node), (tables) => {
+      const { index, watch, value } = coordinates(tables, node);
       const rows = value.filter(segment).map(coordinateRowJson);
       return { index, watch, content: rows.length === 0 ? { kind: 'notFound' } : { kind: 'json', value: rows } };
     });
@@ -68,7 +69,8 @@ export class CoordinateController {
     const { limits, datacenter } = this.options;
     const request = await decodeBody(call, coordinateRequest, { bytesMax: limits.bodyBytesMax, isStrict: true });
     checkDatacenter(request.Datacenter || call.query.get('dc'), datacenter);
-    const { Node: node, Segment: segment, Coord: coord } = request;
+    const { Segment: segment, Coord: coord } = request;
+    const node = call.qualifyNode(request.Node, call.tenantWith(request));
     const vec = coord?.Vec ?? [];
     const numbers = [...vec, coord?.Error ?? 0, coord?.Adjustment ?? 0, coord?.Height ?? 0];
     if (!coord || vec.length !== DIMENSIONS) throw serverError('incompatible coordinate');

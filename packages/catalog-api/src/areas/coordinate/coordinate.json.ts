@@ -1,8 +1,15 @@
 import type { Coordinate } from '@tribune/protocol';
 import type { CoordinateRow } from '@tribune/state-store';
+import { localName } from '@tribune/model';
+import { tenantJson } from '../catalog/tenant.json';
 
 export function coordinateRowJson(row: CoordinateRow): Record<string, unknown> {
-  return { Node: row.node, Segment: row.segment, Coord: coordJson(row) };
+  return {
+    Node: localName(row.node),
+    Segment: row.segment,
+    Partition: tenantJson(row.node).Partition,
+    Coord: coordJson(row),
+  };
 }
 
 export function coordJson({ vec, error, adjustment, height }: Coordinate): Record<string, unknown> {

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { ANSWERS, type AnswerName } from '@tribune/http-api';
-import { nodeAddress, ownAddress, type AddressFamily, type CheckServiceNode } from '@tribune/model';
+import { localName, nodeAddress, ownAddress, type AddressFamily, type CheckServiceNode } from '@tribune/model';
 import { protectionReason, type Reason } from './reason';
 
 /** Where DNS says that an instance is: an address or a host name. */
@@ -34,8 +34,8 @@ export class ExplainedInstance {
     const reasons = [...this.reasons.values()].map(({ reason, answers }) => ({ ...reason, Excludes: answers }));
     const remarks = [protectionReason(this.instance), order, this.isIn('DNS') ? this.addressRemark() : undefined];
     return {
-      Node: node.node,
-      ServiceID: service.id,
+      Node: localName(node.node),
+      ServiceID: localName(service.id),
       Address: service.address || node.address,
       Port: service.port,
       Included: Object.fromEntries(ANSWERS.map((answer) => [answer, this.isIn(answer)])),

@@ -3,7 +3,15 @@ import { Inject, Injectable } from '@nestjs/common';
 import { VisibleTables, type AccessControl, type Grant } from '@tribune/acl';
 import type { AnswerName } from '@tribune/http-api';
 import { entriesIn, isNearestFirstFor } from '@tribune/config-entry';
-import { localityOf, localityText, udpAnswersMax, type CheckServiceNode, type Locality } from '@tribune/model';
+import {
+  dnsTenantLabels,
+  localityOf,
+  localityText,
+  localName,
+  udpAnswersMax,
+  type CheckServiceNode,
+  type Locality,
+} from '@tribune/model';
 import type { HealthFilter, ReadTables } from '@tribune/state-store';
 import type { SingleResult } from '../../http/answers/single-reads';
 import { sortNear } from '../catalog/near';
@@ -55,7 +63,13 @@ export class Explanation {
       nodeName,
       dnsDomains: [domain = 'consul'],
     } = this.options;
-    const name = [...(tag === '' ? [] : [tag]), service, 'service', domain].join('.');
+    const name = [
+      ...(tag === '' ? [] : [tag]),
+      localName(service),
+      'service',
+      ...dnsTenantLabels(service),
+      domain,
+    ].join('.');
     const near = this.nearCallers(all, service, asked.selection.locality);
     const orderReason =
       near &&
@@ -66,7 +80,7 @@ export class Explanation {
     return {
       isFiltered: visible.hasHidden,
       members: {
-        Service: service,
+        Service: localName(service),
         DNS: dns ? { Agent: nodeName, Name: name, Limits: limitsOf(instances, dns) } : null,
         Instances: [
           ...(await mapped(instances, (one) => one.json(orderReason?.(one.instance)), run)),

@@ -32,7 +32,7 @@ export class HealthController {
 
   /** `?explain`: all instances, and which answers lack them. */
   private async explained(call: Call): Promise<Reply> {
-    const service = call.requiredTail('Missing service name');
+    const service = call.qualify(call.requiredTail('Missing service name'));
     if (asksForPeer(call.reach, call.query)) throw badRequest('explain: not possible for services of a peer');
     const chosen = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options)();
@@ -49,7 +49,7 @@ export class HealthController {
   /** Instances of the ingress gateways that lead to a service. */
   @Serves('GET /v1/health/ingress/{service}')
   ingress(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing service name');
+    const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
     const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
@@ -57,7 +57,7 @@ export class HealthController {
   }
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing service name');
+    const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect, passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
     const topics = topicsOfService(call, name, connect);
@@ -71,7 +71,7 @@ export class HealthController {
 
   @Serves('GET /v1/health/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing node name');
+    const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.onNode(tables, name, selection()), [
       { kind: 'node', node: name },
@@ -80,7 +80,7 @@ export class HealthController {
 
   @Serves('GET /v1/health/checks/{service}')
   checks(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing service name');
+    const name = call.qualify(call.requiredTail('Missing service name'));
     const nodeMeta = nodeMetaOf(call);
     const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.ofService(tables, name, nodeMeta, selection()));

@@ -3,6 +3,7 @@ import {
   decidingChecks,
   isDrain,
   isMaintenance,
+  localName,
   SERF_HEALTH_CHECK_ID,
   type CheckServiceNode,
   type HealthCheck,
@@ -31,8 +32,9 @@ export function protectionReason({ service, checks }: CheckServiceNode): Reason 
 }
 
 function checkReason(check: HealthCheck): Reason {
-  const { checkId: CheckID, output: Output, name, status, notes } = check;
-  if (CheckID === SERF_HEALTH_CHECK_ID) return { Kind: 'node', Text: 'The node has failed', CheckID, Output };
+  const { output: Output, name, status, notes } = check;
+  const CheckID = localName(check.checkId);
+  if (check.checkId === SERF_HEALTH_CHECK_ID) return { Kind: 'node', Text: 'The node has failed', CheckID, Output };
   if (isMaintenance(check)) {
     const Text = `The ${check.serviceId === '' ? 'node' : 'instance'} is in maintenance: ${notes}`;
     return { Kind: 'maintenance', Text, CheckID, Output };

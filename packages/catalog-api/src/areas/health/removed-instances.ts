@@ -1,6 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import { ANSWERS } from '@tribune/http-api';
 import { overrideFrom, overrideRows, type ReadTables } from '@tribune/state-store';
+import { localName } from '@tribune/model';
 
 /**
  * Instances of a service that somebody has removed, in the form of the others. Their agents still know them, so that users miss them.
@@ -12,7 +13,7 @@ export function removedInstances(tables: ReadTables, authorizer: Authorizer, ser
     const isMissed =
       removed && name.toLowerCase() === service.toLowerCase() && authorizer.allows('service', 'read', name);
     const host = isMissed ? tables.nodes.get(node) : undefined;
-    return host ? [removedJson(host.node, host.address, row.name)] : [];
+    return host ? [removedJson(localName(host.node), host.address, localName(row.name))] : [];
   });
 }
 

@@ -1,7 +1,13 @@
 import { Controller, Inject } from '@nestjs/common';
 import { parseGoDuration } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
-import { LEASED_NODE, leaseRegistrationFromJson, type LeaseKey, type ServiceInstance } from '@tribune/model';
+import {
+  instanceIn,
+  LEASED_NODE,
+  leaseRegistrationFromJson,
+  type LeaseKey,
+  type ServiceInstance,
+} from '@tribune/model';
 import { ApiError, type Topic } from '@tribune/protocol';
 import { nodeServices, serviceInstances, type Indexed, type ReadTables } from '@tribune/state-store';
 import { readDefinition } from '../agent/agent-request';
@@ -15,6 +21,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 import { leasedInstanceJson, leaseRowJson } from './lease.json';
 import { Leases } from './leases';
+import { refuseMarkedNames } from '../catalog/registration-tenant';
 
 /** `/v1/lease`: registration without an agent. Consul does not have it. */
 @Controller()
@@ -28,7 +35,13 @@ export class LeaseController {
   @Serves('PUT /v1/lease/register')
   async register(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    const registration = await readDefinition(call, this.options.limits.bodyBytesMax, leaseRegistrationFromJson);
+    const { definition, tenant = {} } = await readDefinition(
+      call,
+      this.options.limits.bodyBytesMax,
+      leaseRegistrationFromJson,
+    );
+    if (call.hasTenants) refuseMarkedNames(definition.service);
+    const registration = { ...definition, service: instanceIn(call.tenantWith(tenant), definition.service) };
     return answered(async () => leasedInstanceJson(await this.leases.register(registration, call.caller)));
   }
 
@@ -52,14 +65,15 @@ export class LeaseController {
 
   @Serves('GET /v1/lease/list')
   list(call: Call): Answering | Promise<Answering> {
-    const service = call.query.get('service');
-    const topics: readonly Topic[] =
-      service === '' ? [{ kind: 'node', node: LEASED_NODE }] : [{ kind: 'service', service }];
+    const name = call.query.get('service');
+    const service = name && call.qualify(name);
+    const node = call.qualifyNode(LEASED_NODE);
+    const topics: readonly Topic[] = service === '' ? [{ kind: 'node', node }] : [{ kind: 'service', service }];
     return this.reads.serve(call, {
       topics,
       access: FILTERED,
       family: 'discovery',
-      evaluate: (tables) => leasesOf(tables, service),
+      evaluate: (tables) => leasesOf(service === '' ? allOf(tables, node) : ofService(tables, service)),
     });
   }
 
@@ -68,14 +82,13 @@ export class LeaseController {
   }
 }
 
-function leasesOf(tables: ReadTables, service: string): Evaluated {
-  const { index, watch, value } = service === '' ? allOf(tables) : ofService(tables, service);
+function leasesOf({ index, watch, value }: Indexed<readonly ServiceInstance[]>): Evaluated {
   const leased = value.filter(({ lease }) => lease !== undefined);
   return { index, watch, content: { kind: 'json', value: leased.map(leaseRowJson) } };
 }
 
-function allOf(tables: ReadTables): Indexed<readonly ServiceInstance[]> {
-  const { value, ...rest } = nodeServices(tables, LEASED_NODE);
+function allOf(tables: ReadTables, node: string): Indexed<readonly ServiceInstance[]> {
+  const { value, ...rest } = nodeServices(tables, node);
   return { ...rest, value: value?.services ?? [] };
 }
 
@@ -85,7 +98,7 @@ function ofService(tables: ReadTables, name: string): Indexed<readonly ServiceIn
 }
 
 function keyOf(call: Call): LeaseKey {
-  const instance = call.requiredTail('Missing service ID');
+  const instance = call.qualify(call.requiredTail('Missing service ID'));
   const lease = call.query.get('lease');
   if (lease === '') throw badRequest('Missing lease: give the one that the registration has returned');
   return { instance, lease };

@@ -1,11 +1,12 @@
 import { formatGoDuration } from '@tribune/http-api';
-import { LEASED_NODE, type ServiceInstance } from '@tribune/model';
+import { LEASED_NODE, localName, type ServiceInstance } from '@tribune/model';
 import type { LeasedInstance } from '@tribune/protocol';
+import { tenantJson } from '../catalog/tenant.json';
 
 const duration = (ms: number): string => formatGoDuration(ms * 1e6);
 
 export const leasedInstanceJson = ({ instance, lease, ttlMs, address }: LeasedInstance): object => ({
-  ID: instance,
+  ID: localName(instance),
   Lease: lease,
   TTL: duration(ttlMs),
   Address: address,
@@ -22,8 +23,9 @@ export const leaseRowJson = ({
   createIndex,
   modifyIndex,
 }: ServiceInstance): object => ({
-  ID: id,
-  Service: service,
+  ID: localName(id),
+  Service: localName(service),
+  ...tenantJson(id),
   Address: address,
   Port: port,
   TTL: duration(lease!.ttlMs),

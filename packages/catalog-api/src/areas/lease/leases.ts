@@ -1,6 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isLocalClient, type Random } from '@tribune/platform';
-import { LEASED_NODE, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
+import {
+  inPartition,
+  leasedNodeOf,
+  localName,
+  tenantOf,
+  type LeaseKey,
+  type LeaseRegistration,
+  type ServiceInstance,
+} from '@tribune/model';
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
@@ -33,7 +41,7 @@ export class Leases {
     if (registration.lease !== undefined && service.id === '')
       throw invalidArgument('id', 'is empty: whose is the lease?');
     const id = service.id || `${service.service}-${random.uuid().slice(0, 8)}`;
-    const address = await this.addressOf(by.origin);
+    const address = await this.addressOf(by.origin, id);
     const command = leaseCommand(registration, { id, lease, address }, this.options.datacenter);
     if (!(await writes.ask(command, by))) throw replaced(id);
     // An update that changes nothing has no effect on the lease's time.
@@ -67,13 +75,13 @@ export class Leases {
   }
 
   private held({ instance, lease }: LeaseKey): ServiceInstance | undefined {
-    const row = this.view.tables.services.get(LEASED_NODE, instance);
+    const row = this.view.tables.services.get(leasedNodeOf(instance), instance);
     return row?.lease?.id === lease ? row : undefined;
   }
 
   /** Moves an instance whose process has got another address. Returns the present one. */
   private async follow(row: ServiceInstance, by: Requester): Promise<string> {
-    const address = await this.addressOf(by.origin);
+    const address = await this.addressOf(by.origin, row.id);
     if (!row.lease!.addressFromConnection || row.lease!.isEnding || ['', row.address].includes(address))
       return row.address;
     const { createIndex: _created, modifyIndex: index, ...service } = row;
@@ -90,10 +98,10 @@ export class Leases {
   }
 
   /** Of the process that asks. On the machine of an agent, it has the agent's address. */
-  private async addressOf({ node, address }: Sender): Promise<string> {
+  private async addressOf({ node, address }: Sender, instance: string): Promise<string> {
     if (address !== '' && !isLocalClient(address)) return address;
     const { view, membership } = this;
-    const known = view.tables.nodes.get(node);
+    const known = view.tables.nodes.get(inPartition(tenantOf(instance).partition, node)) ?? view.tables.nodes.get(node);
     if (known) return known.address;
     // An agent that has just started is not in the catalog yet.
     const members = await membership?.members('lan');
@@ -102,11 +110,14 @@ export class Leases {
 }
 
 const unknown = (id: string): ApiError =>
-  new ApiError({ code: 'NOT_FOUND' }, `The lease of ${JSON.stringify(id)} has ended: register the instance again`);
+  new ApiError(
+    { code: 'NOT_FOUND' },
+    `The lease of ${JSON.stringify(localName(id))} has ended: register the instance again`,
+  );
 const replaced = (id: string): ApiError =>
-  new ApiError({ code: 'FAILED_PRECONDITION' }, `Another process has taken over ${JSON.stringify(id)}`);
+  new ApiError({ code: 'FAILED_PRECONDITION' }, `Another process has taken over ${JSON.stringify(localName(id))}`);
 const denied = (id: string): ApiError =>
   new ApiError(
     { code: 'PERMISSION_DENIED' },
-    `Permission denied: the token lacks permission 'service:write' on the service of ${JSON.stringify(id)}`,
+    `Permission denied: the token lacks permission 'service:write' on the service of ${JSON.stringify(localName(id))}`,
   );

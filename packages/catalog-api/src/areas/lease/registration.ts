@@ -2,16 +2,18 @@ import { formatGoDuration } from '@tribune/http-api';
 import {
   aimedCheck,
   defaultPortOf,
+  derivedCheckId,
   instanceProblems,
   isAnyAddress,
   isOfOneMachine,
   LEASE_TTL_MAX_MS,
   LEASE_TTL_MIN_MS,
   LEASE_TTL_MS,
-  LEASED_NODE,
   leasedCheckKind,
   leasedDefinitionJson,
   leasedNode,
+  leasedNodeOf,
+  localName,
   weightsProblem,
   type CheckDefinition,
   type HealthCheck,
@@ -48,7 +50,7 @@ export function leaseCommand(
   if (isObserved && address === '') throw invalidArgument('address', 'is empty, and that of the connection is unknown');
   const service: Instance = {
     ...given,
-    node: LEASED_NODE,
+    node: leasedNodeOf(id),
     id,
     address: given.address || address,
     port: given.port || defaultPortOf(given.ports),
@@ -58,7 +60,7 @@ export function leaseCommand(
     throw invalidArgument('checks', `need an address that servers can reach, not ${service.address}`);
   return {
     type: 'register',
-    node: leasedNode(datacenter),
+    node: leasedNode(datacenter, service.node),
     skipNodeUpdate: true,
     service,
     ...(registration.lease !== undefined && { heldBy: registration.lease }),
@@ -96,9 +98,9 @@ function checkRow(
   if (check.intervalNs < CHECK_INTERVAL_MIN_NS) throw invalidArgument(field, 'needs an interval of at least 1s');
   const own = check.checkId || (count > 1 ? String(at + 1) : '');
   return {
-    node: LEASED_NODE,
-    checkId: `service:${instance.id}${own && `:${own}`}`,
-    name: check.name || `Service '${instance.service}' check`,
+    node: instance.node,
+    checkId: derivedCheckId('service:', `${instance.id}${own && `:${own}`}`),
+    name: check.name || `Service '${localName(instance.service)}' check`,
     // None: that of the same check before.
     status: check.status,
     notes: check.notes,

@@ -3,7 +3,7 @@ import type { Grant } from '@tribune/acl';
 import { overrideRequest, quoteGo } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest, notFound } from '@tribune/platform/http-error';
-import { overrideKind } from '@tribune/model';
+import { isInTenant, localName, overrideKind, type Tenant } from '@tribune/model';
 import { Writes } from '@tribune/replica';
 import { entries, overridesOn, type OverrideCommand, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
@@ -41,23 +41,28 @@ export class OverrideController {
 
   @Serves('PUT /v1/catalog/node/{node}')
   async setNode(call: Call): Promise<Reply> {
-    return this.set(call, { node: call.requiredTail('Missing node name') });
+    return this.set(call, { node: call.qualifyNode(call.requiredTail('Missing node name')) });
   }
 
   @Serves('DELETE /v1/catalog/node/{node}')
   async resetNode(call: Call): Promise<Reply> {
-    return this.write(call, { type: 'override', node: call.requiredTail('Missing node name'), ...NOTHING_SET });
+    return this.write(call, {
+      type: 'override',
+      node: call.qualifyNode(call.requiredTail('Missing node name')),
+      ...NOTHING_SET,
+    });
   }
 
   /** What is set for a node and its instances. */
   @Serves('GET /v1/catalog/overrides/{node}')
   list(call: Call): Answering | Promise<Answering> {
-    const node = call.requiredTail('Missing node name');
+    const node = call.qualifyNode(call.requiredTail('Missing node name'));
     const topics = [
       { kind: 'node', node },
       { kind: 'entries', of: overrideKind(node) },
     ] as const;
-    const evaluate = (tables: ReadTables, grant: Grant): Evaluated => overridesFor(tables, node, grant);
+    const { tenant } = call;
+    const evaluate = (tables: ReadTables, grant: Grant): Evaluated => overridesFor(tables, node, tenant, grant);
     return this.reads.serve(call, { topics, access: FILTERED, family: 'discovery', evaluate });
   }
 
@@ -71,28 +76,34 @@ export class OverrideController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (await this.writes.ask(command, call.caller)) return json(true);
     const { node, serviceId } = command;
-    const what = serviceId === undefined ? 'Unknown node' : `Unknown service ID ${quoteGo(serviceId)} on node`;
-    throw notFound(`${what} ${quoteGo(node)}`);
+    const what =
+      serviceId === undefined ? 'Unknown node' : `Unknown service ID ${quoteGo(localName(serviceId))} on node`;
+    throw notFound(`${what} ${quoteGo(localName(node))}`);
   }
 }
 
 /** `<node>/<service id>`: an id can contain slashes. */
-function instanceOf({ tail }: Call): Required<Subject> {
+function instanceOf(call: Call): Required<Subject> {
+  const { tail } = call;
   const slash = tail.indexOf('/');
   if (slash < 1 || slash === tail.length - 1) throw badRequest('Missing node name or service ID: <node>/<service ID>');
-  return { node: tail.slice(0, slash), serviceId: tail.slice(slash + 1) };
+  return { node: call.qualifyNode(tail.slice(0, slash)), serviceId: call.qualify(tail.slice(slash + 1)) };
 }
 
 /** What is set for an instance that is not there is only for those who may write its node. */
-function overridesFor(tables: ReadTables, node: string, { authorizer }: Grant): Evaluated {
+function overridesFor(tables: ReadTables, node: string, tenant: Tenant, { authorizer }: Grant): Evaluated {
   const { index, watch } = entries(tables, overrideKind(node));
   // The index of the entries ends with the last one, which changes one of these tables.
   const others = ['nodes', 'services', 'checks'].map((table) => tables.indexes.get(table));
   const isVisible = (id: string): boolean =>
     (id === '' ? tables.nodes.get(node) : tables.services.get(node, id)) !== undefined ||
     authorizer.allows('node', 'write', node);
-  const visible = [...overridesOn(tables, node)].filter(([id]) => isVisible(id));
-  const value = visible.map(([id, override]) => overrideJson(tables.services.get(node, id)?.id ?? id, override));
+  const visible = [...overridesOn(tables, node)].filter(
+    ([id]) => (id === '' || isInTenant(tenant, id)) && isVisible(id),
+  );
+  const value = visible.map(([id, override]) =>
+    overrideJson(localName(tables.services.get(node, id)?.id ?? id), override),
+  );
   return {
     index: Math.max(index, ...others),
     watch: [...watch, `node/${node.toLowerCase()}`],

@@ -1,4 +1,4 @@
-import type { HealthCheck } from '@tribune/model';
+import { localName, type HealthCheck } from '@tribune/model';
 import type { Observation } from '../../core/check-state';
 import { critical, passing } from '../probe';
 
@@ -19,7 +19,7 @@ export function aliasStatus(target: AliasTarget, checks: readonly AliasedCheck[]
   const included = checks.filter((check) => check.serviceId === '' || check.serviceId === target.serviceId);
   const isFound = included.some((check) => check.serviceId === target.serviceId);
   if (!isFound && !serviceExists) {
-    return critical(`Service ${target.serviceId} could not be found on node ${target.node}`);
+    return critical(`Service ${localName(target.serviceId)} could not be found on node ${localName(target.node)}`);
   }
   const decisive =
     included.find(({ status }) => status === 'critical') ?? included.findLast(({ status }) => status === 'warning');

@@ -297,7 +297,7 @@ function buildChecks(given: DecodedAgent, report: Report) {
       : given.enable_local_script_checks
         ? ('local' as const)
         : ('off' as const),
-    ...lastOfEachId(readDefinitions(given, report)),
+    ...lastOfEachId(readDefinitions(given, report, given.partition || 'default')),
     ...(given.server && given.snapshot_agent !== null && { snapshotAgent: given.snapshot_agent }),
     sidecarPorts: chosenPorts(given, 'sidecar'),
     exposePorts: chosenPorts(given, 'expose'),

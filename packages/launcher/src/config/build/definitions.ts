@@ -1,6 +1,8 @@
 import {
   checkDefinitionFromJson,
+  checkOfFile,
   serviceDefinitionFromJson,
+  serviceOfFile,
   type CheckDefinition,
   type DecodedDefinition,
   type DefinitionProblem,
@@ -17,16 +19,18 @@ export interface Definitions {
   readonly checks: readonly CheckDefinition[];
 }
 
-/** Reads `service`, `services`, `check` and `checks`; a problem is reported as `services[0].checks[1].interval`. */
-export function readDefinitions(given: DecodedAgent, report: Report): Definitions {
+/**
+ * Reads `service`, `services`, `check` and `checks`; a problem is reported as `services[0].checks[1].interval`. With the agent's `partition`,
+ * the names are the stored ones.
+ */
+export function readDefinitions(given: DecodedAgent, report: Report, partition?: string): Definitions {
+  const service: typeof readService = partition ? (value) => serviceOfFile(readService(value), partition) : readService;
+  const check: typeof readCheck = partition ? (value) => checkOfFile(readCheck(value), partition) : readCheck;
   const services = [
-    ...readAll('service', given.service, readService, report),
-    ...readAll('services', given.services, readService, report),
+    ...readAll('service', given.service, service, report),
+    ...readAll('services', given.services, service, report),
   ];
-  const checks = [
-    ...readAll('check', given.check, readCheck, report),
-    ...readAll('checks', given.checks, readCheck, report),
-  ];
+  const checks = [...readAll('check', given.check, check, report), ...readAll('checks', given.checks, check, report)];
   return { services, checks };
 }
 
@@ -45,11 +49,11 @@ const membersOf = (value: PlainObject, block: string): readonly string[] =>
     .flatMap((given) => Object.keys((given as PlainObject | null) ?? {}));
 
 function readService(value: PlainObject): DecodedDefinition<ServiceDefinition> {
-  const { definition, problems } = serviceDefinitionFromJson(serviceBody(value), 'file');
-  const { service, socketPath, port, address } = definition.service;
-  if (!socketPath || (port === 0 && address === '')) return { definition, problems };
+  const decoded = serviceDefinitionFromJson(serviceBody(value), 'file');
+  const { service, socketPath, port, address } = decoded.definition.service;
+  if (!socketPath || (port === 0 && address === '')) return decoded;
   const text = `service ${service} cannot have both socket path ${socketPath} and address/port`;
-  return { definition, problems: [...problems, { kind: 'invalid', field: 'SocketPath', text }] };
+  return { ...decoded, problems: [...decoded.problems, { kind: 'invalid', field: 'SocketPath', text }] };
 }
 
 const readCheck = (value: PlainObject) => checkDefinitionFromJson(unwrapped(value), 'file');

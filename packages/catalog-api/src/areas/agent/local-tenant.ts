@@ -1,0 +1,24 @@
+import { DEFAULT_NAME, type Tenant } from '@tribune/model';
+import { badRequest } from '@tribune/platform/http-error';
+import type { Call } from '../../http/call';
+import type { CatalogApiOptions } from '../../http/options';
+import { namedTenant, type NamedTenant } from '../../http/request-tenant';
+
+/** Returns the tenant of a request about the agent's own services and checks, whose partition is always that of the agent. */
+export function localTenant(
+  call: Call,
+  { partition = DEFAULT_NAME }: Pick<CatalogApiOptions, 'partition'>,
+  body: NamedTenant = {},
+): Tenant {
+  if (!call.hasTenants) return call.tenant;
+  const named = body.partition || namedTenant(call.reach, call.headers, call.query).partition;
+  const tenant = call.tenantWith({ partition: named || partition, namespace: body.namespace });
+  if (tenant.partition === partition) return tenant;
+  throw badRequest(
+    `request targets partition "${tenant.partition}" which does not match agent partition "${partition}"`,
+  );
+}
+
+/** Returns the stored form of the ID or name in the path of such a request. */
+export const storedTail = (call: Call, agent: Pick<CatalogApiOptions, 'partition'>): string =>
+  call.qualify(call.tail, localTenant(call, agent));

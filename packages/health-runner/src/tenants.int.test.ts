@@ -1,0 +1,94 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inPartition, qualify, readable, serviceDefinitionIn, tenant, TENANCY } from '@tribune/model';
+import { encodeCommand } from '@tribune/state-store';
+import { RunnerFixture, service } from './testing/runner-fixture';
+
+const team = tenant('', 'team');
+const WEB = { name: 'web', port: 80, check: { ttl: '1h' } };
+const ORIGIN = { node: 'n1', address: '', message: '' };
+
+let agent: RunnerFixture;
+afterEach(() => agent.stop());
+
+const enable = () => agent.state.propose(encodeCommand({ type: 'entry-set', ...TENANCY, value: '{}' }), '', ORIGIN);
+
+async function register(of, json) {
+  await agent.runner.registerService(serviceDefinitionIn(of, service(json)), { replaceExistingChecks: false });
+  await agent.clock.elapse(0);
+}
+
+test('services with one ID in two namespaces have their own sidecars, checks and maintenance, also after a restart', async () => {
+  const dataDir = await mkdtemp(join(tmpdir(), 'agent-'));
+  agent = await new RunnerFixture({ dataDir }).start();
+  await register(tenant(), WEB);
+  await register(team, { ...WEB, connect: { sidecar_service: { check: { name: 'a', aliasService: 'web' } } } });
+  await agent.runner.updateTtl(qualify(team, 'service:web'), 'passing', 'fine');
+  await agent.runner.serviceMaintenance(qualify(team, 'web'), true, 'why');
+  await agent.stop();
+
+  agent = await new RunnerFixture({ dataDir }).start();
+  await enable();
+  await agent.runner.syncNow();
+  expect(agent.catalogChecks().map(readable)).toEqual([
+    'team/_service_maintenance:web critical',
+    'team/service:web passing fine',
+    'team/service:web-sidecar-proxy critical Aliased check "Service Maintenance Mode" failing:',
+    'service:web critical',
+  ]);
+  const [proxy] = agent.state.view.tables.services.connectFor(qualify(team, 'web'));
+  expect(proxy.proxy).toMatchObject({ DestinationServiceName: 'web', DestinationServiceID: 'web' });
+  await agent.runner.deregisterService(qualify(team, 'web'));
+  await agent.runner.syncNow();
+  expect(agent.catalogServices()).toEqual(['web']);
+  await agent.runner.stop();
+  await rm(dataDir, { recursive: true });
+});
+
+test('a service in a namespace waits for the switch', async () => {
+  agent = await new RunnerFixture().start();
+  await register(team, WEB);
+  expect(agent.catalogServices()).toEqual([]);
+  await enable();
+  await agent.clock.elapse(1_000);
+  expect(agent.catalogServices()).toEqual([qualify(team, 'web')]);
+});
+
+test('a service in a missing namespace is logged once, delays no other, and arrives when the namespace exists', async () => {
+  agent = await new RunnerFixture().start();
+  await enable();
+  const propose = agent.state.propose.bind(agent.state);
+  const refusal = { kind: 'refused', reason: 'Namespace "team" does not exist', retryable: false } as const;
+  const refusing = jest
+    .spyOn(agent.state, 'propose')
+    .mockImplementation(async (command, ...rest) =>
+      Buffer.from(command).includes('team') ? refusal : propose(command, ...rest),
+    );
+  await register(team, WEB);
+  await agent.clock.elapse(60_000);
+  await register(tenant(), WEB);
+  await agent.runner.updateTtl('service:web', 'passing', '');
+  await agent.clock.elapse(0);
+  expect(agent.catalogChecks()).toEqual(['service:web passing']);
+  expect(agent.logger.records.filter(({ level }) => level === 'warn')).toMatchObject([
+    { message: 'Service registration postponed', fields: { service: 'team/web', reason: refusal.reason } },
+  ]);
+  refusing.mockRestore();
+  await agent.clock.elapse(20_000);
+  expect(agent.catalogServices()).toEqual([qualify(team, 'web'), 'web']);
+});
+
+test('an agent in a partition registers its node there', async () => {
+  agent = await new RunnerFixture({ partition: 'eu' }).start();
+  await enable();
+  await register(tenant('eu'), WEB);
+  await agent.runner.nodeMaintenance(true, '');
+  await agent.runner.syncNow();
+  const { nodes, checks } = agent.state.view.tables;
+  expect([...nodes.rows()].map(({ node }) => node)).toEqual([inPartition('eu', 'n1')]);
+  expect([...checks.rows()].map(({ checkId }) => readable(checkId))).toEqual([
+    'eu/default/service:web',
+    '_node_maintenance',
+  ]);
+});

@@ -1,0 +1,33 @@
+import type { JsonObject } from '../json/json-value';
+import { showsTenants } from './display';
+import { tenantOf } from './tenant';
+
+interface Proxied {
+  readonly id: string;
+  readonly proxy: JsonObject | null;
+}
+
+/** An upstream that names no tenant is stored without one. While tenants are shown, it is printed with that of its proxy. */
+export function withUpstreamTenants<Instance extends Proxied>(instance: Instance): Instance {
+  const upstreams = showsTenants() ? instance.proxy?.Upstreams : undefined;
+  if (!Array.isArray(upstreams)) return instance;
+  const { partition, namespace } = tenantOf(instance.id);
+  const Upstreams = (upstreams as readonly JsonObject[]).map((upstream) =>
+    upstream.DestinationType === 'prepared_query'
+      ? upstream
+      : {
+          ...upstream,
+          DestinationNamespace: upstream.DestinationNamespace || namespace,
+          DestinationPartition: upstream.DestinationPartition || partition,
+        },
+  );
+  return { ...instance, proxy: { ...instance.proxy, Upstreams } };
+}
+
+/** Makes the record of an instance print it {@link withUpstreamTenants}. */
+export function printingUpstreamTenants<Described extends { print(instance: Proxied): unknown }>(
+  type: Described,
+): Described {
+  const print = type.print.bind(type);
+  return Object.assign(type, { print: (instance: Proxied) => print(withUpstreamTenants(instance)) });
+}

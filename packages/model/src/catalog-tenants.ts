@@ -1,0 +1,125 @@
+import {
+  DEFAULT_NAME,
+  inPartition,
+  isQualified,
+  qualify,
+  qualifyLike,
+  tenant,
+  tenantOf,
+  type Tenant,
+} from '@tribune/http-api';
+import type { HealthCheck, JsonObject, JsonValue, ServiceInstance } from './catalog';
+import type { CheckDefinition, ServiceDefinition } from './service-definition';
+
+/*
+ * The stored names of catalog records. An instance and its checks belong to a namespace, and a node belongs to a partition. The IDs of a
+ * node's own checks have no tenant, and neither have the names inside of a proxy's configuration.
+ */
+
+type Proxied = Pick<ServiceInstance, 'service' | 'proxy'>;
+type CheckNames = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceName'>;
+
+/** An empty name means that there is none, in every tenant. */
+const nameIn = (of: Tenant, name: string): string => name && qualify(of, name);
+const nodeIn = ({ partition }: Tenant, name: string): string => name && inPartition(partition, name);
+const nameLike = (other: string, name: JsonValue | undefined): string =>
+  typeof name === 'string' && name !== '' ? qualifyLike(other, name) : '';
+
+/** Returns the stored name of the service that a proxy stands for, or '' if it names none. */
+export const proxyDestination = ({ service, proxy }: Proxied): string =>
+  nameLike(service, proxy?.DestinationServiceName);
+
+/** Returns the stored ID of the instance that a sidecar proxy stands for, or '' if it names none. */
+export const proxyDestinationId = ({ service, proxy }: Proxied): string =>
+  nameLike(service, proxy?.DestinationServiceID);
+
+/** Returns the stored name of an upstream's service. The parts of the tenant that it does not name are those of the proxy `owner`. */
+export function upstreamService(owner: string, upstream: JsonObject): string {
+  const { partition, namespace } = tenantOf(owner);
+  const of = tenant(
+    String(upstream.DestinationPartition || partition),
+    String(upstream.DestinationNamespace || namespace),
+  );
+  return qualify(of, String(upstream.DestinationName ?? ''));
+}
+
+/** Returns the labels by which a DNS name says the tenant of a stored name. Those of `default` are left out. */
+export function dnsTenantLabels(name: string): readonly string[] {
+  const { partition, namespace } = tenantOf(name);
+  return [
+    ...(namespace === DEFAULT_NAME ? [] : [namespace, 'ns']),
+    ...(partition === DEFAULT_NAME ? [] : [partition, 'ap']),
+  ];
+}
+
+export const instanceIn = <Instance extends Pick<ServiceInstance, 'id' | 'service'>>(
+  of: Tenant,
+  instance: Instance,
+): Instance => ({
+  ...instance,
+  id: nameIn(of, instance.id),
+  service: nameIn(of, instance.service),
+});
+
+export const checkIn = <Check extends CheckNames>(of: Tenant, check: Check): Check => ({
+  ...check,
+  node: nodeIn(of, check.node),
+  checkId: check.serviceId === '' ? check.checkId : nameIn(of, check.checkId),
+  serviceId: nameIn(of, check.serviceId),
+  serviceName: nameIn(of, check.serviceName),
+});
+
+export const serviceDefinitionIn = (of: Tenant, definition: ServiceDefinition): ServiceDefinition => ({
+  ...definition,
+  service: instanceIn(of, definition.service),
+  checks: definition.checks.map((check) => withAliasIn(of, { ...check, checkId: nameIn(of, check.checkId) })),
+  ...(definition.sidecar && { sidecar: serviceDefinitionIn(of, definition.sidecar) }),
+});
+
+/** Qualifies a check that is not a part of a service definition. Its name is its ID if it has none. */
+export function checkDefinitionIn(of: Tenant, check: CheckDefinition): CheckDefinition {
+  const checkId = check.serviceId === '' ? check.checkId : nameIn(of, check.checkId || check.name);
+  return withAliasIn(of, { ...check, checkId, serviceId: nameIn(of, check.serviceId) });
+}
+
+const withAliasIn = (of: Tenant, check: CheckDefinition): CheckDefinition => ({
+  ...check,
+  aliasNode: nodeIn(of, check.aliasNode),
+  aliasService: nameIn(of, check.aliasService),
+});
+
+/** Returns the instances and checks of a definition, for {@link markedNameOf}. */
+export const recordsOf = ({ service, checks, sidecar }: ServiceDefinition): readonly object[] => [
+  service,
+  ...checks,
+  ...(sidecar ? recordsOf(sidecar) : []),
+];
+
+const NAME_FIELDS = [
+  'node',
+  'id',
+  'service',
+  'checkId',
+  'name',
+  'serviceId',
+  'serviceName',
+  'aliasNode',
+  'aliasService',
+];
+
+/** Finds a name in a client's nodes, instances or checks that would pose as a name of another tenant. */
+export const markedNameOf = (...records: readonly (object | null | undefined)[]): string | undefined =>
+  records
+    .flatMap((record) => namesIn((record ?? {}) as JsonObject))
+    .find((name): name is string => typeof name === 'string' && isQualified(name));
+
+function namesIn(record: JsonObject): readonly (JsonValue | undefined)[] {
+  const { DestinationServiceName, DestinationServiceID, Upstreams } = (record.proxy ?? {}) as JsonObject;
+  const upstreams = Array.isArray(Upstreams) ? (Upstreams as readonly (JsonObject | null)[]) : [];
+  return [
+    ...NAME_FIELDS.map((field) => record[field]),
+    DestinationServiceName,
+    DestinationServiceID,
+    ...upstreams.map((upstream) => upstream?.DestinationName),
+  ];
+}

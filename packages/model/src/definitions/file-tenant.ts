@@ -1,0 +1,40 @@
+import { tenant, tenantNameProblem, type Tenant } from '@tribune/http-api';
+import { checkDefinitionIn, markedNameOf, recordsOf, serviceDefinitionIn } from '../catalog-tenants';
+import type { CheckDefinition, ServiceDefinition } from '../service-definition';
+import type { DecodedDefinition, DefinitionProblem } from './definition-problem';
+
+/** Qualifies a service of a file by the namespace that it names, and by the partition of its agent. */
+export const serviceOfFile = (
+  decoded: DecodedDefinition<ServiceDefinition>,
+  partition: string,
+): DecodedDefinition<ServiceDefinition> =>
+  placed(decoded, partition, recordsOf(decoded.definition), serviceDefinitionIn);
+
+/** Does the same for a check. */
+export const checkOfFile = (
+  decoded: DecodedDefinition<CheckDefinition>,
+  partition: string,
+): DecodedDefinition<CheckDefinition> => placed(decoded, partition, [decoded.definition], checkDefinitionIn);
+
+function placed<T>(
+  { definition, problems, tenant: named = {} }: DecodedDefinition<T>,
+  partition: string,
+  records: readonly object[],
+  qualified: (of: Tenant, definition: T) => T,
+): DecodedDefinition<T> {
+  const own = tenant(partition, named.namespace);
+  const wrongName = tenantNameProblem(own.namespace);
+  const isElsewhere = tenant(named.partition || partition).partition !== own.partition;
+  const found = [
+    ...(wrongName ? [invalid('namespace', `it ${wrongName}`)] : []),
+    ...(isElsewhere ? [invalid('partition', `this agent is in the partition "${own.partition}"`)] : []),
+    ...(markedNameOf(...records) ? [invalid('name', 'it must not begin with the control character U+001F')] : []),
+  ];
+  return { definition: qualified(own, definition), problems: [...problems, ...found] };
+}
+
+const invalid = (field: string, rule: string): DefinitionProblem => ({
+  kind: 'invalid',
+  field,
+  text: `Invalid ${field}: ${rule}`,
+});
