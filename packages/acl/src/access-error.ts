@@ -1,7 +1,9 @@
+import { localName, tenantOf } from '@tribune/model';
 import { CodedError } from '@tribune/platform';
 import type { Requirement } from './authorizer';
 import type { Grant } from './grant';
 import { ANONYMOUS_ACCESSOR } from './kinds';
+import { LEVELS } from './rules/reach';
 
 export type AccessErrorDetail =
   /** The token does not exist, or has expired. */
@@ -26,15 +28,23 @@ export const forbidden = (reason?: string): AccessError =>
 
 /** Names the token by its accessor, never by its secret. */
 export function denied(
-  { accessor }: Pick<Grant, 'accessor'>,
-  { resource, permission, name }: Requirement,
+  { accessor, tenant }: Pick<Grant, 'accessor' | 'tenant'>,
+  requirement: Requirement,
 ): AccessError {
+  const { resource, permission, name } = requirement;
   const isAnonymous = accessor === ANONYMOUS_ACCESSOR;
   const who = isAnonymous ? 'anonymous token' : `token with AccessorID '${accessor}'`;
-  const where = name === '' ? '' : ` on ${JSON.stringify(name)}`;
+  const where = tenant ? `${onName(localName(name))}${inTenant(requirement)}` : onName(name);
   const hint = isAnonymous ? '. The anonymous token is used implicitly when a request does not specify a token.' : '';
   return new AccessError(
     { code: 'DENIED' },
     `Permission denied: ${who} lacks permission '${resource}:${permission}'${where}${hint}`,
   );
+}
+
+const onName = (name: string): string => (name === '' ? '' : ` on ${JSON.stringify(name)}`);
+
+function inTenant({ resource, name }: Requirement): string {
+  const { partition, namespace } = tenantOf(name);
+  return LEVELS[resource] === 'cluster' ? '' : ` in partition "${partition}" in namespace "${namespace}"`;
 }

@@ -1,3 +1,5 @@
+import type { Tenant } from '@tribune/http-api';
+
 /** What a rule is about, as in Consul's rule language and error texts. */
 export const RESOURCES = [
   'acl',
@@ -7,6 +9,7 @@ export const RESOURCES = [
   'key',
   'keyring',
   'mesh',
+  'namespace',
   'node',
   'operator',
   'peering',
@@ -19,7 +22,7 @@ export type Resource = (typeof RESOURCES)[number];
 /** `list` exists only for keys: `write` includes it, `read` does not. */
 export type Permission = 'read' | 'list' | 'write';
 
-/** What a request needs. The name is '' for resources without names, such as `operator`. */
+/** What a request needs. The name is qualified by its tenant, and its local part is '' for resources such as `acl` that have no names. */
 export interface Requirement {
   readonly resource: Resource;
   readonly permission: Permission;
@@ -42,15 +45,15 @@ export interface Explanation {
 export interface Authorizer {
   /** Identifies the rules: answers are shared only among requests whose authorizers have the same id. */
   readonly id: string;
-  /** Every request is allowed, so that nothing needs to be filtered. */
+  /** Every request is allowed in every tenant, so that nothing needs to be filtered. */
   readonly isUnlimited: boolean;
   /** `service:write` is enough to put code and configuration into Envoy. @default false */
   readonly servicesConfigureEnvoy?: boolean | undefined;
   allows(resource: Resource, permission: Permission, name?: string): boolean;
-  /** Whether every possible name is allowed. */
-  allowsAll(resource: Resource, permission: Permission): boolean;
-  /** Whether at least one name is allowed. */
-  allowsAny(resource: Resource, permission: Permission): boolean;
+  /** Whether every possible name of the tenant is allowed. Without a tenant, the question is about all tenants. */
+  allowsAll(resource: Resource, permission: Permission, tenant?: Tenant): boolean;
+  /** Whether at least one name of the tenant is allowed. Without a tenant, the question is about the default partition. */
+  allowsAny(resource: Resource, permission: Permission, tenant?: Tenant): boolean;
   /** Whether a permission holds for all keys below a prefix: `write`, the default, for recursive deletes. */
   allowsKeyTree(prefix: string, permission?: Permission): boolean;
   explain(requirement: Requirement): Explanation;

@@ -22,8 +22,8 @@ export interface Grant {
   readonly isCurrent: boolean;
   /** The revision at which the token, or one of its policies or roles, was last changed. @default 0 */
   readonly changedAt?: number;
-  /** The token's partition and namespace, which are the defaults of its requests. @default the default tenant */
-  readonly tenant?: Tenant;
+  /** The token's partition and namespace, which are the defaults of its requests. It is absent while tenants are off. */
+  readonly tenant?: Tenant | undefined;
   /** The token is valid in this datacenter only. */
   readonly isLocal?: boolean;
   /** The permissions, for `decodeTerms` on a client agent. Undefined for the tokens of servers. */

@@ -14,7 +14,7 @@ export {
 } from './authorizer';
 export { createAuthorizer, type AuthorizerOptions } from './decisions/create-authorizer';
 export type { Policy } from './decisions/rule-table';
-export { lineOfRule, parseRules, type RulesOptions } from './rules/parse-rules';
+export { hasBlocks, lineOfRule, parseRules, type RulesOptions } from './rules/parse-rules';
 export { ruleText, type Access, type PolicyRules, type Rule } from './rules/rule';
 export { RulesError } from './rules/rules-error';
 export {
@@ -31,7 +31,8 @@ export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export { visibleChange, visiblePerson } from './enforcement/history-access';
 export { enforceEnvoyCode } from './enforcement/envoy-code';
-export { read, write } from './enforcement/requirement';
+export { canReadImports, canReadNamespace, canReadPartition, enforceNamespace } from './enforcement/tenant-access';
+export { read, sessionName, write } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';
 export { VisibleTables } from './enforcement/visible-tables';
@@ -57,14 +58,17 @@ export {
   isOfMethod,
   METHOD_TYPES,
   methodOf,
+  methodOfRule,
+  methodOfToken,
   ruleOf,
   rulesOf,
   type AuthMethod,
   type BindingRule,
+  type NamespaceRule,
 } from './objects/auth-methods';
 export { builtinPolicy } from './objects/builtin-policies';
 export { policyEntry, roleEntry, tokenEntry, type ObjectEntry } from './objects/entries';
-export { expandedToken } from './objects/expanded';
+export { expandedToken, flatExpandedToken, flatPolicyJson } from './objects/expanded';
 export { secretName } from './objects/hash';
 export {
   bootstrapCommand,
@@ -75,6 +79,13 @@ export {
 } from './objects/initial-entries';
 export { policyJson, policySummaryJson, roleJson, syntheticJson, tokenJson } from './objects/json';
 export { policyNamed, policyWithId, roleNamed, roleWithId, tokenWithAccessor, tokenWithSecret } from './objects/lookup';
+export { linkedObjects } from './objects/linked-objects';
+export {
+  defaultLinks,
+  namedDefaults,
+  NAMESPACE_MANAGEMENT,
+  namespaceManagementEntry,
+} from './objects/namespace-objects';
 export { ObjectError } from './objects/object-error';
 export {
   policyOf,
@@ -82,6 +93,7 @@ export {
   tokenOf,
   type Link,
   type NodeIdentity,
+  type Owned,
   type Privileges,
   type Role,
   type ServiceIdentity,
@@ -89,11 +101,13 @@ export {
   type TemplateVariables,
   type Token,
 } from './objects/objects';
+export { aclEntriesOf, ifOwnedBy, isOwnedBy, ownedBy, ownerOf, shownOwner, tenantOfEntry } from './objects/ownership';
 export { personOf } from './objects/person';
 export { serverSecret, serverTokenCommand } from './objects/server-token';
 export { lastUse, TOKEN_USES, unusedSinceMs, useCommands, type LastUse } from './objects/token-uses';
 export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Template } from './objects/templates';
 
 export { decodeTerms, type DecodedTerms } from './resolution/grant-terms';
+export { authorizerOf, tenantOfRules, type PolicyText } from './resolution/policy-text';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';

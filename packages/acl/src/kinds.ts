@@ -1,9 +1,9 @@
-import { ACL_KINDS } from '@tribune/model';
+import { ACL_KINDS, NAMESPACE, TENANCY } from '@tribune/model';
 import type { Delta } from '@tribune/state-store';
 
 export { ACL_KINDS };
 
-const KINDS: ReadonlySet<string> = new Set(Object.values(ACL_KINDS));
+const KINDS: ReadonlySet<string> = new Set([...Object.values(ACL_KINDS), NAMESPACE, TENANCY.kind]);
 
 /** Whether tokens may have other permissions after this change. */
 export const changesAccess = (delta: Delta): boolean => delta.table === 'entries' && KINDS.has(delta.row.kind);

@@ -1,11 +1,13 @@
 import { quoteGo } from '@tribune/http-api';
-import type { ReadTables } from '@tribune/state-store';
-import { parseRules } from '../rules/parse-rules';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/model';
+import { hasTenants, type ReadTables } from '@tribune/state-store';
+import { checkRules, hasBlocks } from '../rules/parse-rules';
 import { builtinPolicy } from '../objects/builtin-policies';
 import { isUuid } from './ids';
 import { policyNamed, policyWithId } from '../objects/lookup';
 import { ObjectError } from '../objects/object-error';
 import { policyOf, type Policy } from '../objects/objects';
+import { ifOwnedBy, ownedBy } from '../objects/ownership';
 
 /** A policy as clients write it. */
 export interface GivenPolicy {
@@ -27,23 +29,41 @@ export const isPolicyName = (name: string): boolean => name.length <= LENGTH_MAX
  * The policy to store; `newId` is for a new one. Throws an `ObjectError` for the first mistake, and a `RulesError` for rules that
  * cannot be read.
  */
-export function changedPolicy(tables: ReadTables, given: GivenPolicy, newId: string): Omit<Policy, 'Hash'> {
+export function changedPolicy(
+  tables: ReadTables,
+  given: GivenPolicy,
+  newId: string,
+  tenant = DEFAULT_TENANT,
+): Omit<Policy, 'Hash'> {
   const { ID, Name, Description, Rules, Datacenters } = given;
   checkName(given);
-  const named = policyNamed(tables, Name);
+  const named = policyNamed(tables, Name, tenant);
+  const before = ID === '' ? undefined : ifOwnedBy(tenant, policyWithId(tables, ID));
   if (ID === '') {
     if (named) throw new ObjectError(`Invalid Policy: A Policy with Name ${quoteGo(Name)} already exists`);
   } else {
     if (!isUuid(ID)) throw new ObjectError('Policy ID invalid UUID');
-    const before = policyWithId(tables, ID);
     if (!before) throw new ObjectError(`cannot find policy ${ID}`);
     if (policyOf(before).Name !== Name && named)
       throw new ObjectError(`Invalid Policy: A policy with name ${quoteGo(Name)} already exists`);
     checkBuiltin(given, policyOf(before));
   }
-  parseRules(Rules);
-  return { ID: ID || newId, Name, Description, Rules, ...(Datacenters?.length && { Datacenters }) };
+  const readsBlocks = hasTenants(tables) && !keepsIgnoredBlocks(Rules, tenant, before && policyOf(before));
+  checkRules(Rules, readsBlocks ? tenant : undefined);
+  return {
+    ID: ID || newId,
+    Name,
+    Description,
+    Rules,
+    ...(Datacenters?.length && { Datacenters }),
+    ...ownedBy(tenant),
+    ...(readsBlocks && isDefaultTenant(tenant) && hasBlocks(Rules) && { HasBlocks: true }),
+  };
 }
+
+/** Blocks that were written before tenants were enabled stay without effect until somebody edits the rules. */
+const keepsIgnoredBlocks = (rules: string, tenant: Tenant, before: Policy | undefined): boolean =>
+  isDefaultTenant(tenant) && before?.Rules === rules && !before.HasBlocks;
 
 function checkName({ ID, Name }: GivenPolicy): void {
   const invalid = (rule: string): ObjectError => new ObjectError(`Invalid Policy: ${rule}`);

@@ -1,10 +1,12 @@
 import { formatGoDuration, formatTime, parseTime, quoteGo } from '@tribune/http-api';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { checkTokenId, isUuid } from './ids';
 import { linksTo, ROLE, type GivenLink } from '../objects/links';
 import { tokenWithAccessor, tokenWithSecret } from '../objects/lookup';
 import { ObjectError } from '../objects/object-error';
 import { expiryMs, type Token } from '../objects/objects';
+import { ownedBy, ownerOf } from '../objects/ownership';
 import { privilegesOf, type GivenPrivileges } from './privileges';
 
 /** A token as clients write it. */
@@ -16,6 +18,7 @@ export interface GivenToken extends GivenPrivileges {
   readonly Roles?: readonly GivenLink[] | null;
   readonly Local?: boolean;
   readonly AuthMethod?: string;
+  readonly AuthMethodNamespace?: string | undefined;
   /** RFC 3339. */
   readonly ExpirationTime?: string | null;
   /** Nanoseconds. */
@@ -31,6 +34,8 @@ export interface NewToken {
   readonly nowMs: number;
   /** It is created by a login, not by a request for tokens. */
   readonly isLogin?: boolean;
+  /** @default the default tenant */
+  readonly tenant?: Tenant;
 }
 
 type UnhashedToken = Omit<Token, 'Hash'>;
@@ -46,11 +51,14 @@ export function newToken(tables: ReadTables, given: GivenToken, context: NewToke
   const ExpirationTime = expiryOf(given, context.nowMs);
   if (context.isLogin && !given.AuthMethod) throw new ObjectError('AuthMethod field is required during login');
   if (!context.isLogin && given.AuthMethod) throw new ObjectError('AuthMethod field is disallowed outside of login');
+  const { tenant = DEFAULT_TENANT, isLogin } = context;
   return {
-    ...contentOf(tables, given, given.Local ?? false),
+    ...contentOf(tables, tenant, given, given.Local ?? false),
     AccessorID,
     SecretID,
     AuthMethod: given.AuthMethod,
+    AuthMethodNamespace:
+      isLogin && given.AuthMethodNamespace !== tenant.namespace ? given.AuthMethodNamespace : undefined,
     ExpirationTime,
     CreateTime: formatTime(context.nowMs),
   };
@@ -58,7 +66,7 @@ export function newToken(tables: ReadTables, given: GivenToken, context: NewToke
 
 /** Throws an `ObjectError` for the first mistake, such as a change of the secret. */
 export function changedToken(tables: ReadTables, given: GivenToken, before: Token): UnhashedToken {
-  const { AccessorID, SecretID, AuthMethod = '', ExpirationTime, CreateTime } = before;
+  const { AccessorID, SecretID, AuthMethod = '', AuthMethodNamespace, ExpirationTime, CreateTime } = before;
   if (given.SecretID && given.SecretID !== SecretID)
     throw new ObjectError("Changing a token's SecretID is not permitted");
   if ((given.Local ?? false) !== before.Local) throw new ObjectError(`Cannot toggle local mode of ${AccessorID}`);
@@ -66,7 +74,8 @@ export function changedToken(tables: ReadTables, given: GivenToken, before: Toke
     throw new ObjectError(`Cannot change AuthMethod of ${AccessorID}`);
   const hasNewExpiry = given.ExpirationTime && !isSameTime(given.ExpirationTime, ExpirationTime);
   if (given.ExpirationTTL || hasNewExpiry) throw new ObjectError(`Cannot change expiration time of ${AccessorID}`);
-  return { ...contentOf(tables, given, before.Local), AccessorID, SecretID, AuthMethod, ExpirationTime, CreateTime };
+  const content = contentOf(tables, ownerOf(before), given, before.Local);
+  return { ...content, AccessorID, SecretID, AuthMethod, AuthMethodNamespace, ExpirationTime, CreateTime };
 }
 
 /** The id of a token that is to be changed. */
@@ -79,10 +88,17 @@ export const isExpired = (token: Token, nowMs: number): boolean => nowMs > expir
 export const cannotFindToken = (accessor: string): ObjectError =>
   new ObjectError(`Cannot find token ${quoteGo(accessor)}`);
 
-function contentOf(tables: ReadTables, given: GivenToken, Local: boolean) {
-  const Roles = linksTo(ROLE, tables, given.Roles ?? []);
+function contentOf(tables: ReadTables, tenant: Tenant, given: GivenToken, Local: boolean) {
+  const Roles = linksTo(ROLE, tables, tenant, given.Roles ?? []);
   const { Name, Description = '' } = given;
-  return { Name, Description, ...privilegesOf(tables, given, 'token', Local), Roles, Local };
+  return {
+    Name,
+    Description,
+    ...privilegesOf(tables, tenant, given, 'token', Local),
+    Roles,
+    Local,
+    ...ownedBy(tenant),
+  };
 }
 
 function checkUnused(tables: ReadTables, field: 'AccessorID' | 'SecretID', id: string): void {

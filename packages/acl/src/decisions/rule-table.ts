@@ -1,9 +1,14 @@
+import type { Tenant } from '@tribune/model';
 import type { Access, PolicyRules, Rule } from '../rules/rule';
 
 export interface Policy {
   readonly id: string;
   readonly name: string;
   readonly rules: PolicyRules;
+  /** @default the default tenant */
+  readonly tenant?: Tenant | undefined;
+  /** It is a default of the token's namespace, and decides only where the token's own policies are silent. */
+  readonly isDefault?: boolean | undefined;
 }
 
 /** A rule that can decide about names, and the policy it is from. */
@@ -74,6 +79,11 @@ export class RuleTable {
   /** Whether there is a rule for the same name or prefix. */
   has({ isPrefix, name }: Rule): boolean {
     return this.rulesLike(isPrefix).has(name);
+  }
+
+  /** Whether these rules decide about every name that another rule is about. */
+  covers(rule: Rule): boolean {
+    return this.has(rule) || this.searchPrefix(rule.name) !== undefined;
   }
 
   /** The rule that decides about a name. */

@@ -19,6 +19,7 @@ export function tablesOf(policies: readonly Policy[]): RuleTables {
     keyring: table('keyring'),
     // Without rules of their own, mesh and peering follow the rule for the operator.
     mesh: orElse(table('mesh'), operator),
+    namespace: orElse(table('namespace'), operator),
     node: table('node'),
     operator,
     peering: orElse(table('peering'), operator),

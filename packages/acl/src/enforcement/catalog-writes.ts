@@ -1,7 +1,9 @@
 import {
+  isSameTenant,
   leasedNode,
   leasedNodeOf,
   proxyDestination,
+  tenantOf,
   type HealthCheck,
   type Node,
   type ServiceInstance,
@@ -76,13 +78,18 @@ const namesOf = ({ id, node }: GivenNode, { nodes }: ReadTables): readonly strin
 export function enforceInstance(grant: Grant, instance: GivenInstance, { services }: ReadTables): void {
   const { node, id, service, kind, proxy } = instance;
   enforce(grant, write('service', service));
+  if (grant.tenant && !isInOneTenant(node, id, service)) throw forbidden();
   // A proxy receives the requests for its destination.
   if (kind === 'connect-proxy') enforce(grant, write('service', proxyDestination(instance)));
-  enforceEnvoyCode(grant, proxy);
+  enforceEnvoyCode(grant, proxy, service);
   const replaced = services.get(node, id);
   // The answer must not tell which service has this id.
   if (replaced && !grant.authorizer.allows('service', 'write', replaced.service)) throw forbidden();
 }
+
+/** The permission is checked for the service, so its id and its node must not belong to another tenant. */
+const isInOneTenant = (node: string, id: string, service: string): boolean =>
+  isSameTenant(tenantOf(id), tenantOf(service)) && tenantOf(node).partition === tenantOf(service).partition;
 
 /** Of an instance that has left with its node, nobody knows the service any more: then it is about the node. */
 export function enforceOverride(grant: Grant, { node, serviceId }: OverrideCommand, tables: ReadTables): void {
@@ -93,7 +100,10 @@ export function enforceOverride(grant: Grant, { node, serviceId }: OverrideComma
 
 /** A check belongs to its service or its node. One that moves needs the permissions for both. */
 export function enforceCheck(grant: Grant, check: GivenCheck, tables: ReadTables): void {
-  enforce(grant, ownerOf(check, tables));
+  const owner = ownerOf(check, tables);
+  enforce(grant, owner);
+  if (grant.tenant && check.serviceId !== '' && !isInOneTenant(check.node, check.checkId, owner.name))
+    throw forbidden();
   const replaced = tables.checks.get(check.node, check.checkId);
   if (replaced) enforce(grant, ownerOf(replaced, tables));
 }

@@ -13,7 +13,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceNode, enforceOverride, enforceRegistration, vetDeregistration, vetLeaseEnd } from './catalog-writes';
 import { enforceEntry, queryName } from './entry-access';
 import { enforceKeyWrite } from './key-writes';
-import { write } from './requirement';
+import { sessionName, write } from './requirement';
 import { transactionErrors } from './transaction-access';
 
 /** Only servers write the others, such as their own token. */
@@ -69,8 +69,8 @@ function vetEntry(grant: Grant, command: EntrySetCommand, tables: ReadTables): O
 /** Destroying an unknown session succeeds, as in Consul, but only who may destroy any session can fill the log with that. */
 function vetDestruction(grant: Grant, id: string, { sessions }: ReadTables): Outcome | undefined {
   const session = sessions.get(id);
-  if (session) enforce(grant, write('session', session.node));
-  return session || grant.authorizer.allowsAny('session', 'write') ? undefined : DONE;
+  if (session) enforce(grant, write('session', sessionName(session)));
+  return session || grant.authorizer.allowsAny('session', 'write', grant.tenant) ? undefined : DONE;
 }
 
 function enforceCommand(
@@ -86,10 +86,10 @@ function enforceCommand(
     case 'override':
       return enforceOverride(grant, command, tables);
     case 'session-create': {
-      const { id, node } = command.session;
+      const { session } = command;
       // Whoever creates a session chooses its id, and must not get the locks of another one.
-      for (const owner of new Set([node, tables.sessions.get(id)?.node ?? node]))
-        enforce(grant, write('session', owner));
+      for (const owner of [session, tables.sessions.get(session.id) ?? session])
+        enforce(grant, write('session', sessionName(owner)));
       return;
     }
     case 'coordinate-update':

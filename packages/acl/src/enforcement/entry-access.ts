@@ -1,10 +1,23 @@
-import { CONFIG_ENTRY_KINDS, entryKind, type EntryKind } from '@tribune/model';
+import {
+  ANY_NAMESPACE,
+  CONFIG_ENTRY_KINDS,
+  entryKind,
+  localName,
+  NAMESPACE,
+  qualify,
+  qualifyLike,
+  tenant,
+  tenantOf,
+  type EntryKind,
+} from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
+import { enforceObject } from './object-access';
 import { read, write } from './requirement';
+import { canReadNamespace, enforceNamespace, namespaceOfEntry } from './tenant-access';
 
 /** An entry that is written, or deleted if it has no value. */
 export interface GivenEntry {
@@ -15,13 +28,22 @@ export interface GivenEntry {
 }
 
 const JWT_PROVIDER = 'jwt-provider';
+/** Users choose the keys below these members. */
+const FREE_FORM: ReadonlySet<string> = new Set(['Meta', 'RequestHeaders', 'ResponseHeaders']);
 
 /** Throws an `AccessError` unless the token may write or delete this entry. */
-export function enforceEntry(grant: Grant, entry: GivenEntry, { entries }: ReadTables): void {
-  const writers = entryKind(entry.kind)?.write ?? 'nobody';
+export function enforceEntry(grant: Grant, entry: GivenEntry, tables: ReadTables): void {
+  const { entries } = tables;
+  const { write: writers = 'nobody', history } = entryKind(entry.kind) ?? {};
+  const members = (): object | undefined => (entry.value === undefined ? undefined : parsed(entry.value));
+  if (history === 'acl' && grant.tenant) return enforceObject(grant, { ...entry, members: members() }, tables);
+  if (entry.kind === NAMESPACE) {
+    const before = entries.get(NAMESPACE, entry.name);
+    return enforceNamespace(grant, namespaceOfEntry(entry.name), before && parsed(before.value), members());
+  }
   if (writers === 'query') return enforceQuery(grant, entry, entries.get(entry.kind, entry.name));
   for (const requirement of writeRequirements(writers, entry)) enforce(grant, requirement);
-  if (entry.kind === 'service-defaults') enforceEnvoyCode(grant, parsed(entry.value));
+  if (entry.kind === 'service-defaults') enforceEnvoyCode(grant, parsed(entry.value), entry.name);
   // It takes the place of those whose names differ only in letter case.
   if (!CONFIG_ENTRY_KINDS.includes(entry.kind)) return;
   for (const { kind, name } of entries.spellings(entry.kind, entry.name))
@@ -40,13 +62,16 @@ function writeRequirements(
       throw forbidden('only writeable by controller');
     case 'routing': {
       // Who may redirect the requests for a service must know the services that get them.
-      const targets = [...servicesIn(parsed(value))].filter((other) => other !== name);
+      const targets = [...servicesIn(parsed(value), name)].filter((other) => other !== name);
       return [write('service', name), ...targets.map((other) => read('service', other))];
     }
     case 'service':
     case 'intention':
     case 'key':
       return [write(writers, name)];
+    case 'mesh':
+    case 'peering':
+      return [write(writers, qualifyLike(name, ''))];
     default:
       return [write(writers)];
   }
@@ -54,11 +79,15 @@ function writeRequirements(
 
 /** Whether a token may read this entry. Prepared queries have rules of their own, as they may contain a token. */
 export function canReadEntry(authorizer: Authorizer, entry: Pick<EntryRow, 'kind' | 'name'>): boolean {
+  if (entry.kind === NAMESPACE) return canReadNamespace(authorizer, namespaceOfEntry(entry.name));
   const needed = readRequirement(entry);
   if (typeof needed === 'string') return needed === 'public';
   if (authorizer.allows(needed.resource, needed.permission, needed.name)) return true;
   // Sidecar proxies must know the providers of the tokens that they check.
-  return entry.kind === JWT_PROVIDER && authorizer.allowsAny('service', 'write');
+  return (
+    entry.kind === JWT_PROVIDER &&
+    authorizer.allowsAny('service', 'write', tenant(tenantOf(entry.name).partition, ANY_NAMESPACE))
+  );
 }
 
 /** Throws an `AccessError` unless the token may read this entry. */
@@ -71,7 +100,8 @@ export function enforceEntryRead(grant: Grant, entry: Pick<EntryRow, 'kind' | 'n
 function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {
   const readers = entryKind(kind)?.read ?? 'nobody';
   if (readers === 'public' || readers === 'nobody') return readers;
-  return read(readers, readers === 'mesh' || readers === 'operator' ? '' : name);
+  if (readers === 'operator') return read(readers);
+  return read(readers, readers === 'mesh' ? qualifyLike(name, '') : name);
 }
 
 /** Queries without a name need no permission: nobody finds them who does not know their id. */
@@ -101,10 +131,21 @@ function parsed(value: string | undefined): object {
   throw forbidden();
 }
 
-/** The members `Service` at any depth: targets of routes, splits, redirects and failovers. Services of peers are unknown here. */
-function* servicesIn(value: unknown): Generator<string> {
+/**
+ * Yields the qualified names of the targets of routes, splits, redirects and failovers, at any depth. Services of peers and of other
+ * partitions are left out, because their exports decide who reaches them.
+ */
+function* servicesIn(value: unknown, entry: string): Generator<string> {
   if (typeof value !== 'object' || value === null) return;
-  const { Service, Peer } = value as { readonly Service?: unknown; readonly Peer?: unknown };
-  if (typeof Service === 'string' && Service !== '' && !Peer) yield Service;
-  for (const part of Object.values(value)) yield* servicesIn(part);
+  const own = tenantOf(entry);
+  const [service, namespace, partition] = ['Service', 'Namespace', 'Partition'].map((member) => textIn(value, member));
+  const target = tenant(partition || own.partition, namespace || own.namespace);
+  const isLocal = !(value as { readonly Peer?: unknown }).Peer && target.partition === own.partition;
+  if (isLocal && (service || namespace)) yield qualify(target, service || localName(entry));
+  for (const [member, part] of Object.entries(value)) if (!FREE_FORM.has(member)) yield* servicesIn(part, entry);
+}
+
+function textIn(object: object, member: string): string {
+  const value = (object as Readonly<Record<string, unknown>>)[member];
+  return typeof value === 'string' ? value : '';
 }

@@ -1,3 +1,4 @@
+import { qualifyLike } from '@tribune/model';
 import { AccessError, denied } from '../access-error';
 import type { Grant } from '../grant';
 import { write } from './requirement';
@@ -13,13 +14,15 @@ const DEPTH_MAX = 16;
  * `mesh:write` besides the permission for the service.
  *
  * @param settings a proxy as it is registered, or the configuration entry of a service
+ * @param service its qualified name, which tells the partition
  */
-export function enforceEnvoyCode(grant: Grant, settings: unknown): void {
+export function enforceEnvoyCode(grant: Grant, settings: unknown, service = ''): void {
   const { authorizer } = grant;
-  if (authorizer.servicesConfigureEnvoy || authorizer.allows('mesh', 'write')) return;
+  const partition = qualifyLike(service, '');
+  if (authorizer.servicesConfigureEnvoy || authorizer.allows('mesh', 'write', partition)) return;
   const found = envoyCodeIn(settings);
   if (found === undefined) return;
-  const { message } = denied(grant, write('mesh'));
+  const { message } = denied(grant, write('mesh', partition));
   throw new AccessError({ code: 'DENIED' }, `${message} (${found} can change everything in Envoy)`);
 }
 

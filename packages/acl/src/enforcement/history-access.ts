@@ -1,6 +1,7 @@
-import { entryKind } from '@tribune/model';
+import { entryKind, qualify } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
 import type { Authorizer } from '../authorizer';
+import { tenantOfEntry } from '../objects/ownership';
 import { canReadEntry, queryName } from './entry-access';
 import { canReadRow } from './row-access';
 
@@ -9,7 +10,8 @@ function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean
   if (table === 'settings') return authorizer.allows('operator', 'read');
   if (table !== 'entries') return canReadRow(authorizer, table, row as never);
   const history = entryKind(row.kind)?.history;
-  if (history === 'acl' || history === 'peering') return authorizer.allows(history, 'read');
+  if (history === 'acl' || history === 'peering')
+    return authorizer.allows(history, 'read', qualify(tenantOfEntry(row), ''));
   return history === 'query' ? canReadQuery(authorizer, row.value) : canReadEntry(authorizer, row);
 }
 

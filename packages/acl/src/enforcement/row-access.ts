@@ -1,4 +1,4 @@
-import { OVERRIDE_KINDS } from '@tribune/model';
+import { OVERRIDE_KINDS, tenantOf } from '@tribune/model';
 import {
   decodeDeltas,
   encodeDeltas,
@@ -10,6 +10,7 @@ import {
 } from '@tribune/state-store';
 import type { Authorizer } from '../authorizer';
 import { canReadEntry } from './entry-access';
+import { sessionName } from './requirement';
 
 type RowOf<T extends TableName> = Extract<Delta, { readonly table: T }>['row'];
 const OVERRIDE_INDEXES = `entries.${OVERRIDE_KINDS}`;
@@ -26,7 +27,8 @@ function readsEntry(authorizer: Authorizer, row: EntryRow): boolean {
   // What was set for a node is for its agent. It may name services that others cannot read.
   if (row.kind.startsWith(OVERRIDE_KINDS)) return authorizer.allows('node', 'write', overrideFrom(row).node);
   // It names instances on any node.
-  if (isIncident(row)) return readsService(authorizer, row.name) && authorizer.allowsAll('node', 'read');
+  if (isIncident(row))
+    return readsService(authorizer, row.name) && authorizer.allowsAll('node', 'read', tenantOf(row.name));
   return canReadEntry(authorizer, row);
 }
 
@@ -38,7 +40,7 @@ const RULES: RowRules = {
   kv: readsKey,
   lockDelays: readsKey,
   tombstones: readsKey,
-  sessions: (authorizer, { node }) => authorizer.allows('session', 'read', node),
+  sessions: (authorizer, row) => authorizer.allows('session', 'read', sessionName(row)),
   entries: readsEntry,
   // One of them is the servers' token.
   settings: () => false,

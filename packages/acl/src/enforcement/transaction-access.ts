@@ -4,7 +4,7 @@ import type { Authorizer } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceCheck, enforceInstance, enforceNode } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
-import { read, write } from './requirement';
+import { read, sessionName, write } from './requirement';
 import { canReadRow } from './row-access';
 
 type Operation<K extends TxnOperation['kind']> = Extract<TxnOperation, { readonly kind: K }>;
@@ -55,8 +55,8 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
       return enforceCheck(grant, operation.check, tables);
     case 'session': {
       const session = tables.sessions.get(operation.id);
-      if (session) enforce(grant, write('session', session.node));
-      else if (!grant.authorizer.allowsAny('session', 'write')) throw forbidden();
+      if (session) enforce(grant, write('session', sessionName(session)));
+      else if (!grant.authorizer.allowsAny('session', 'write', grant.tenant)) throw forbidden();
     }
   }
 }

@@ -31,4 +31,28 @@ const READ_ONLY_POLICY = hashed({
 /** They always exist. Their names and descriptions can be changed, their rules cannot. */
 export const BUILTIN_POLICIES: readonly Policy[] = [MANAGEMENT_POLICY, READ_ONLY_POLICY];
 
+/** With tenants, a built-in policy has these rules besides its stored ones, so that it covers all partitions and namespaces. */
+export function rulesForAllTenants({ ID }: Policy): string {
+  const permission = ID === MANAGEMENT_POLICY.ID ? 'write' : 'read';
+  const all = (resource: string): string => `${resource}_prefix "" { policy = "${permission}" }`;
+  return `partition_prefix "" {
+  mesh = "${permission}"
+  peering = "${permission}"
+  ${all('agent')}
+  ${all('node')}
+  namespace_prefix "" {
+${namespaceRules(permission)}
+  }
+}`;
+}
+
+/** Returns rules with the same permission for a namespace and everything in it. */
+export const namespaceRules = (permission: 'read' | 'write'): string =>
+  [
+    `policy = "${permission}"`,
+    `acl = "${permission}"`,
+    ...['key', 'session'].map((resource) => `${resource}_prefix "" {\n  policy = "${permission}"\n}`),
+    `service_prefix "" {\n  policy = "${permission}"\n  intentions = "${permission}"\n}`,
+  ].join('\n');
+
 export const builtinPolicy = (id: string): Policy | undefined => BUILTIN_POLICIES.find(({ ID }) => ID === id);

@@ -1,13 +1,15 @@
 import { contentHash } from './hash';
-import type { Policy, Privileges, Role, Token } from './objects';
+import type { Owned, Policy, Privileges, Role, Token } from './objects';
 
 type Unhashed<T> = Omit<T, 'Hash'>;
 
-export const policyHash = ({ Name, Description, Rules, Datacenters = [] }: Omit<Unhashed<Policy>, 'ID'>): string =>
-  contentHash([Name, Description, Rules, ...Datacenters]);
+export function policyHash(policy: Omit<Unhashed<Policy>, 'ID'>): string {
+  const { Name, Description, Rules, Datacenters = [], HasBlocks } = policy;
+  return contentHash([Name, Description, Rules, ...Datacenters, ...owner(policy), ...(HasBlocks ? ['/'] : [])]);
+}
 
 export const roleHash = (role: Unhashed<Role>): string =>
-  contentHash([role.Name, role.Description, ...ids(role.Policies), ...identities(role)]);
+  contentHash([role.Name, role.Description, ...ids(role.Policies), ...identities(role), ...owner(role)]);
 
 export const tokenHash = (token: Unhashed<Token>): string =>
   contentHash([
@@ -16,7 +18,10 @@ export const tokenHash = (token: Unhashed<Token>): string =>
     ...ids(token.Policies),
     ...ids(token.Roles),
     ...identities(token),
+    ...owner(token),
   ]);
+
+const owner = ({ Partition, Namespace }: Owned): readonly string[] => (Namespace ? [`${Partition}/${Namespace}`] : []);
 
 const ids = (links: Privileges['Policies'] = []): readonly string[] => links.map(({ ID }) => ID);
 

@@ -1,23 +1,55 @@
-import type { ReadTables } from '@tribune/state-store';
+import { hasTenants, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { flatRules } from '../resolution/policy-text';
 import { policyJson, roleJson, syntheticJson } from './json';
-import { policyWithId, roleWithId } from './lookup';
-import { roleOf, type Token } from './objects';
-import { syntheticPolicies } from './synthetic-policies';
+import { linkedObjects, namespaceDefaults, type LinkedObjects } from './linked-objects';
+import { policyOf, roleOf, type Token } from './objects';
+import { ownerOf } from './ownership';
+
+type Json = Readonly<Record<string, unknown>>;
 
 /** Everything that gives a token its rights: its roles, and all policies, also those that identities and templates stand for. */
-export function expandedToken(tables: ReadTables, token: Token): Readonly<Record<string, unknown>> {
-  const roles = (token.Roles ?? []).flatMap(({ ID }) => roleWithId(tables, ID) ?? []);
-  const owners = [token, ...roles.map(roleOf)];
-  const linked = new Set(owners.flatMap(({ Policies = [] }) => Policies).map(({ ID }) => ID));
-  const synthetic = new Map(owners.flatMap(syntheticPolicies).map((policy) => [policy.ID, policy]));
-  const policies = [
-    ...[...linked].flatMap((id) => policyWithId(tables, id) ?? []).map(policyJson),
-    ...[...synthetic.values()].map(syntheticJson),
+export function expandedToken(tables: ReadTables, token: Token): Json {
+  const own = linkedObjects(tables, token);
+  const links = namespaceDefaults(tables, ownerOf(token));
+  const defaults = linkedObjects(tables, links);
+  const isLinked = (id: string): boolean => !!links.Policies?.some(({ ID }) => ID === id);
+  return {
+    ExpandedPolicies: orNull(policiesJson([own, defaults])),
+    ExpandedRoles: orNull(rolesJson(tables, [...own.roles, ...defaults.roles])),
+    NamespaceDefaultPolicyIDs: orNull(defaults.policies.map((row) => policyOf(row).ID).filter(isLinked)),
+    NamespaceDefaultRoleIDs: orNull(defaults.roles.map((row) => roleOf(row).ID)),
+    ...(hasTenants(tables) && { OwnPolicyIDs: [...own.policies.map(policyOf), ...own.synthetic].map(({ ID }) => ID) }),
+  };
+}
+
+/** The same for agents that do not know tenants. They get the token's own policies, each with its rules for the default tenant. */
+export function flatExpandedToken(tables: ReadTables, token: Token): Json {
+  const { roles, policies, synthetic } = linkedObjects(tables, token);
+  const flat = [
+    ...policies.map(flatPolicyJson),
+    ...distinct(synthetic).map((policy) => syntheticJson({ ...policy, Rules: flatRules(policy) })),
   ];
   return {
-    ExpandedPolicies: policies.length > 0 ? policies : null,
-    ExpandedRoles: roles.length > 0 ? roles.map((row) => roleJson(tables, row)) : null,
+    ExpandedPolicies: orNull(flat),
+    ExpandedRoles: orNull(rolesJson(tables, roles)),
     NamespaceDefaultPolicyIDs: null,
     NamespaceDefaultRoleIDs: null,
   };
 }
+
+/** Returns a policy for an agent that would ignore its blocks. */
+export const flatPolicyJson = (row: EntryRow): Json => ({ ...policyJson(row), Rules: flatRules(policyOf(row)) });
+
+const policiesJson = (sets: readonly LinkedObjects[]): readonly Json[] => [
+  ...[...new Set(sets.flatMap(({ policies }) => policies))].map(policyJson),
+  ...distinct(sets.flatMap(({ synthetic }) => synthetic)).map(syntheticJson),
+];
+
+const rolesJson = (tables: ReadTables, rows: readonly EntryRow[]): readonly Json[] =>
+  [...new Set(rows)].map((row) => roleJson(tables, row));
+
+const distinct = (policies: LinkedObjects['synthetic']): LinkedObjects['synthetic'] => [
+  ...new Map(policies.map((policy) => [policy.ID, policy])).values(),
+];
+
+const orNull = <T>(list: readonly T[]): readonly T[] | null => (list.length > 0 ? list : null);

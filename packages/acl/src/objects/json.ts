@@ -2,19 +2,23 @@ import {
   policyRecord,
   policySummaryRecord,
   roleRecord,
+  showsTenants,
   tokenRecord,
   type PrintedRecord,
   type RecordOf,
   type RecordType,
 } from '@tribune/http-api';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { hasBlocks } from '../rules/parse-rules';
 import { namedLinks, POLICY, ROLE } from './links';
-import { policyOf, roleOf, tokenOf, type Policy } from './objects';
+import { policyOf, roleOf, tokenOf, type Owned, type Policy } from './objects';
+import { ownerOf, shownOwner } from './ownership';
 
 type Json = Readonly<Record<string, unknown>>;
 
 /** Stored objects lack the members that are empty, which are not printed, either. */
-const printed = <M>(type: RecordType<M>, stored: object): PrintedRecord<M> => type.print(stored as RecordOf<M>);
+const printed = <M, Stored extends Owned>(type: RecordType<M>, stored: Stored): PrintedRecord<M> =>
+  type.print((showsTenants() ? { ...stored, ...shownOwner(stored) } : stored) as unknown as RecordOf<M>);
 
 /** Shown instead of a secret to those who may only read. */
 const HIDDEN = '<hidden>';
@@ -24,21 +28,31 @@ const indexes = ({ createIndex, modifyIndex }: EntryRow) => ({ CreateIndex: crea
 /** With the present names of policies and roles. */
 export function tokenJson(tables: ReadTables, row: EntryRow, showsSecret: boolean): Json {
   const token = tokenOf(row);
+  const owner = ownerOf(token);
   return printed(tokenRecord, {
     ...token,
     ...indexes(row),
     SecretID: showsSecret ? token.SecretID : HIDDEN,
-    Policies: namedLinks(POLICY, tables, token.Policies),
-    Roles: namedLinks(ROLE, tables, token.Roles),
+    Policies: namedLinks(POLICY, tables, owner, token.Policies),
+    Roles: namedLinks(ROLE, tables, owner, token.Roles),
+    AuthMethodNamespace: token.AuthMethod && (token.AuthMethodNamespace ?? owner.namespace),
   });
 }
 
 export function roleJson(tables: ReadTables, row: EntryRow): Json {
   const role = roleOf(row);
-  return printed(roleRecord, { ...role, ...indexes(row), Policies: namedLinks(POLICY, tables, role.Policies) });
+  return printed(roleRecord, {
+    ...role,
+    ...indexes(row),
+    Policies: namedLinks(POLICY, tables, ownerOf(role), role.Policies),
+  });
 }
 
-export const policyJson = (row: EntryRow): Json => printed(policyRecord, { ...policyOf(row), ...indexes(row) });
+export function policyJson(row: EntryRow): Json {
+  const policy = policyOf(row);
+  const BlocksIgnored = showsTenants() && !policy.Namespace && !policy.HasBlocks && hasBlocks(policy.Rules);
+  return printed(policyRecord, { ...policy, BlocksIgnored, ...indexes(row) });
+}
 
 /** A policy that stands for an identity or a template. It has no entry. */
 export const syntheticJson = (policy: Policy): Json =>

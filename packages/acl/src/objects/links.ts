@@ -1,8 +1,10 @@
 import { quoteGo } from '@tribune/http-api';
+import type { Tenant } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { policyNamed, policyWithId, roleNamed, roleWithId } from './lookup';
 import { ObjectError } from './object-error';
 import { policyOf, roleOf, type Link } from './objects';
+import { ifOwnedBy } from './ownership';
 
 /** A link as clients write it: by id, or else by name. */
 export interface GivenLink {
@@ -13,22 +15,23 @@ export interface GivenLink {
 interface Target {
   readonly noun: 'policy' | 'role';
   readonly withId: (tables: ReadTables, id: string) => EntryRow | undefined;
-  readonly named: (tables: ReadTables, name: string) => EntryRow | undefined;
+  readonly named: (tables: ReadTables, name: string, tenant: Tenant) => EntryRow | undefined;
   readonly of: (row: EntryRow) => { readonly ID: string; readonly Name: string };
 }
 
 export const POLICY: Target = { noun: 'policy', withId: policyWithId, named: policyNamed, of: policyOf };
 export const ROLE: Target = { noun: 'role', withId: roleWithId, named: roleNamed, of: roleOf };
 
-/** Links by id, each once. Throws unless all targets exist. */
+/** Links by id, each once. Throws unless all targets exist in the tenant. */
 export function linksTo(
   target: Target,
   tables: ReadTables,
+  tenant: Tenant,
   given: readonly GivenLink[],
   unknownId = (id: string): string => `No such ACL ${target.noun} with ID ${quoteGo(id)}`,
 ): readonly Link[] {
   const ids = given.map(({ ID = '', Name = '' }) => {
-    const found = ID === '' ? target.named(tables, Name) : target.withId(tables, ID);
+    const found = ID === '' ? target.named(tables, Name, tenant) : ifOwnedBy(tenant, target.withId(tables, ID));
     if (found) return target.of(found).ID;
     throw new ObjectError(ID === '' ? `No such ACL ${target.noun} with name ${quoteGo(Name)}` : unknownId(ID));
   });
@@ -39,9 +42,10 @@ export function linksTo(
 export const namedLinks = (
   target: Target,
   tables: ReadTables,
+  tenant: Tenant,
   links: readonly Link[] = [],
 ): readonly Required<Link>[] =>
   links.flatMap(({ ID }) => {
-    const row = target.withId(tables, ID);
+    const row = ifOwnedBy(tenant, target.withId(tables, ID));
     return row ? [{ ID, Name: target.of(row).Name }] : [];
   });

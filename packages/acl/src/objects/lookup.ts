@@ -1,8 +1,10 @@
+import { DEFAULT_TENANT } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { ACL_KINDS } from '../kinds';
 import { AccessorIndex } from './accessor-index';
 import { secretName } from './hash';
 import { policyOf, roleOf, tokenOf } from './objects';
+import { isOwnedBy } from './ownership';
 
 type Found = EntryRow | undefined;
 
@@ -21,13 +23,17 @@ export const policyWithId = ({ entries }: ReadTables, id: string): Found =>
 
 export const roleWithId = ({ entries }: ReadTables, id: string): Found => entries.get(ACL_KINDS.role, id.toLowerCase());
 
-/** Names are compared without regard to case, as in Consul. */
-export function policyNamed({ entries }: ReadTables, name: string): Found {
+/** Names are unique in a tenant, and are compared without regard to case, as in Consul. */
+export function policyNamed({ entries }: ReadTables, name: string, tenant = DEFAULT_TENANT): Found {
   const like = name.toLowerCase();
-  return entries.ofKind(ACL_KINDS.policy).find((row) => policyOf(row).Name.toLowerCase() === like);
+  return entries
+    .ofKind(ACL_KINDS.policy)
+    .find((row) => policyOf(row).Name.toLowerCase() === like && isOwnedBy(tenant, row));
 }
 
-export function roleNamed({ entries }: ReadTables, name: string): Found {
+export function roleNamed({ entries }: ReadTables, name: string, tenant = DEFAULT_TENANT): Found {
   const like = name.toLowerCase();
-  return entries.ofKind(ACL_KINDS.role).find((row) => roleOf(row).Name.toLowerCase() === like);
+  return entries
+    .ofKind(ACL_KINDS.role)
+    .find((row) => roleOf(row).Name.toLowerCase() === like && isOwnedBy(tenant, row));
 }

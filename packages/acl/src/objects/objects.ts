@@ -32,6 +32,12 @@ export interface TemplateVariables {
   readonly name?: string;
 }
 
+/** An object names its tenant, unless that is the default tenant. */
+export interface Owned {
+  readonly Partition?: string | undefined;
+  readonly Namespace?: string | undefined;
+}
+
 /** What tokens and roles have in common. */
 export interface Privileges {
   readonly Policies?: readonly Link[];
@@ -41,7 +47,7 @@ export interface Privileges {
 }
 
 /** Consul's JSON of a token, without the indexes, which are those of its entry. */
-export interface Token extends Privileges {
+export interface Token extends Privileges, Owned {
   /** Only of tokens that were created by a login. */
   readonly Name?: string;
   readonly AccessorID: string;
@@ -52,33 +58,37 @@ export interface Token extends Privileges {
   readonly Local: boolean;
   /** The auth method that it was created by. */
   readonly AuthMethod?: string;
+  /** The namespace of that method, if it is not the token's own. */
+  readonly AuthMethodNamespace?: string | undefined;
   /** RFC 3339. */
   readonly ExpirationTime?: string;
   readonly CreateTime: string;
   readonly Hash: string;
 }
 
-export interface Role extends Privileges {
+export interface Role extends Privileges, Owned {
   readonly ID: string;
   readonly Name: string;
   readonly Description: string;
   readonly Hash: string;
 }
 
-export interface Policy {
+export interface Policy extends Owned {
   readonly ID: string;
   readonly Name: string;
   readonly Description: string;
   readonly Rules: string;
   /** Where it holds; none: everywhere. */
   readonly Datacenters?: readonly string[];
+  /** In the default tenant, partition and namespace blocks take effect only with this. Those written before the switch lack it. */
+  readonly HasBlocks?: true;
   readonly Hash: string;
 }
 
 /** Rows are immutable, so each is parsed once. */
-const parsedRows = new WeakMap<EntryRow, unknown>();
+const parsedRows = new WeakMap<object, unknown>();
 
-function parsed<T>(row: EntryRow): T {
+export function parsed<T>(row: Pick<EntryRow, 'value'>): T {
   let known = parsedRows.get(row);
   if (known === undefined) parsedRows.set(row, (known = JSON.parse(row.value)));
   return known as T;

@@ -1,4 +1,6 @@
+import { displayName } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { methodOfToken } from './auth-methods';
 import { tokenWithAccessor } from './lookup';
 import { tokenOf } from './objects';
 
@@ -11,6 +13,8 @@ const NUMBER = /-\d+$/;
  */
 export function personOf(tables: ReadTables, accessor: string): string {
   const row = tokenWithAccessor(tables, accessor);
-  const { AuthMethod, Name = '' } = row ? tokenOf(row) : {};
-  return AuthMethod ? `${AuthMethod}/${Name.replace(NUMBER, '')}` : accessor;
+  const token = row && tokenOf(row);
+  return token?.AuthMethod
+    ? `${displayName(methodOfToken(token))}/${(token.Name ?? '').replace(NUMBER, '')}`
+    : accessor;
 }

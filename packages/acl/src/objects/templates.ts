@@ -1,6 +1,8 @@
+import type { Tenant } from '@tribune/model';
 import type { NodeIdentity, Policy, ServiceIdentity, TemplatedPolicy } from './objects';
 import { policyHash } from './content-hashes';
 import { contentHash } from './hash';
+import { ownedBy } from './ownership';
 
 /** A policy whose rules are completed with the variables of a token or role. */
 export interface Template {
@@ -71,12 +73,22 @@ const BY_NAME = new Map(TEMPLATES.map((one) => [one.name, one]));
 
 export const templateNamed = (name: string): Template | undefined => BY_NAME.get(name);
 
-/** The policy that a template becomes with these variables; undefined if there is no such template. */
-export function syntheticPolicy({ TemplateName, TemplateVariables, Datacenters }: TemplatedPolicy): Policy | undefined {
+/** An agent compares the catalog with its own services, which can be in any namespace of its partition. */
+const SERVICES_OF_PARTITION = '\nnamespace_prefix "" {\n  service_prefix "" {\n    policy = "read"\n  }\n}';
+
+/**
+ * The policy that a template becomes with these variables; undefined if there is no such template.
+ *
+ * @param tenant that of the token or role, or undefined without tenants
+ */
+export function syntheticPolicy(templated: TemplatedPolicy, tenant?: Tenant): Policy | undefined {
+  const { TemplateName, TemplateVariables, Datacenters } = templated;
   const template = templateNamed(TemplateName);
   if (!template) return undefined;
-  const Rules = template.rules.replaceAll('{{.Name}}', () => TemplateVariables?.name ?? '');
-  const ID = Buffer.from(contentHash([Rules]), 'base64')
+  const hasBlocks = tenant !== undefined && TemplateName === NODE_TEMPLATE;
+  const own = template.rules.replaceAll('{{.Name}}', () => TemplateVariables?.name ?? '');
+  const Rules = hasBlocks ? own + SERVICES_OF_PARTITION : own;
+  const ID = Buffer.from(contentHash([Rules, ...Object.values(ownedBy(tenant))]), 'base64')
     .toString('hex')
     .slice(0, 32);
   const policy = {
@@ -85,6 +97,8 @@ export function syntheticPolicy({ TemplateName, TemplateVariables, Datacenters }
     Description: `Made from the template ${TemplateName}`,
     Rules,
     ...(Datacenters?.length && { Datacenters }),
+    ...ownedBy(tenant),
+    ...(hasBlocks && { HasBlocks: true as const }),
   };
   return { ...policy, Hash: policyHash(policy) };
 }

@@ -1,41 +1,55 @@
+import { isDefaultTenant, type Tenant } from '@tribune/model';
 import type { Authorizer } from '../authorizer';
-import { createAuthorizer, type AuthorizerOptions } from '../decisions/create-authorizer';
-import type { Policy } from '../objects/objects';
-import { parseRules } from '../rules/parse-rules';
+import type { AuthorizerOptions } from '../decisions/create-authorizer';
+import { authorizerOf, type PolicyText } from './policy-text';
 
 /** What a client agent needs to decide for a token exactly as the server does. The token itself may read all of it. */
 export interface GrantTerms {
   readonly accessor: string;
   /** Milliseconds since the Unix epoch; absent if the token does not expire. */
   readonly expiresMs?: number | undefined;
-  readonly policies: readonly Pick<Policy, 'ID' | 'Name' | 'Rules'>[];
+  readonly tenant?: Tenant | undefined;
+  readonly policies: readonly PolicyText[];
   readonly options: AuthorizerOptions;
 }
 
+/**
+ * An agent that does not know tenants would take every rule for one of the default tenant. Where that would be wrong, the policies
+ * are in `tenantPolicies`. Such an agent then fails to decode the terms, and forwards the token's requests to a server.
+ */
+type EncodedTerms = Omit<GrantTerms, 'policies'> & {
+  readonly [Name in 'policies' | 'tenantPolicies']?: GrantTerms['policies'];
+};
+
 /** Equal terms have equal texts. */
-export function encodeTerms({ accessor, expiresMs, policies, options }: GrantTerms): string {
-  const { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy } = options;
+export function encodeTerms({ accessor, expiresMs, tenant, policies, options }: GrantTerms): string {
+  const { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy, hasTenants } = options;
+  const isPlain = (!tenant || isDefaultTenant(tenant)) && policies.every((one) => !one.tenant && !one.isDefault);
   return JSON.stringify({
     accessor,
     expiresMs: expiresMs === Infinity ? undefined : expiresMs,
-    policies: policies.map(({ ID, Name, Rules }) => ({ ID, Name, Rules })),
-    options: { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy },
+    tenant,
+    [isPlain ? 'policies' : 'tenantPolicies']: policies,
+    options: { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy, hasTenants: hasTenants || undefined },
   });
 }
 
 export interface DecodedTerms {
   readonly accessor: string;
   readonly expiresMs: number;
+  readonly tenant?: Tenant | undefined;
   readonly authorizer: Authorizer;
 }
 
 /** Throws for rules that this version does not know. */
 export function decodeTerms(text: string): DecodedTerms {
-  const { accessor, expiresMs = Infinity, policies, options } = JSON.parse(text) as GrantTerms;
-  const parsed = policies.map(({ ID, Name, Rules }) => ({
-    id: ID,
-    name: Name,
-    rules: parseRules(Rules, { allowsRepeated: true }),
-  }));
-  return { accessor, expiresMs, authorizer: createAuthorizer(parsed, options) };
+  const {
+    accessor,
+    expiresMs = Infinity,
+    tenant,
+    policies,
+    tenantPolicies,
+    options,
+  } = JSON.parse(text) as EncodedTerms;
+  return { accessor, expiresMs, tenant, authorizer: authorizerOf((tenantPolicies ?? policies)!, options) };
 }

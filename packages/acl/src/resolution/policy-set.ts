@@ -1,20 +1,19 @@
-import type { ReadTables } from '@tribune/state-store';
+import { isDefaultTenant, NAMESPACE, namespaceEntryName } from '@tribune/model';
+import { hasTenants, type ReadTables } from '@tribune/state-store';
 import { ACL_KINDS } from '../kinds';
 import { builtinPolicy } from '../objects/builtin-policies';
-import { policyWithId, roleWithId } from '../objects/lookup';
-import { policyOf, roleOf, type Link, type Policy, type Privileges } from '../objects/objects';
-import { syntheticPolicies } from '../objects/synthetic-policies';
-
-/** What decides about the rights of a token, beside its expiry. */
-export interface LinkedPrivileges extends Privileges {
-  readonly Roles?: readonly Link[];
-}
+import { linkedObjects, namespaceDefaults, type LinkedPrivileges } from '../objects/linked-objects';
+import { policyWithId } from '../objects/lookup';
+import { policyOf, type Policy } from '../objects/objects';
+import { ownerOf } from '../objects/ownership';
 
 /** The policies that apply to a token. */
 export interface PolicySet {
   /** By id, each once. */
   readonly policies: readonly Policy[];
-  /** The policies and roles that were looked up, whether they exist or not: see {@link entryKey}. */
+  /** The same for the defaults of the token's namespace. */
+  readonly defaults: readonly Policy[];
+  /** The policies, roles and the namespace that were looked up, whether they exist or not: see {@link entryKey}. */
   readonly dependsOn: ReadonlySet<string>;
 }
 
@@ -24,24 +23,27 @@ export const entryNamed = (key: string): readonly [kind: string, name: string] =
   return [key.slice(0, slash), key.slice(slash + 1)];
 };
 
-/** Missing policies and roles give no rights, nor do those for other datacenters. */
+/** Missing policies and roles give no rights, nor do those of other tenants or for other datacenters. */
 export function policySet(tables: ReadTables, privileges: LinkedPrivileges, datacenter: string): PolicySet {
   const dependsOn = new Set<string>();
-  const roles = (privileges.Roles ?? []).flatMap(({ ID }) => {
-    dependsOn.add(entryKey(ACL_KINDS.role, ID.toLowerCase()));
-    const row = roleWithId(tables, ID);
-    return row ? [roleOf(row)] : [];
-  });
-  const linked = [privileges, ...roles].flatMap(({ Policies = [] }) => Policies);
-  const stored = linked.flatMap(({ ID }) => {
-    dependsOn.add(entryKey(ACL_KINDS.policy, ID.toLowerCase()));
-    const row = policyWithId(tables, ID);
-    return (row && policyOf(row)) ?? builtinPolicy(ID) ?? [];
-  });
-  const all = [...stored, ...[privileges, ...roles].flatMap(syntheticPolicies)];
-  const valid = all.filter(({ Datacenters }) => !Datacenters?.length || Datacenters.includes(datacenter));
-  return { policies: sortedById(valid), dependsOn };
+  const policiesOf = (holder: LinkedPrivileges): readonly Policy[] => {
+    const { policies, policyIds, synthetic } = linkedObjects(tables, holder);
+    for (const { ID } of holder.Roles ?? []) dependsOn.add(entryKey(ACL_KINDS.role, ID.toLowerCase()));
+    for (const id of policyIds) dependsOn.add(entryKey(ACL_KINDS.policy, id.toLowerCase()));
+    const builtins = isDefaultTenant(ownerOf(holder)) ? unstoredBuiltins(tables, policyIds) : [];
+    const all = [...policies.map(policyOf), ...builtins, ...synthetic];
+    return sortedById(all.filter(({ Datacenters }) => !Datacenters?.length || Datacenters.includes(datacenter)));
+  };
+  const policies = policiesOf(privileges);
+  if (!hasTenants(tables)) return { policies, defaults: [], dependsOn };
+  const owner = ownerOf(privileges);
+  dependsOn.add(entryKey(NAMESPACE, namespaceEntryName(owner)));
+  return { policies, defaults: policiesOf(namespaceDefaults(tables, owner)), dependsOn };
 }
+
+/** The built-in policies hold also before the first leader has stored them. */
+const unstoredBuiltins = (tables: ReadTables, ids: readonly string[]): readonly Policy[] =>
+  ids.flatMap((id) => (policyWithId(tables, id) ? [] : (builtinPolicy(id) ?? [])));
 
 function sortedById(policies: readonly Policy[]): readonly Policy[] {
   const byId = new Map(policies.map((policy) => [policy.ID, policy]));

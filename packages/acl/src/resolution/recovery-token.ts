@@ -1,4 +1,5 @@
 import { timingSafeEqual } from 'node:crypto';
+import { localName } from '@tribune/model';
 import type { AgentTokens } from '@tribune/protocol';
 import type { Authorizer } from '../authorizer';
 import type { AccessControl, Grant } from '../grant';
@@ -28,7 +29,7 @@ export function withRecoveryToken(access: AccessControl, tokens: AgentTokens, no
 /** This agent may be read and changed, and the names of all nodes may be read. */
 function recoveryAuthorizer(id: string, node: string): Authorizer {
   const allows: Authorizer['allows'] = (resource, permission, name = '') =>
-    resource === 'agent' ? name === node : resource === 'node' && permission === 'read';
+    resource === 'agent' ? localName(name) === localName(node) : resource === 'node' && permission === 'read';
   return {
     id,
     isUnlimited: false,

@@ -1,11 +1,12 @@
 import { messageOf } from '@tribune/platform';
-import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import { hasTenants, latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import { AccessError } from '../access-error';
 import type { Authorizer } from '../authorizer';
 import { createAuthorizer, type AuthorizerOptions } from '../decisions/create-authorizer';
-import type { Policy } from '../objects/objects';
-import { parseRules } from '../rules/parse-rules';
-import { entryNamed, policySet, type LinkedPrivileges } from './policy-set';
+import type { Policy as ParsedPolicy } from '../decisions/rule-table';
+import type { LinkedPrivileges } from '../objects/linked-objects';
+import { entryNamed, policySet, type PolicySet } from './policy-set';
+import { parsedPolicy, policyText, type PolicyText } from './policy-text';
 
 /**
  * This many distinct sets of privileges are remembered, as many as tokens. Each agent can have a set of its own, and above the limit
@@ -13,11 +14,16 @@ import { entryNamed, policySet, type LinkedPrivileges } from './policy-set';
  */
 const SETS_MAX = 16_384;
 
+interface Source {
+  readonly policies: readonly PolicyText[];
+  readonly options: AuthorizerOptions;
+}
+
 /** What the tokens with the same policies, roles and identities have in common. */
 export interface Rules {
   readonly authorizer: Authorizer;
   /** What the authorizer is made of; absent for the tokens of servers. */
-  readonly source?: { readonly policies: readonly Policy[]; readonly options: AuthorizerOptions };
+  readonly source?: Source;
   /** False once one of the policies or roles has changed. */
   isCurrent: boolean;
   readonly dependsOn: ReadonlySet<string>;
@@ -40,10 +46,13 @@ export class SharedRules {
     const known = this.byPrivileges.get(key);
     if (known) return known;
     if (this.byPrivileges.size >= SETS_MAX) this.end(this.byPrivileges.keys().next().value!);
-    const { policies, dependsOn } = policySet(tables, privileges, this.datacenter);
+    const set = policySet(tables, privileges, this.datacenter);
+    const { dependsOn } = set;
+    const options = hasTenants(tables) ? { ...this.options, hasTenants: true } : this.options;
+    const source = { policies: textsOf(set), options };
     const rules = {
-      authorizer: this.authorizer(policies),
-      source: { policies, options: this.options },
+      authorizer: this.authorizer(hashesOf(set), source),
+      source,
       isCurrent: true,
       dependsOn,
       changedAt: lastChange(tables, dependsOn),
@@ -52,9 +61,15 @@ export class SharedRules {
     return rules;
   }
 
-  /** This policy or role has changed. */
+  /** This policy, role or namespace has changed. */
   changed(entry: string): void {
     for (const [key, { dependsOn }] of this.byPrivileges) if (dependsOn.has(entry)) this.end(key);
+  }
+
+  /** Tenants were turned on, or a restore has turned them off. */
+  endAll(): void {
+    for (const key of this.byPrivileges.keys()) this.end(key);
+    this.byPolicies.clear();
   }
 
   /** Whoever has these rules must ask again: from now on nobody would tell them of changes. */
@@ -63,16 +78,30 @@ export class SharedRules {
     this.byPrivileges.delete(key);
   }
 
-  private authorizer(policies: readonly Policy[]): Authorizer {
-    const key = policies.map(({ ID, Hash }) => `${ID} ${Hash}`).join();
+  private authorizer(key: string, { policies, options }: Source): Authorizer {
     const known = this.byPolicies.get(key);
     if (known) return known;
     if (this.byPolicies.size >= SETS_MAX) this.byPolicies.delete(this.byPolicies.keys().next().value!);
-    const made = createAuthorizer(policies.map(withRules), this.options);
+    const made = createAuthorizer(
+      policies.map((policy) => withRules(policy, options)),
+      options,
+    );
     this.byPolicies.set(key, made);
     return made;
   }
 }
+
+const textsOf = ({ policies, defaults }: PolicySet): readonly PolicyText[] => [
+  ...policies.map(policyText),
+  ...defaults.map((policy) => ({ ...policyText(policy), isDefault: true })),
+];
+
+const hashesOf = ({ policies, defaults }: PolicySet): string =>
+  JSON.stringify(
+    [policies, defaults].map((some) =>
+      some.map((one) => [one.ID, one.Hash, one.Partition, one.Namespace, one.HasBlocks]),
+    ),
+  );
 
 /** A missing entry may have been deleted at the last change of its kind. */
 function lastChange(tables: ReadTables, entryKeys: ReadonlySet<string>): number {
@@ -90,13 +119,15 @@ const keyOf = (privileges: LinkedPrivileges): string =>
     privileges.ServiceIdentities,
     privileges.NodeIdentities,
     privileges.TemplatedPolicies,
+    privileges.Partition,
+    privileges.Namespace,
   ]);
 
 /** A policy that cannot be read refuses everything to its tokens: it may contain a `deny`. */
-function withRules({ ID, Name, Rules }: Policy): Parameters<typeof createAuthorizer>[0][number] {
+function withRules(policy: PolicyText, options: AuthorizerOptions): ParsedPolicy {
   try {
-    return { id: ID, name: Name, rules: parseRules(Rules, { allowsRepeated: true }) };
+    return parsedPolicy(policy, options.hasTenants);
   } catch (error) {
-    throw new AccessError({ code: 'DENIED' }, `Permission denied: policy ${Name}: ${messageOf(error)}`);
+    throw new AccessError({ code: 'DENIED' }, `Permission denied: policy ${policy.Name}: ${messageOf(error)}`);
   }
 }

@@ -1,13 +1,15 @@
-import type { Delta, EntryRow, ReadTables, View } from '@tribune/state-store';
+import { DEFAULT_TENANT, isDefaultTenant, NAMESPACE, TENANCY, type Tenant } from '@tribune/model';
+import { hasTenants, type Delta, type EntryRow, type ReadTables, type View } from '@tribune/state-store';
 import { unknownToken } from '../access-error';
 import { UNLIMITED, type Authorizer } from '../authorizer';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
 import type { AccessControl, Grant, Place, TokenUse } from '../grant';
 import { ACL_KINDS, ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '../kinds';
 import { AccessorIndex } from '../objects/accessor-index';
-import { authMethodNamed } from '../objects/auth-methods';
+import { authMethodNamed, methodOfToken } from '../objects/auth-methods';
 import { secretName } from '../objects/hash';
 import { expiryMs, tokenOf, type Token } from '../objects/objects';
+import { ownerOf } from '../objects/ownership';
 import { serverSecret } from '../objects/server-token';
 import { encodeTerms } from './grant-terms';
 import { entryKey } from './policy-set';
@@ -44,6 +46,7 @@ interface TokenFacts {
   /** @default never */
   readonly expiresMs?: number;
   readonly isLocal?: boolean;
+  readonly tenant: Tenant | undefined;
   /** @default 0 */
   readonly changedAt?: number;
 }
@@ -54,6 +57,7 @@ class TokenGrant implements Grant {
   readonly secret: string;
   readonly name: string;
   readonly isLocal: boolean;
+  readonly tenant: Tenant | undefined;
   readonly changedAt: number;
   private readonly expiresMs: number;
   private hasEnded = false;
@@ -61,7 +65,7 @@ class TokenGrant implements Grant {
   private place: Place | undefined;
 
   constructor(
-    { accessor, description, secret, name, expiresMs = Infinity, isLocal = false, changedAt = 0 }: TokenFacts,
+    { accessor, description, secret, name, tenant, expiresMs = Infinity, isLocal = false, changedAt = 0 }: TokenFacts,
     private readonly rules: Rules,
     private readonly nowMs: () => number,
   ) {
@@ -71,6 +75,7 @@ class TokenGrant implements Grant {
     this.name = name;
     this.expiresMs = expiresMs;
     this.isLocal = isLocal;
+    this.tenant = tenant;
     this.changedAt = changedAt;
   }
 
@@ -95,7 +100,9 @@ class TokenGrant implements Grant {
 
   terms(): string | undefined {
     const { source } = this.rules;
-    return source && encodeTerms({ ...source, accessor: this.accessor, expiresMs: this.expiresMs });
+    return (
+      source && encodeTerms({ ...source, accessor: this.accessor, expiresMs: this.expiresMs, tenant: this.tenant })
+    );
   }
 
   get lacksPlace(): boolean {
@@ -232,24 +239,23 @@ export class TokenResolver implements AccessControl {
     const expiresMs = expiryMs(token);
     const hasMethodHere = token.Local || !this.options.isSecondary;
     if (this.nowMs() > expiresMs || (hasMethodHere && hasLostMethod(tables, token))) throw unknownToken();
+    const tenant = hasTenants(tables) ? ownerOf(token) : undefined;
+    if (!tenant && !isDefaultTenant(ownerOf(token))) throw unknownToken();
     const rules = this.rules.of(tables, token);
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
-    const facts = { accessor, description, secret, name: row.name, expiresMs, isLocal, changedAt };
+    const facts = { accessor, description, secret, name: row.name, tenant, expiresMs, isLocal, changedAt };
     return new TokenGrant(facts, rules, this.nowMs);
   }
 
   private withoutEntry(tables: ReadTables, secret: string, name: string): TokenGrant {
+    const facts = { description: '', secret, name, tenant: hasTenants(tables) ? DEFAULT_TENANT : undefined };
     const own = [serverSecret(tables), this.options.serviceSecret].filter((one) => one !== undefined && one !== '');
     if (own.some((one) => secretName(one!) === name))
-      return new TokenGrant({ accessor: SERVER_ACCESSOR, description: '', secret, name }, SERVER_RULES, this.nowMs);
+      return new TokenGrant({ ...facts, accessor: SERVER_ACCESSOR }, SERVER_RULES, this.nowMs);
     // Until the first leader has created it.
     if (secret === ANONYMOUS_SECRET)
-      return new TokenGrant(
-        { accessor: ANONYMOUS_ACCESSOR, description: '', secret, name },
-        this.rules.of(tables, {}),
-        this.nowMs,
-      );
+      return new TokenGrant({ ...facts, accessor: ANONYMOUS_ACCESSOR }, this.rules.of(tables, {}), this.nowMs);
     this.options.unknown?.(secret);
     throw unknownToken(this.options.isSecondary || tables.settings.get(BOOTSTRAP_SETTING) !== undefined);
   }
@@ -268,10 +274,15 @@ export class TokenResolver implements AccessControl {
     if (kind === ACL_KINDS.token) this.grants.end(name);
     // Its tokens end with it.
     else if (kind === ACL_KINDS.authMethod && delta.op === 'delete') this.grants.endAll();
-    else if (kind === ACL_KINDS.policy || kind === ACL_KINDS.role) this.rules.changed(entryKey(kind, name));
+    else if (kind === ACL_KINDS.policy || kind === ACL_KINDS.role || kind === NAMESPACE)
+      this.rules.changed(entryKey(kind, name));
+    else if (kind === TENANCY.kind) {
+      this.grants.endAll();
+      this.rules.endAll();
+    }
   }
 }
 
 /** The tokens of an auth method are worthless as soon as it is deleted. */
-const hasLostMethod = (tables: ReadTables, { AuthMethod }: Token): boolean =>
-  !!AuthMethod && authMethodNamed(tables, AuthMethod) === undefined;
+const hasLostMethod = (tables: ReadTables, token: Token): boolean =>
+  !!token.AuthMethod && authMethodNamed(tables, methodOfToken(token)) === undefined;

@@ -4,17 +4,17 @@ import { unreadableAt } from './rules-error';
 import { STANZAS, type Draft, type Stanza, type Word } from './stanzas';
 
 /** The rules as written, in the order of the stanzas. Throws RulesError where the text has another shape than rules. */
-export function draftsOf(text: string, items: readonly HclItem[]): readonly Draft[] {
+export function draftsOf(text: string, items: readonly HclItem[], stanzas = STANZAS): readonly Draft[] {
   const byKey = groupBy(items, keyOf);
   const reader = new DraftReader(text);
-  return STANZAS.flatMap((stanza) => {
+  return stanzas.flatMap((stanza) => {
     const found = byKey.get(stanza.key) ?? [];
     return (stanza.isUnnamed ? found.slice(-1) : found).flatMap((item) => reader.read(stanza, item));
   });
 }
 
 /** As in hashicorp/hcl, case does not matter. */
-const keyOf = ({ keys }: HclItem): string => keys[0]!.text.toLowerCase();
+export const keyOf = ({ keys }: HclItem): string => keys[0]!.text.toLowerCase();
 
 class DraftReader {
   constructor(private readonly text: string) {}

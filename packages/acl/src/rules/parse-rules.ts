@@ -1,5 +1,8 @@
+import type { Tenant } from '@tribune/http-api';
 import { hclItems, HclError, jsonItems, placeOf, type HclItem } from '@tribune/platform';
+import { needsTenants, scopedDrafts } from './blocks';
 import { draftsOf } from './drafts';
+import { reachProblem } from './reach';
 import { ruleText, type Access, type PolicyRules, type Rule } from './rule';
 import { invalidAt, unreadable, unreadableAt } from './rules-error';
 import type { Draft } from './stanzas';
@@ -13,26 +16,58 @@ export interface RulesOptions {
    * releases of Consul did not refuse them.
    */
   readonly allowsRepeated?: boolean;
+  /** The tenant of the policy. Without it, partition and namespace blocks are unknown keys, as in Consul's community edition. */
+  readonly tenant?: Tenant | undefined;
 }
 
 /**
  * Reads the rules of a policy: HCL or, if the text begins with a brace, JSON. As in Consul, unknown keys and the former
  * `identity` rules have no effect. Throws RulesError.
  */
-export function parseRules(text: string, { allowsRepeated = false }: RulesOptions = {}): PolicyRules {
+export function parseRules(text: string, { allowsRepeated = false, tenant }: RulesOptions = {}): PolicyRules {
   if (text.length > RULES_LENGTH_MAX) throw unreadable(`longer than ${RULES_LENGTH_MAX} characters`);
   const items = readItems(text);
   if (!isJson(text) && !allowsRepeated) refuseRepeated(text, items);
-  return draftsOf(text, items).flatMap((draft) => ruleOf(text, draft) ?? []);
+  return draftsIn(text, items, tenant).flatMap((draft) => scopedRule(text, draft) ?? []);
+}
+
+/** Throws RulesError unless a policy of this tenant can have these rules. */
+export function checkRules(text: string, tenant: Tenant | undefined): void {
+  const rules = parseRules(text, { tenant });
+  const rule = tenant && rules.find((one) => reachProblem(one, tenant) !== undefined);
+  if (!rule) return;
+  const printed = ruleText(rule);
+  const { policy } = draftOfRule(text, printed, tenant)!;
+  throw invalidAt(text, policy.at, `Invalid rule ${printed}: ${reachProblem(rule, tenant)}`);
+}
+
+/** Whether a policy has rules that take effect only with tenants. */
+export function hasBlocks(text: string): boolean {
+  try {
+    return readItems(text).some(needsTenants);
+  } catch {
+    return false;
+  }
 }
 
 /** The line of a policy on which a rule, as {@link ruleText} prints it, grants or denies. Undefined if the policy does not have it. */
-export function lineOfRule(text: string, printed: string): number | undefined {
-  const draft = draftsOf(text, readItems(text)).findLast((one) => {
-    const rule = ruleOf(text, one);
+export function lineOfRule(text: string, printed: string, tenant?: Tenant): number | undefined {
+  const draft = draftOfRule(text, printed, tenant);
+  return draft && placeOf(text, draft.policy.at).line;
+}
+
+const draftOfRule = (text: string, printed: string, tenant: Tenant | undefined): Draft | undefined =>
+  draftsIn(text, readItems(text), tenant).findLast((one) => {
+    const rule = scopedRule(text, one);
     return rule !== undefined && ruleText(rule) === printed;
   });
-  return draft && placeOf(text, draft.policy.at).line;
+
+const draftsIn = (text: string, items: readonly HclItem[], tenant: Tenant | undefined): readonly Draft[] =>
+  tenant ? scopedDrafts(text, items) : draftsOf(text, items);
+
+function scopedRule(text: string, draft: Draft): Rule | undefined {
+  const rule = ruleOf(text, draft);
+  return rule && draft.scope ? { ...rule, ...draft.scope } : rule;
 }
 
 const isJson = (text: string): boolean => /^\s*\{/.test(text);

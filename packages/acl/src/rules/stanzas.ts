@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api/text';
-import type { Rule } from './rule';
+import type { Rule, Scope } from './rule';
 
 /** A key at the top level of a policy. */
 export interface Stanza {
@@ -18,6 +18,7 @@ export interface Draft {
   readonly name: string;
   readonly policy: Word;
   readonly intentions: Word;
+  readonly scope?: Scope;
 }
 
 /** A value as written; '' if it is missing. */
@@ -44,6 +45,9 @@ export const STANZAS: readonly Stanza[] = [
   unnamed('mesh'),
   unnamed('peering'),
 ];
+
+/** With tenants, `policy = "write"` is a rule about the namespace itself. */
+export const TENANT_STANZAS: readonly Stanza[] = [...STANZAS, { ...unnamed('namespace'), key: 'policy' }];
 
 function unnamed(resource: Rule['resource']): Stanza {
   return { key: resource, resource, isPrefix: true, isUnnamed: true, print: ({ policy }) => quoteGo(policy.text) };

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { denied, enforce, type AccessControl, type Grant, type Permission, type Resource } from '@tribune/acl';
+import { DEFAULT_TENANT, qualify } from '@tribune/model';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
 import { chain } from './chain';
@@ -52,10 +53,11 @@ export class Caller implements Requester {
     this.granted = undefined;
   }
 
-  /** Throws an `AccessError` unless the token has this permission for every possible name. */
-  async requireAll(resource: Resource, permission: Permission): Promise<void> {
+  /** Throws an `AccessError` unless the token has this permission for every possible name of the tenant. */
+  async requireAll(resource: Resource, permission: Permission, tenant = DEFAULT_TENANT): Promise<void> {
     const grant = await this.grant();
-    if (!grant.authorizer.allowsAll(resource, permission)) throw denied(grant, { resource, permission, name: '' });
+    if (!grant.authorizer.allowsAll(resource, permission, tenant))
+      throw denied(grant, { resource, permission, name: qualify(tenant, '') });
   }
 
   /** Throws an `AccessError` unless the token has this permission. */

@@ -1,7 +1,7 @@
 import { serverSecret } from '@tribune/acl';
 import { ownChange, type Origin } from '@tribune/protocol';
 import { succeeded, Writes } from '@tribune/replica';
-import type { Command, View } from '@tribune/state-store';
+import { hasTenants, type Command, type View } from '@tribune/state-store';
 
 /** Writes that no client has asked for: the servers do them with their own token. */
 export class ServerWrites {
@@ -10,6 +10,11 @@ export class ServerWrites {
     private readonly view: View,
     private readonly options: { readonly nodeName: string },
   ) {}
+
+  /** Whether this datacenter can store objects of other tenants. */
+  get hasTenants(): boolean {
+    return hasTenants(this.view.tables);
+  }
 
   /** Of changes that this server makes for the given reason. */
   origin(message = ''): Origin {

@@ -35,6 +35,10 @@ const expandedToken = schema.extended(token, {
   ExpandedRoles: schema.nullable(schema.list(role)),
   NamespaceDefaultPolicyIDs: ids,
   NamespaceDefaultRoleIDs: ids,
+  OwnPolicyIDs: schema.described(
+    'With tenancy: the expanded policies that are not defaults of the namespace',
+    schema.list(schema.string),
+  ),
   AgentACLDefaultPolicy: schema.string,
   AgentACLDownPolicy: schema.string,
   ResolvedByAgent: schema.string,
@@ -87,12 +91,14 @@ export const acl = operations(COMMON, {
   },
   'GET /v1/acl/tokens': {
     summary: 'All tokens, or those with one of the properties in the parameters',
+    hasAnyNamespace: true,
     needs: ['acl:read'],
     query: [
       ...READ,
       parameter('policy', 'Only tokens with the policy that has this id'),
       parameter('role', 'Only tokens with the role that has this id'),
       parameter('authmethod', 'Only tokens from logins with this auth method'),
+      parameter('authmethod-ns', 'With `authmethod`: the namespace of that auth method'),
       parameter('servicename', 'Only tokens with the identity of this service'),
       LAST_USE,
       parameter('unused-for', 'Only tokens that were not used in this datacenter for this time, such as `90d`'),
@@ -107,7 +113,15 @@ export const acl = operations(COMMON, {
   },
   'GET /v1/acl/token/self': {
     summary: 'The token of the request',
-    query: [...READ, parameter('expanded', 'With all roles and policies that apply to it')],
+    query: [
+      ...READ,
+      parameter('expanded', 'With all roles and policies that apply to it'),
+      parameter(
+        'tenants',
+        'With `expanded`: the client knows namespaces and partitions. Without it, policies have only their rules for `default`',
+        flag,
+      ),
+    ],
     answer: json(expandedToken),
   },
   'GET /v1/acl/token/{accessor}': {
@@ -129,7 +143,10 @@ export const acl = operations(COMMON, {
     answer: json(token),
   },
   'DELETE /v1/acl/token/{accessor}': deletion('Deletes a token'),
-  'GET /v1/acl/policies': one('All policies, without their rules', schema.list(policySummaryRecord.printedSchema())),
+  'GET /v1/acl/policies': {
+    ...one('All policies, without their rules', schema.list(policySummaryRecord.printedSchema())),
+    hasAnyNamespace: true,
+  },
   'PUT /v1/acl/policy': {
     shared: 'access',
     summary: 'Creates a policy',
@@ -149,6 +166,7 @@ export const acl = operations(COMMON, {
   'DELETE /v1/acl/policy/{id}': { ...deletion('Deletes a policy. Tokens and roles lose it'), shared: 'access' },
   'GET /v1/acl/roles': {
     summary: 'All roles',
+    hasAnyNamespace: true,
     needs: ['acl:read'],
     query: [...READ, parameter('policy', 'Only roles with the policy that has this id')],
     answer: json(schema.list(role)),
@@ -190,19 +208,21 @@ export const acl = operations(COMMON, {
   'POST /v1/internal/acl/authorize': {
     hasHistory: false,
     summary: 'What the token of the request may do. At most 64 questions',
+    hasAnyNamespace: true,
     query: ['dc'],
     body: json(authorizationRequests.schema()),
     answer: json(
       schema.list(
         schema.object(
           { Resource: schema.string, Access: schema.string, Allow: schema.boolean },
-          { Segment: schema.string },
+          { Segment: schema.string, Partition: schema.string, Namespace: schema.string },
         ),
       ),
     ),
   },
   'GET /v1/acl/explain': {
     summary: 'Whether a token may do something, and which rule decides',
+    hasAnyNamespace: true,
     query: [
       required(parameter('resource', 'Such as `key` or `service`')),
       required(parameter('permission', '`read`, `write`, or `list` for keys')),

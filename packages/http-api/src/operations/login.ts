@@ -21,10 +21,10 @@ const WRITE = { needs: ['acl:write'] } as const;
 const COMMON = { limitedAs: 'ACL' } as const;
 
 export const login = operations(COMMON, {
-  'GET /v1/acl/auth-methods': one(
-    'All auth methods, without their configuration',
-    schema.list(authMethodSummaryRecord.printedSchema()),
-  ),
+  'GET /v1/acl/auth-methods': {
+    ...one('All auth methods, without their configuration', schema.list(authMethodSummaryRecord.printedSchema())),
+    hasAnyNamespace: true,
+  },
   'PUT /v1/acl/auth-method': {
     ...WRITE,
     ...change('Creates an auth method, or changes the one with this name', authMethodRecord.schema(), method),
@@ -41,6 +41,7 @@ export const login = operations(COMMON, {
   },
   'GET /v1/acl/binding-rules': {
     summary: 'All binding rules',
+    hasAnyNamespace: true,
     needs: ['acl:read'],
     query: [...READ, parameter('authmethod', 'Only rules of this auth method')],
     answer: json(schema.list(rule)),

@@ -1,4 +1,5 @@
 import { schema } from '../description/json-schema';
+import { withTenantsOnly } from '../tenancy/fields';
 import { quoteGo } from '../text/quote-go';
 import { parseTime } from '../text/rfc3339';
 import {
@@ -6,6 +7,7 @@ import {
   described,
   index,
   list,
+  maybe,
   omitEmpty,
   omitting,
   optional,
@@ -18,6 +20,8 @@ import {
 } from '../type';
 
 const indexes = { CreateIndex: index, ModifyIndex: index };
+/** ACL objects name their tenant in these members. */
+export const owner = { Partition: withTenantsOnly(maybe(text)), Namespace: withTenantsOnly(maybe(text)) };
 const HASHED = { goName: 'struct { Hash string; *structs.Alias }' };
 
 /** The zero value of a time in Go: none. */
@@ -62,10 +66,19 @@ const policyFields = {
   Description: text,
   Rules: text,
   Datacenters: list(text),
+  BlocksIgnored: withTenantsOnly(
+    maybe(
+      described(
+        'Its partition and namespace blocks were written before tenancy was enabled, and have no effect until the rules are edited',
+        bool,
+      ),
+    ),
+  ),
   Hash: text,
+  ...owner,
   ...indexes,
 };
-const { Rules: _rules, ...summaryFields } = policyFields;
+const { Rules: _rules, BlocksIgnored: _ignored, ...summaryFields } = policyFields;
 
 export const policyRecord = record('ACLPolicy', omitting(policyFields, 'Datacenters'), {
   documented: { title: 'AclPolicy', last: ['Rules'] },
@@ -81,6 +94,7 @@ const roleFields = {
   Policies: linksTo('ACLRolePolicyLink'),
   ...privileges,
   Hash: text,
+  ...owner,
   ...indexes,
 };
 const PRIVILEGES = ['Policies', 'ServiceIdentities', 'NodeIdentities', 'TemplatedPolicies'] as const;
@@ -98,9 +112,10 @@ const tokenFields = {
   ...privileges,
   Local: bool,
   AuthMethod: text,
+  AuthMethodNamespace: withTenantsOnly(maybe(text)),
   ExpirationTime: time,
 };
-const created = { CreateTime: time, Hash: text, ...indexes };
+const created = { CreateTime: time, Hash: text, ...owner, ...indexes };
 const OMITTED = [...PRIVILEGES, 'Name', 'Roles', 'AuthMethod', 'ExpirationTime'] as const;
 const tokenMembers = { ...omitting(tokenFields, ...OMITTED), ...created };
 

@@ -1,5 +1,17 @@
-import { index, omitting, optional, printedAsText, readableDuration, record, settings, text } from '../type';
-import { templateVariables } from './acl';
+import { withTenantsOnly } from '../tenancy/fields';
+import {
+  index,
+  list,
+  maybe,
+  omitting,
+  optional,
+  printedAsText,
+  readableDuration,
+  record,
+  settings,
+  text,
+} from '../type';
+import { owner, templateVariables } from './acl';
 
 const indexes = { CreateIndex: index, ModifyIndex: index };
 
@@ -12,12 +24,18 @@ const methodFields = {
   TokenLocality: text,
   TokenNameFormat: text,
 };
+const namespaceRule = record(
+  'ACLAuthMethodNamespaceRule',
+  omitting({ Selector: text, BindNamespace: text }, 'Selector', 'BindNamespace'),
+);
 const method = {
   ...omitting(methodFields, 'DisplayName', 'Description', 'TokenLocality', 'TokenNameFormat'),
   Config: settings,
+  NamespaceRules: withTenantsOnly(maybe(list(namespaceRule))),
+  ...owner,
   ...indexes,
 };
-const { Config: _config, ...summary } = method;
+const { Config: _config, NamespaceRules: _rules, ...summary } = method;
 
 /** A system whose tokens a login accepts. */
 export const authMethodRecord = record('ACLAuthMethod', method, { documented: { title: 'AclAuthMethod' } });
@@ -35,6 +53,7 @@ export const bindingRuleRecord = record(
     BindType: text,
     BindName: text,
     BindVars: optional(templateVariables),
+    ...owner,
     ...indexes,
   },
   { documented: { title: 'AclBindingRule' } },

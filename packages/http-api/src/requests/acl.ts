@@ -1,3 +1,4 @@
+import { owner } from '../records/acl';
 import { list, record, text } from '../type';
 
 export const bootstrapRequest = record(
@@ -8,5 +9,5 @@ export const bootstrapRequest = record(
 
 /** `Segment` is the name of what is asked about, such as a key. */
 export const authorizationRequests = list(
-  record('ACLAuthorizationRequest', { Resource: text, Segment: text, Access: text }),
+  record('ACLAuthorizationRequest', { Resource: text, Segment: text, Access: text, ...owner }),
 );

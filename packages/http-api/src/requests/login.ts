@@ -1,9 +1,11 @@
+import { owner } from '../records/acl';
 import { map, record, text } from '../type';
 
 export const loginRequest = record('ACLLoginParams', {
   AuthMethod: text,
   BearerToken: text,
   Meta: map(text),
+  ...owner,
 });
 
 export const pageRequest = record('ACLOIDCAuthURLParams', {
@@ -11,6 +13,7 @@ export const pageRequest = record('ACLOIDCAuthURLParams', {
   RedirectURI: text,
   ClientNonce: text,
   Meta: map(text),
+  ...owner,
 });
 
 export const callbackRequest = record('ACLOIDCCallbackParams', {
@@ -18,4 +21,5 @@ export const callbackRequest = record('ACLOIDCCallbackParams', {
   State: text,
   Code: text,
   ClientNonce: text,
+  ...owner,
 });

@@ -29,7 +29,7 @@ class World {
   }
 
   static token(rules: string, expiresMs = Infinity): KnownToken {
-    return { accessor: 'x', expiresMs, policies: [{ id: 'p', name: 'p', rules }] };
+    return { accessor: 'x', expiresMs, policies: [{ ID: 'p', Name: 'p', Rules: rules }] };
   }
 
   async reads(key: string): Promise<boolean> {

@@ -1,13 +1,14 @@
 import {
   AccessError,
-  createAuthorizer,
-  parseRules,
+  authorizerOf,
   unknownToken,
   UNLIMITED_GRANT,
   type AccessControl,
   type Authorizer,
   type Grant,
+  type PolicyText,
 } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { AccessControlConfig } from '../config/agent-config';
 
@@ -16,7 +17,9 @@ export interface KnownToken {
   readonly accessor: string;
   /** Wall clock, milliseconds; Infinity if it does not expire. */
   readonly expiresMs: number;
-  readonly policies: readonly { readonly id: string; readonly name: string; readonly rules: string }[];
+  /** It is absent while tenants are off. */
+  readonly tenant?: Tenant | undefined;
+  readonly policies: readonly PolicyText[];
 }
 
 /** The servers have no access control (yet): every token may do everything. */
@@ -105,11 +108,12 @@ export class RemoteAccess implements AccessControl {
     this.known.set(secret, grant);
   }
 
-  private grantOf({ accessor, expiresMs, policies }: KnownToken): KnownGrant {
+  private grantOf({ accessor, expiresMs, tenant, policies }: KnownToken): KnownGrant {
     const { clock } = this.collaborators;
     const untilMs = clock.monotonicMs() + this.config.tokenTtlMs;
     return {
       accessor,
+      tenant,
       authorizer: this.authorizer(policies, this.defaultPolicy),
       get isCurrent() {
         return clock.monotonicMs() < untilMs && !this.hasExpired;
@@ -122,10 +126,7 @@ export class RemoteAccess implements AccessControl {
 
   private authorizer(policies: KnownToken['policies'], defaultPolicy: 'allow' | 'deny'): Authorizer {
     const { enableKeyListPolicy, servicesConfigureEnvoy } = this.config;
-    const parsed = policies.map(({ rules, ...policy }) => ({
-      ...policy,
-      rules: parseRules(rules, { allowsRepeated: true }),
-    }));
-    return createAuthorizer(parsed, { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy });
+    // A cached token can outlive the moment at which tenants are turned on, and must not get their names then.
+    return authorizerOf(policies, { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy, hasTenants: true });
   }
 }

@@ -1,20 +1,23 @@
 import type { Agent } from 'node:http';
-import { AccessError, ANONYMOUS_SECRET } from '@tribune/acl';
+import { AccessError, ANONYMOUS_SECRET, ownerOf, type Owned, type PolicyText } from '@tribune/acl';
 import { askJson } from '@tribune/federation';
 import { parseTime, type ApiPath } from '@tribune/http-api';
 import { NOT_CONTROLLED, type KnownToken } from './remote-access';
 
-interface ExpandedToken {
+interface ExpandedToken extends Owned {
   readonly AccessorID: string;
   readonly ExpirationTime?: string;
   readonly ExpandedPolicies: readonly ExpandedPolicy[] | null;
+  /** With tenants, the policies that are not listed here are defaults of the token's namespace. */
+  readonly OwnPolicyIDs?: readonly string[];
 }
 
-interface ExpandedPolicy {
+interface ExpandedPolicy extends Owned {
   readonly ID: string;
   readonly Name: string;
   readonly Rules: string;
   readonly Datacenters?: readonly string[] | null;
+  readonly BlocksIgnored?: boolean;
 }
 
 /** Asks a server what a token may do. The token itself gives the right to know. */
@@ -23,7 +26,7 @@ export async function askForToken(
   datacenter: string,
   secret: string,
 ): Promise<KnownToken | typeof NOT_CONTROLLED> {
-  const path: `${ApiPath}?expanded` = '/v1/acl/token/self?expanded';
+  const path: `${ApiPath}?expanded&tenants` = '/v1/acl/token/self?expanded&tenants';
   const { status, body } = await askJson(servers, { method: 'GET', path, token: secret || ANONYMOUS_SECRET });
   if (status === 401) return NOT_CONTROLLED;
   if (status === 403) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, body);
@@ -31,7 +34,14 @@ export async function askForToken(
   const token = JSON.parse(body) as ExpandedToken;
   const policies = (token.ExpandedPolicies ?? [])
     .filter(({ Datacenters }) => !Datacenters?.length || Datacenters.includes(datacenter))
-    .map(({ ID: id, Name: name, Rules: rules }) => ({ id, name, rules }));
+    .map((policy) => policyText(policy, token));
   const { ExpirationTime: expires } = token;
-  return { accessor: token.AccessorID, expiresMs: expires ? (parseTime(expires) ?? 0) : Infinity, policies };
+  const expiresMs = expires ? (parseTime(expires) ?? 0) : Infinity;
+  return { accessor: token.AccessorID, expiresMs, tenant: token.Namespace ? ownerOf(token) : undefined, policies };
+}
+
+function policyText(policy: ExpandedPolicy, { OwnPolicyIDs }: ExpandedToken): PolicyText {
+  const { ID, Name, Rules, Namespace, BlocksIgnored } = policy;
+  const tenant = Namespace && !BlocksIgnored ? ownerOf(policy) : undefined;
+  return { ID, Name, Rules, tenant, isDefault: OwnPolicyIDs && !OwnPolicyIDs.includes(ID) };
 }

@@ -75,6 +75,10 @@ export class TokenLease extends Lease {
     return this.granted!.authorizer;
   }
 
+  get tenant(): Grant['tenant'] {
+    return this.granted!.tenant;
+  }
+
   get isTokenCurrent(): boolean {
     return this.stage === 'granted' && this.isUsable(this.granted!.expiresMs);
   }
@@ -95,6 +99,10 @@ export class TopicLease extends Lease {
 
   get authorizer(): Authorizer {
     return this.token.authorizer;
+  }
+
+  get tenant(): Grant['tenant'] {
+    return this.token.tenant;
   }
 
   get isTokenCurrent(): boolean {

@@ -1,19 +1,40 @@
 import { Injectable } from '@nestjs/common';
-import type { AccessControl } from '@tribune/acl';
+import { denied, isOwnedBy, read, tenantOfEntry, type AccessControl, type Grant } from '@tribune/acl';
+import { ANY_NAMESPACE, qualify } from '@tribune/model';
 import { HttpError } from '@tribune/platform/http-error';
+import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { RequestTokens } from '../../http/request-tokens';
-import { needs, type Evaluate, type ReadAccess } from '../../http/answers/read-access';
+import { FILTERED, needs, type Evaluate, type ReadAccess } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import type { Answering } from '../../http/reply';
 import { ACL_TOPICS } from './topics';
 
 /** For answers that also depend on who asks: whether secrets are shown. */
-const READS_ACL: ReadAccess = { ...needs('acl', 'read'), isFiltered: true };
+const readsAcl = ({ tenant }: Call): ReadAccess =>
+  tenant.namespace === ANY_NAMESPACE ? FILTERED : { ...needs('acl', 'read', qualify(tenant, '')), isFiltered: true };
+
+export interface Listed {
+  readonly index: number;
+  readonly rows: readonly EntryRow[];
+  /** Whether objects of namespaces that the token may not read were left out. */
+  readonly isFiltered: () => boolean;
+}
+
+/** Returns the objects of a kind in the request's namespace, or with `?ns=*` in all namespaces that the token may read. */
+export function listed({ tenant }: Call, kind: string, tables: ReadTables, grant: Grant): Listed {
+  const { index, value } = entries(tables, kind);
+  const own = value.filter((row) => isOwnedBy(tenant, row));
+  if (tenant.namespace !== ANY_NAMESPACE) return { index, rows: own, isFiltered: () => false };
+  const { authorizer } = grant;
+  if (!authorizer.allowsAny('acl', 'read', tenant)) throw denied(grant, read('acl', qualify(tenant, '')));
+  const rows = own.filter((row) => authorizer.allows('acl', 'read', qualify(tenantOfEntry(row), '')));
+  return { index, rows, isFiltered: () => rows.length < own.length };
+}
 
 export interface AclRead {
   readonly evaluate: Evaluate;
-  /** @default acl:read */
+  /** @default acl:read in the tenant of the request */
   readonly access?: ReadAccess;
   readonly variant?: string;
 }
@@ -34,8 +55,9 @@ export class AclReads {
     this.tokens.requireEnabled();
   }
 
-  async serve(call: Call, { evaluate, access = READS_ACL, variant }: AclRead): Promise<Answering> {
+  async serve(call: Call, { evaluate, access: given, variant }: AclRead): Promise<Answering> {
     this.requireEnabled();
+    const access = given ?? readsAcl(call);
     try {
       return await this.reads.serve(call, { topics: ACL_TOPICS, access, family: 'session', evaluate, variant });
     } catch (error) {

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ObjectEntry } from '@tribune/acl';
+import { qualify, type Tenant } from '@tribune/model';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../http/caller';
@@ -12,6 +13,7 @@ export interface PlannedEntry extends ObjectEntry {
 
 export interface AclChange {
   readonly kind: string;
+  readonly tenant: Tenant;
   /** The object to store. It runs again if one of the related kinds has changed meanwhile. */
   readonly plan: (tables: ReadTables) => PlannedEntry;
   /** Other kinds that the plan depends on. */
@@ -28,8 +30,8 @@ export class AclWrites {
   ) {}
 
   /** Returns the JSON of the stored object. */
-  async store(caller: Caller, { kind, plan, related, toJson }: AclChange): Promise<unknown> {
-    await caller.require('acl', 'write');
+  async store(caller: Caller, { kind, tenant, plan, related, toJson }: AclChange): Promise<unknown> {
+    await caller.require('acl', 'write', qualify(tenant, ''));
     let name = '';
     const write = (tables: ReadTables): PlannedEntry => {
       const entry = plan(tables);
@@ -45,8 +47,8 @@ export class AclWrites {
   }
 
   /** `find` throws if the object may not be deleted. */
-  async delete(caller: Caller, kind: string, find: (tables: ReadTables) => EntryRow): Promise<void> {
-    await caller.require('acl', 'write');
+  async delete(caller: Caller, tenant: Tenant, kind: string, find: (tables: ReadTables) => EntryRow): Promise<void> {
+    await caller.require('acl', 'write', qualify(tenant, ''));
     const plan = (tables: ReadTables) => {
       const { name, modifyIndex } = find(tables);
       return { name, cas: modifyIndex };

@@ -1,9 +1,22 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, lineOfRule, policyOf, policyWithId, tokenOf, type Explanation, type Grant } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  enforce,
+  lineOfRule,
+  policyOf,
+  policyWithId,
+  read,
+  tenantOfEntry,
+  tenantOfRules,
+  tokenOf,
+  tokenWithAccessor,
+  type Explanation,
+  type Grant,
+} from '@tribune/acl';
 import { authorizationRequests } from '@tribune/http-api';
+import { qualify } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
-import type { Caller } from '../../http/caller';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -13,6 +26,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 import { AclReads } from './acl-reads';
 import { decide, permissionNamed, resourceNamed } from './decision';
+import { ownerIn } from './owner';
 import { TokenService } from './token.service';
 
 /** Requests that are answered at once. */
@@ -39,12 +53,18 @@ export class DecisionController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { authorizer } = await call.caller.grant();
     return json(
-      requests.map(({ Resource, Segment, Access }) => ({
-        Resource,
-        ...(Segment !== '' && { Segment }),
-        Access,
-        Allow: decide(authorizer, Resource, Segment, Access),
-      })),
+      requests.map((request) => {
+        const { Resource, Segment, Access, Partition, Namespace } = request;
+        const name = call.qualify(Segment, ownerIn(call, request));
+        return {
+          Resource,
+          ...(Segment !== '' && { Segment }),
+          Access,
+          ...(Partition && { Partition }),
+          ...(Namespace && { Namespace }),
+          Allow: decide(authorizer, resourceNamed(Resource, call.hasTenants), name, Access),
+        };
+      }),
     );
   }
 
@@ -56,12 +76,12 @@ export class DecisionController {
   async explain(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const { query } = call;
-    const resource = resourceNamed(query.get('resource'));
+    const resource = resourceNamed(query.get('resource'), call.hasTenants);
     const permission = permissionNamed(query.get('permission'), resource);
     const name = query.get('name');
     const accessor = query.get('accessor');
-    const grant = await (accessor === '' ? call.caller.grant() : this.grantOf(call.caller, accessor));
-    const explanation = grant.authorizer.explain({ resource, permission, name });
+    const grant = await (accessor === '' ? call.caller.grant() : this.grantOf(call, accessor));
+    const explanation = grant.authorizer.explain({ resource, permission, name: call.qualify(name) });
     const { isAllowed, rule } = explanation;
     const line = rule && (await this.lineOf(rule));
     return json({
@@ -75,11 +95,16 @@ export class DecisionController {
     });
   }
 
-  private async grantOf(caller: Caller, accessor: string): Promise<Grant> {
-    await caller.require('acl', 'read');
-    const { value } = await this.fence.read([{ kind: 'entries', of: ACL_KINDS.token }], false, (tables) =>
-      tokenOf(this.tokens.find(tables, accessor)),
-    );
+  /** The token can belong to another tenant than the name that is asked about. Those who may not read it learn nothing about it. */
+  private async grantOf(call: Call, accessor: string): Promise<Grant> {
+    const grant = await call.caller.grant();
+    const { value } = await this.fence.read([{ kind: 'entries', of: ACL_KINDS.token }], false, (tables) => {
+      const row = tokenWithAccessor(tables, accessor);
+      const owner = row && tenantOfEntry(row);
+      const tenant = owner && grant.authorizer.allows('acl', 'read', qualify(owner, '')) ? owner : call.tenant;
+      enforce(grant, read('acl', qualify(tenant, '')));
+      return tokenOf(this.tokens.find(tables, { hasTenants: call.hasTenants, tenant }, accessor));
+    });
     return this.reads.access.resolve(value.SecretID, false);
   }
 
@@ -88,7 +113,7 @@ export class DecisionController {
     const { value } = await this.fence.read([{ kind: 'entries', of: ACL_KINDS.policy }], false, (tables) =>
       policyWithId(tables, policyId),
     );
-    return value && lineOfRule(policyOf(value).Rules, text);
+    return value && lineOfRule(policyOf(value).Rules, text, tenantOfRules(policyOf(value)));
   }
 
   private reasonOf({ isAllowed, rule }: Explanation, line: number | undefined): string {

@@ -9,8 +9,8 @@ const TREES: ReadonlyMap<string, Permission> = new Map([
   ['write-prefix', 'write'],
 ]);
 
-export function resourceNamed(name: string): Resource {
-  const resource = RESOURCES.find((one) => one === name);
+export function resourceNamed(name: string, hasTenants: boolean): Resource {
+  const resource = RESOURCES.find((one) => one === name && (hasTenants || one !== 'namespace'));
   if (!resource) throw badRequest(`Invalid ACL resource requested: ${quoteGo(name)}`);
   return resource;
 }
@@ -23,8 +23,7 @@ export function permissionNamed(name: string, resource: Resource): Permission {
 }
 
 /** Whether a request of `/v1/internal/acl/authorize` is allowed. */
-export function decide(authorizer: Authorizer, resourceName: string, name: string, access: string): boolean {
-  const resource = resourceNamed(resourceName);
+export function decide(authorizer: Authorizer, resource: Resource, name: string, access: string): boolean {
   const tree = TREES.get(access.toLowerCase());
   if (resource === 'key' && tree) return authorizer.allowsKeyTree(name, tree);
   return authorizer.allows(resource, permissionNamed(access, resource), name);

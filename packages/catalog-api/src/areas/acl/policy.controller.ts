@@ -3,6 +3,7 @@ import {
   ACL_KINDS,
   builtinPolicy,
   changedPolicy,
+  ifOwnedBy,
   policyEntry,
   policyJson,
   policyNamed,
@@ -11,6 +12,7 @@ import {
   policyWithId,
 } from '@tribune/acl';
 import { givenPolicy } from '@tribune/http-api';
+import type { Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -20,11 +22,13 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, RANDOM } from '../../http/tokens';
-import { AclReads } from './acl-reads';
+import { AclReads, listed } from './acl-reads';
 import { AclWrites } from './acl-writes';
 import { byName } from './by-name';
+import { missing, ownerIn } from './owner';
 
 const KIND = ACL_KINDS.policy;
+const WATCH = [`entries/${KIND}`];
 
 @Controller()
 export class PolicyController {
@@ -38,10 +42,10 @@ export class PolicyController {
   @Serves('GET /v1/acl/policies')
   list(call: Call): Promise<Answering> {
     return this.reads.serve(call, {
-      evaluate: (tables) => {
-        const { index, watch, value } = entries(tables, KIND);
-        const rows = byName(value, (row) => policyOf(row).Name);
-        return { index, watch, content: { kind: 'json', value: rows.map(policySummaryJson) } };
+      evaluate: (tables, grant) => {
+        const { rows, ...found } = listed(call, KIND, tables, grant);
+        const value = byName(rows, (row) => policyOf(row).Name).map(policySummaryJson);
+        return { ...found, watch: WATCH, content: { kind: 'json', value } };
       },
     });
   }
@@ -50,14 +54,14 @@ export class PolicyController {
   read(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing policy ID');
-    return this.answer(call, (tables) => withId(tables, id));
+    return this.answer(call, (tables) => withId(tables, call.tenant, id));
   }
 
   @Serves('GET /v1/acl/policy/name/{name}')
   readNamed(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
     const name = call.requiredTail('Missing policy Name');
-    return this.answer(call, (tables) => policyNamed(tables, name));
+    return this.answer(call, (tables) => policyNamed(tables, name, call.tenant));
   }
 
   @Serves('PUT /v1/acl/policy')
@@ -78,8 +82,8 @@ export class PolicyController {
   async delete(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing policy ID');
-    await this.writes.delete(call.caller, KIND, (tables) => {
-      const row = withId(tables, id);
+    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+      const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find policy to delete');
       const builtin = builtinPolicy(policyOf(row).ID);
       if (builtin) throw serverError(`Delete operation not permitted on the builtin ${builtin.Name} policy`);
@@ -93,7 +97,7 @@ export class PolicyController {
       evaluate: (tables) => {
         const { index, watch } = entries(tables, KIND);
         const row = find(tables);
-        if (!row) throw notFound('Requested policy does not exist: ACL not found');
+        if (!row) throw notFound(missing(call, 'policy'));
         return { index, watch, content: { kind: 'json', value: policyJson(row) } };
       },
     });
@@ -107,15 +111,22 @@ export class PolicyController {
 
   private async store(call: Call, given: typeof givenPolicy.zero): Promise<Reply> {
     const newId = this.random.uuid();
-    const plan = (tables: ReadTables) => policyEntry(changedPolicy(tables, given, newId));
+    const tenant = ownerIn(call, given);
+    const plan = (tables: ReadTables) => policyEntry(changedPolicy(tables, given, newId, tenant));
     return json(
-      await this.writes.store(call.caller, { kind: KIND, plan, related: [KIND], toJson: (_, row) => policyJson(row) }),
+      await this.writes.store(call.caller, {
+        kind: KIND,
+        tenant,
+        plan,
+        related: [KIND],
+        toJson: (_, row) => policyJson(row),
+      }),
     );
   }
 }
 
-function withId(tables: ReadTables, id: string): EntryRow | undefined {
+function withId(tables: ReadTables, tenant: Tenant, id: string): EntryRow | undefined {
   const malformed = malformedUuid(id);
   if (malformed !== undefined) throw serverError(`failed acl policy lookup: ${malformed}`);
-  return policyWithId(tables, id);
+  return ifOwnedBy(tenant, policyWithId(tables, id));
 }

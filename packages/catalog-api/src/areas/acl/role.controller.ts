@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, changedRole, roleEntry, roleJson, roleNamed, roleOf, roleWithId } from '@tribune/acl';
+import { ACL_KINDS, changedRole, ifOwnedBy, roleEntry, roleJson, roleNamed, roleOf, roleWithId } from '@tribune/acl';
 import { givenRole } from '@tribune/http-api';
+import type { Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -10,9 +11,10 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, RANDOM } from '../../http/tokens';
-import { AclReads } from './acl-reads';
+import { AclReads, listed } from './acl-reads';
 import { AclWrites } from './acl-writes';
 import { byName } from './by-name';
+import { missing, ownerIn } from './owner';
 
 const KIND = ACL_KINDS.role;
 /** Answers contain the names of policies. */
@@ -32,12 +34,12 @@ export class RoleController {
   list(call: Call): Promise<Answering> {
     const policy = call.query.get('policy').toLowerCase();
     return this.reads.serve(call, {
-      evaluate: (tables) => {
+      evaluate: (tables, grant) => {
         if (policy !== '') checkId(policy);
-        const { index, value } = entries(tables, KIND);
-        const rows = policy === '' ? value : value.filter((row) => hasPolicy(row, policy));
+        const { rows: all, ...found } = listed(call, KIND, tables, grant);
+        const rows = policy === '' ? all : all.filter((row) => hasPolicy(row, policy));
         const roles = byName(rows, (row) => roleOf(row).Name).map((row) => roleJson(tables, row));
-        return { index, watch: WATCH, content: { kind: 'json', value: roles } };
+        return { ...found, watch: WATCH, content: { kind: 'json', value: roles } };
       },
     });
   }
@@ -46,14 +48,14 @@ export class RoleController {
   read(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing role ID');
-    return this.answer(call, (tables) => withId(tables, id));
+    return this.answer(call, (tables) => withId(tables, call.tenant, id));
   }
 
   @Serves('GET /v1/acl/role/name/{name}')
   readNamed(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
     const name = call.requiredTail('Missing role Name');
-    return this.answer(call, (tables) => roleNamed(tables, name));
+    return this.answer(call, (tables) => roleNamed(tables, name, call.tenant));
   }
 
   @Serves('PUT /v1/acl/role')
@@ -64,17 +66,18 @@ export class RoleController {
     const given = decodeBytes(body, givenRole, true, 'Role decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('Role ID in URL and payload do not match');
     const newId = this.random.uuid();
-    const plan = (tables: ReadTables) => roleEntry(changedRole(tables, { ...given, ID: call.tail }, newId));
+    const tenant = ownerIn(call, given);
+    const plan = (tables: ReadTables) => roleEntry(changedRole(tables, { ...given, ID: call.tail }, newId, tenant));
     const related = [KIND, ACL_KINDS.policy];
-    return json(await this.writes.store(call.caller, { kind: KIND, plan, related, toJson: roleJson }));
+    return json(await this.writes.store(call.caller, { kind: KIND, tenant, plan, related, toJson: roleJson }));
   }
 
   @Serves('DELETE /v1/acl/role/{id}')
   async delete(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing role ID');
-    await this.writes.delete(call.caller, KIND, (tables) => {
-      const row = withId(tables, id);
+    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+      const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find role to delete');
       return row;
     });
@@ -85,7 +88,7 @@ export class RoleController {
     return this.reads.serve(call, {
       evaluate: (tables) => {
         const row = find(tables);
-        if (!row) throw notFound('Requested role does not exist: ACL not found');
+        if (!row) throw notFound(missing(call, 'role'));
         const { index } = entries(tables, KIND);
         return { index, watch: WATCH, content: { kind: 'json', value: roleJson(tables, row) } };
       },
@@ -96,9 +99,9 @@ export class RoleController {
 const hasPolicy = (row: EntryRow, id: string): boolean =>
   !!roleOf(row).Policies?.some(({ ID }) => ID.toLowerCase() === id);
 
-function withId(tables: ReadTables, id: string): EntryRow | undefined {
+function withId(tables: ReadTables, tenant: Tenant, id: string): EntryRow | undefined {
   checkId(id);
-  return roleWithId(tables, id);
+  return ifOwnedBy(tenant, roleWithId(tables, id));
 }
 
 /** Of a role, or of a policy by which roles are found. */

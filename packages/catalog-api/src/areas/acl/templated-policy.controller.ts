@@ -28,7 +28,7 @@ export class TemplatedPolicyController {
   @Serves('GET /v1/acl/templated-policies')
   async list(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    await call.caller.require('acl', 'read');
+    await call.caller.require('acl', 'read', call.qualify(''));
     return json(sortedMap(Object.fromEntries(TEMPLATES.map((one) => [one.name, templateJson(one)]))));
   }
 
@@ -50,13 +50,14 @@ export class TemplatedPolicyController {
     const variables = decodeBytes(body, templateVariables, true, 'Failed to decode request body: ');
     const problem = variablesProblem(template, variables);
     if (problem !== undefined) throw badRequest(`validation error for templated policy: ${quoteGo(name)}: ${problem}`);
-    return json(syntheticJson(syntheticPolicy({ TemplateName: name, TemplateVariables: variables })!));
+    const tenant = call.hasTenants ? call.tenant : undefined;
+    return json(syntheticJson(syntheticPolicy({ TemplateName: name, TemplateVariables: variables }, tenant)!));
   }
 
   private async name(call: Call): Promise<string> {
     this.reads.requireEnabled();
     const name = call.requiredTail('Missing templated policy Name');
-    await call.caller.require('acl', 'read');
+    await call.caller.require('acl', 'read', call.qualify(''));
     return name;
   }
 }

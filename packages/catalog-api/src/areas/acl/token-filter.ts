@@ -1,4 +1,5 @@
-import { SERVICE_TEMPLATE, tokenOf, type Token } from '@tribune/acl';
+import { methodOfToken, SERVICE_TEMPLATE, tokenOf, type Token } from '@tribune/acl';
+import { tenantOf } from '@tribune/model';
 import type { Query } from '@tribune/platform/http';
 import { serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type EntryRow } from '@tribune/state-store';
@@ -31,5 +32,8 @@ export function tokenFilter(query: Query): (row: EntryRow) => boolean {
   const value = query.get(name).toLowerCase();
   const malformed = name === 'policy' || name === 'role' ? malformedUuid(value) : undefined;
   if (malformed !== undefined) throw serverError(`failed acl token lookup: ${malformed}`);
-  return (row) => TESTS[name]!(tokenOf(row), value);
+  const namespace = name === 'authmethod' ? query.get('authmethod-ns').toLowerCase() : '';
+  const isOfNamespace = (token: Token): boolean =>
+    namespace === '' || tenantOf(methodOfToken(token)).namespace === namespace;
+  return (row) => TESTS[name]!(tokenOf(row), value) && isOfNamespace(tokenOf(row));
 }

@@ -1,7 +1,20 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, expandedToken, secretName, tokenJson, tokenOf, tokenWithSecret, type Grant } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  expandedToken,
+  flatExpandedToken,
+  forbidden,
+  ownerOf,
+  secretName,
+  tenantOfEntry,
+  tokenJson,
+  tokenOf,
+  tokenWithSecret,
+  type Grant,
+} from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { encodeJson, givenToken, writeIndented } from '@tribune/http-api';
+import { isDefaultTenant, NAMESPACE, qualify } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -14,14 +27,15 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
-import { AclReads } from './acl-reads';
+import { AclReads, listed } from './acl-reads';
 import { AskedUses } from './asked-uses';
+import { ownerIn } from './owner';
 import { tokenFilter } from './token-filter';
 import { TokenService } from './token.service';
 
 const KIND = ACL_KINDS.token;
-/** Answers contain the names of policies and roles. */
-const WATCH = [KIND, ACL_KINDS.policy, ACL_KINDS.role].map((kind) => `entries/${kind}`);
+/** Answers contain the names of policies and roles, and the defaults of namespaces. */
+const WATCH = [KIND, ACL_KINDS.policy, ACL_KINDS.role, NAMESPACE].map((kind) => `entries/${kind}`);
 const CLONE = /\/clone$/;
 const UNKNOWN = /ACL not found$/;
 
@@ -42,30 +56,31 @@ export class TokenController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         const isSelected = tokenFilter(call.query);
-        const { value } = entries(tables, KIND);
+        const { rows, isFiltered } = listed(call, KIND, tables, grant);
         const toJson = (row: EntryRow) => ({
-          ...tokenJson(tables, row, seesSecrets(grant)),
+          ...tokenJson(tables, row, seesSecret(grant, row)),
           ...uses?.membersOf(tables, row),
         });
         const isListed = (row: EntryRow) =>
           isSelected(row) && !this.tokens.isExpired(row) && (uses?.isSelected(tables, row) ?? true);
-        return { ...followed(tables, uses), content: listOf(value, isListed, toJson) };
+        return { ...followed(tables, uses), isFiltered, content: listOf(rows, isListed, toJson) };
       },
       variant: uses?.variant,
     });
   }
 
-  /** The token of the request. `?expanded` is not Consul's: client agents learn in this way what a token may do. */
+  /** The token of the request. `?expanded` is not Consul's: client agents learn in this way what a token may do. Those that know tenants add `?tenants`. */
   @Serves('GET /v1/acl/token/self')
   async self(call: Call): Promise<Answering> {
     const { token } = call.caller;
     const isExpanded = call.query.has('expanded');
+    const expand = call.query.has('tenants') ? expandedToken : withoutTenants;
     const unknown = (): HttpError => new HttpError(403, 'token does not exist: ACL not found');
     const evaluate = (tables: ReadTables): Evaluated => {
       const row = tokenWithSecret(tables, token);
       if (!row) throw unknown();
       const own = tokenJson(tables, row, true);
-      return answered(tables, isExpanded ? { ...own, ...this.expanded(tables, row) } : own);
+      return answered(tables, isExpanded ? { ...own, ...this.expanded(tables, row, expand) } : own);
     };
     try {
       return await this.reads.serve(call, { evaluate, access: PUBLIC, variant: secretName(token) });
@@ -85,8 +100,8 @@ export class TokenController {
     const uses = AskedUses.of(call.query, this.clock.wallMs());
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
-        const row = this.tokens.find(tables, accessor);
-        const token = { ...tokenJson(tables, row, seesSecrets(grant)), ...uses?.membersOf(tables, row) };
+        const row = this.tokens.find(tables, call, accessor);
+        const token = { ...tokenJson(tables, row, seesSecret(grant, row)), ...uses?.membersOf(tables, row) };
         return answered(tables, isExpanded ? { ...token, ...this.expanded(tables, row) } : token, uses);
       },
     });
@@ -96,7 +111,7 @@ export class TokenController {
   async create(call: Call): Promise<Reply> {
     const { body, given } = await this.given(call);
     if (this.isWrittenElsewhere(given.Local)) return this.primary.answer(call, body);
-    return json(await this.tokens.create(call.caller, given));
+    return json(await this.tokens.create(call.caller, ownerIn(call, given), given));
   }
 
   /** Changes a token, or makes another one with the same privileges (`<accessor>/clone`). */
@@ -107,12 +122,15 @@ export class TokenController {
     if (CLONE.test(tail)) {
       const accessor = tail.replace(CLONE, '');
       if (await this.tokens.isElsewhere(accessor)) return this.primary.answer(call, body);
-      return json(await this.tokens.clone(caller, accessor, given.Description));
+      return json(await this.tokens.clone(call, ownerIn(call, given), accessor, given.Description));
     }
     if (given.AccessorID !== '' && given.AccessorID !== tail)
       throw badRequest('Token Accessor ID in URL and payload do not match');
     if (this.isWrittenElsewhere(given.Local)) return this.primary.answer(call, body);
-    return json(tail === '' ? await this.tokens.create(caller, given) : await this.tokens.update(caller, tail, given));
+    const tenant = ownerIn(call, given);
+    return json(
+      await (tail === '' ? this.tokens.create(caller, tenant, given) : this.tokens.update(caller, tenant, tail, given)),
+    );
   }
 
   @Serves('DELETE /v1/acl/token/{accessor}')
@@ -120,7 +138,7 @@ export class TokenController {
     this.reads.requireEnabled();
     const accessor = call.requiredTail('Missing token AccessorID');
     if (await this.tokens.isElsewhere(accessor)) return this.primary.answer(call);
-    await this.tokens.delete(call.caller, accessor);
+    await this.tokens.delete(call.caller, call.tenant, accessor);
     return json(true);
   }
 
@@ -136,9 +154,9 @@ export class TokenController {
     return !isLocal && !this.primary.isHere;
   }
 
-  private expanded(tables: ReadTables, row: EntryRow): Readonly<Record<string, unknown>> {
+  private expanded(tables: ReadTables, row: EntryRow, expand = expandedToken): Readonly<Record<string, unknown>> {
     return {
-      ...expandedToken(tables, tokenOf(row)),
+      ...expand(tables, tokenOf(row)),
       AgentACLDefaultPolicy: this.reads.access.defaultPolicy,
       AgentACLDownPolicy: this.options.downPolicy,
       ResolvedByAgent: this.options.nodeName,
@@ -146,7 +164,14 @@ export class TokenController {
   }
 }
 
-const seesSecrets = ({ authorizer }: Grant): boolean => authorizer.allows('acl', 'write');
+const seesSecret = ({ authorizer }: Grant, row: EntryRow): boolean =>
+  authorizer.allows('acl', 'write', qualify(tenantOfEntry(row), ''));
+
+/** An agent that does not know tenants would take the rules of another tenant's token for rules of the default tenant. */
+const withoutTenants: typeof expandedToken = (tables, token) => {
+  if (isDefaultTenant(ownerOf(token))) return flatExpandedToken(tables, token);
+  throw forbidden('a token of another namespace or partition needs an agent that supports tenancy (?tenants)');
+};
 
 const answered = (tables: ReadTables, value: unknown, uses?: AskedUses): Evaluated => ({
   ...followed(tables, uses),

@@ -5,6 +5,7 @@ import {
   cannotFindToken,
   changedToken,
   checkAccessor,
+  ifOwnedBy,
   isExpired,
   newToken,
   tokenEntry,
@@ -15,13 +16,16 @@ import {
   type Token,
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
+import type { Tenant } from '@tribune/model';
 import type { Clock, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import { malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
+import type { Call } from '../../http/call';
 import type { Caller } from '../../http/caller';
 import { CLOCK, RANDOM } from '../../http/tokens';
 import { AclWrites, type PlannedEntry } from './acl-writes';
+import { missing } from './owner';
 
 const KIND = ACL_KINDS.token;
 const TOPICS = [{ kind: 'entries', of: KIND }] as const;
@@ -47,43 +51,43 @@ export class TokenService {
     return !value || !tokenOf(value).Local;
   }
 
-  create(caller: Caller, given: GivenToken): Promise<unknown> {
+  create(caller: Caller, tenant: Tenant, given: GivenToken): Promise<unknown> {
     // Only ids that a client chooses can be taken.
     const related = given.AccessorID || given.SecretID ? [KIND, ...LINKED] : LINKED;
-    const create = this.creation();
-    return this.store(caller, (tables) => create(tables, given), related);
+    const create = this.creation(tenant);
+    return this.store(caller, tenant, (tables) => create(tables, given), related);
   }
 
   /** For somebody whom an auth method has identified; the caller is a server. */
-  login(server: Caller, given: GivenToken): Promise<unknown> {
-    const create = this.creation(true);
-    return this.store(server, (tables) => create(tables, given));
+  login(server: Caller, tenant: Tenant, given: GivenToken): Promise<unknown> {
+    const create = this.creation(tenant, true);
+    return this.store(server, tenant, (tables) => create(tables, given));
   }
 
-  update(caller: Caller, accessor: string, given: GivenToken): Promise<unknown> {
-    return this.store(caller, (tables) => {
+  update(caller: Caller, tenant: Tenant, accessor: string, given: GivenToken): Promise<unknown> {
+    return this.store(caller, tenant, (tables) => {
       checkAccessor(accessor);
-      const row = tokenWithAccessor(tables, accessor);
+      const row = ifOwnedBy(tenant, tokenWithAccessor(tables, accessor));
       if (!row || this.isExpired(row)) throw cannotFindToken(accessor);
       return { ...tokenEntry(changedToken(tables, given, tokenOf(row))), cas: row.modifyIndex };
     });
   }
 
   /** A new token with the privileges of another one. */
-  clone(caller: Caller, accessor: string, description: string): Promise<unknown> {
-    const create = this.creation();
-    return this.store(caller, (tables) => {
-      const token = tokenOf(this.find(tables, accessor));
+  clone({ caller, hasTenants }: Call, tenant: Tenant, accessor: string, description: string): Promise<unknown> {
+    const create = this.creation(tenant);
+    return this.store(caller, tenant, (tables) => {
+      const token = tokenOf(this.find(tables, { hasTenants, tenant }, accessor));
       if (token.AuthMethod) throw serverError('Cannot clone a token created from an auth method');
       return create(tables, { ...copied(token), Description: description || token.Description });
     });
   }
 
-  async delete(caller: Caller, accessor: string): Promise<void> {
-    await this.writes.delete(caller, KIND, (tables) => {
+  async delete(caller: Caller, tenant: Tenant, accessor: string): Promise<void> {
+    await this.writes.delete(caller, tenant, KIND, (tables) => {
       if (malformedUuid(accessor) !== undefined) throw serverError('Accessor ID is missing or an invalid UUID');
       if (accessor === ANONYMOUS_ACCESSOR) throw serverError('Delete operation not permitted on the anonymous token');
-      const row = tokenWithAccessor(tables, accessor);
+      const row = ifOwnedBy(tenant, tokenWithAccessor(tables, accessor));
       if (!row) throw notFound('Cannot find token to delete');
       if (tokenOf(row).SecretID === caller.token)
         throw serverError("Deletion of the request's authorization token is not permitted");
@@ -91,12 +95,12 @@ export class TokenService {
     });
   }
 
-  /** Throws unless there is such a token, and it has not expired. */
-  find(tables: ReadTables, accessor: string): EntryRow {
+  /** Throws unless there is such a token in the tenant, and it has not expired. */
+  find(tables: ReadTables, where: Pick<Call, 'hasTenants' | 'tenant'>, accessor: string): EntryRow {
     const malformed = malformedUuid(accessor);
     if (malformed !== undefined) throw serverError(`failed acl token lookup: ${malformed}`);
-    const row = tokenWithAccessor(tables, accessor);
-    if (!row) throw new HttpError(403, 'token does not exist: ACL not found');
+    const row = ifOwnedBy(where.tenant, tokenWithAccessor(tables, accessor));
+    if (!row) throw new HttpError(403, missing(where, 'token'));
     if (this.isExpired(row)) throw new HttpError(403, 'token has expired: ACL not found');
     return row;
   }
@@ -105,13 +109,24 @@ export class TokenService {
     return isExpired(tokenOf(row), this.clock.wallMs());
   }
 
-  private store(caller: Caller, plan: (tables: ReadTables) => PlannedEntry, related = LINKED): Promise<unknown> {
+  private store(
+    caller: Caller,
+    tenant: Tenant,
+    plan: (tables: ReadTables) => PlannedEntry,
+    related = LINKED,
+  ): Promise<unknown> {
     const toJson = (tables: ReadTables, row: EntryRow) => tokenJson(tables, row, true);
-    return this.writes.store(caller, { kind: KIND, plan, related, toJson });
+    return this.writes.store(caller, { kind: KIND, tenant, plan, related, toJson });
   }
 
-  private creation(isLogin = false): (tables: ReadTables, given: GivenToken) => PlannedEntry {
-    const context = { accessor: this.random.uuid(), secret: this.random.uuid(), nowMs: this.clock.wallMs(), isLogin };
+  private creation(tenant: Tenant, isLogin = false): (tables: ReadTables, given: GivenToken) => PlannedEntry {
+    const context = {
+      accessor: this.random.uuid(),
+      secret: this.random.uuid(),
+      nowMs: this.clock.wallMs(),
+      isLogin,
+      tenant,
+    };
     return (tables, given) => ({ ...tokenEntry(newToken(tables, given, context)), cas: 0 });
   }
 }

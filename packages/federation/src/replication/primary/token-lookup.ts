@@ -1,16 +1,21 @@
 import type { Agent } from 'node:http';
 import {
   AccessError,
+  hasBlocks,
+  ownedBy,
+  ownerOf,
   policyEntry,
   roleEntry,
   secretName,
   tokenEntry,
   unknownToken,
   type Link,
+  type Owned,
   type Role,
   type Token,
 } from '@tribune/acl';
 import { formatTime, parseTime } from '@tribune/http-api';
+import { DEFAULT_NAME } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { Asker } from '../../relay/passed-call';
 import { Datacenters } from '../../datacenters/datacenters';
@@ -87,10 +92,13 @@ export class TokenLookup {
   private async copy(secret: string): Promise<void> {
     const { writes } = this;
     const shown = await this.ask(secret);
-    if (shown.Local) throw unknownToken();
+    // Other partitions exist only in the primary datacenter.
+    if (shown.Local || ownerOf(shown).partition !== DEFAULT_NAME) throw unknownToken();
     // Their copies may not have arrived either, and without them the token has no rights.
     const linked = [
-      ...(shown.ExpandedPolicies ?? []).filter(isStored).map((policy) => policyEntry(stored(policy), policy.Hash)),
+      ...(shown.ExpandedPolicies ?? [])
+        .filter(isStored)
+        .map((policy) => policyEntry(storedPolicy(policy), policy.Hash)),
       ...(shown.ExpandedRoles ?? []).map((role) => roleEntry(stored(role), role.Hash)),
     ];
     await Promise.all(linked.map((entry) => writes.ask({ type: 'entry-set', ...entry, cas: 0 })));
@@ -99,7 +107,7 @@ export class TokenLookup {
   }
 
   private async ask(secret: string): Promise<ShownToken> {
-    const path = '/v1/acl/token/self?expanded';
+    const path = `/v1/acl/token/self?expanded${this.writes.hasTenants ? '&tenants' : ''}` as const;
     const { status, body } = await askJson(await this.servers(), { method: 'GET', path, token: secret });
     if (status === 403) throw unknownToken();
     if (status !== 200) throw new Error(body);
@@ -124,7 +132,7 @@ export class TokenLookup {
   }
 }
 
-type Policy = Parameters<typeof policyEntry>[0];
+type Policy = Parameters<typeof policyEntry>[0] & { readonly BlocksIgnored?: boolean };
 type Shown<T> = T & { readonly Hash: string; readonly CreateIndex: number };
 
 interface ShownToken extends Token {
@@ -138,14 +146,20 @@ const isStored = ({ CreateIndex }: Shown<Policy>): boolean => CreateIndex > 0;
 const PRIVILEGES = ['Policies', 'Roles', 'ServiceIdentities', 'NodeIdentities', 'TemplatedPolicies'];
 const STORED = new Set([
   ...['ID', 'Name', 'Description', 'Rules', 'Datacenters', ...PRIVILEGES],
-  ...['AccessorID', 'SecretID', 'Local', 'AuthMethod', 'ExpirationTime', 'CreateTime'],
+  ...['AccessorID', 'SecretID', 'Local', 'AuthMethod', 'AuthMethodNamespace', 'ExpirationTime', 'CreateTime'],
 ]);
 
 /** An object as it is stored: without indexes, and with links that have no names. */
-function stored<T extends object>(shown: T): T {
+function stored<T extends Owned>(shown: T): T {
   const ids = (links: readonly Link[]) => links.map(({ ID }) => ({ ID }));
   const members = Object.entries(shown).filter(([name, value]) => STORED.has(name) && value !== null);
-  return Object.fromEntries(
+  const own = Object.fromEntries(
     members.map(([name, value]) => [name, name === 'Policies' || name === 'Roles' ? ids(value ?? []) : value]),
-  ) as T;
+  );
+  return { ...own, ...ownedBy(ownerOf(shown)) } as T;
+}
+
+function storedPolicy(shown: Policy): Policy {
+  const readsBlocks = shown.Namespace === DEFAULT_NAME && !shown.BlocksIgnored && hasBlocks(shown.Rules);
+  return { ...stored(shown), ...(readsBlocks && { HasBlocks: true }) };
 }

@@ -1,5 +1,6 @@
 import type { Agent } from 'node:http';
 import { status } from '@grpc/grpc-js';
+import { DEFAULT_NAME } from '@tribune/model';
 import { sendRequest } from '@tribune/platform/http';
 import { RpcError, type AclProto, type Implementation } from '@tribune/protocol';
 import { answered } from './answered';
@@ -21,21 +22,29 @@ const UNREACHABLE = /^(?:No cluster leader|No path to datacenter|rpc error)/;
 
 /** Logins by the HTTP API of the servers, which checks the identity. */
 export const loginService = (servers: Agent): Implementation<AclProto['ACLService']> => ({
-  login: answered(async ({ authMethod, bearerToken, meta, datacenter }) => {
+  login: answered(async ({ authMethod, bearerToken, meta, namespace, partition, datacenter }) => {
     const body = JSON.stringify({ AuthMethod: authMethod, BearerToken: bearerToken, Meta: meta });
-    const answer = await post(servers, '/v1/acl/login', datacenter, { body });
+    const answer = await post(
+      servers,
+      '/v1/acl/login',
+      { dc: datacenter, ns: unlessDefault(namespace), partition: unlessDefault(partition) },
+      { body },
+    );
     if (answer.code !== 200) throw refusal(answer, status.UNAUTHENTICATED);
     const { AccessorID, SecretID } = JSON.parse(answer.text) as Created;
     return { token: { accessorId: AccessorID, secretId: SecretID } };
   }),
   logout: answered(async ({ token, datacenter }) => {
-    const answer = await post(servers, '/v1/acl/logout', datacenter, { token });
+    const answer = await post(servers, '/v1/acl/logout', { dc: datacenter }, { token });
     if (token === '' && answer.text !== DISABLED) throw new RpcError(status.INVALID_ARGUMENT, 'token is required');
     // Who repeats a logout has what it wants.
     if (answer.code !== 200 && !UNKNOWN.test(answer.text)) throw refusal(answer, status.INTERNAL);
     return {};
   }),
 });
+
+/** Without tenancy, the HTTP API refuses these parameters even if they name `default`. */
+const unlessDefault = (name: string): string => (name === DEFAULT_NAME ? '' : name);
 
 const DISABLED = 'ACL support disabled';
 
@@ -51,10 +60,11 @@ function refusal({ code, text }: Answer, otherwise: status): RpcError {
 function post(
   agent: Agent,
   path: string,
-  datacenter: string,
+  parameters: Readonly<Record<string, string>>,
   { body = '', token = '' }: { readonly body?: string; readonly token?: string },
 ): Promise<Answer> {
-  const query = datacenter === '' ? '' : `?dc=${encodeURIComponent(datacenter)}`;
+  const given = Object.entries(parameters).filter(([, value]) => value !== '');
+  const query = given.length === 0 ? '' : `?${new URLSearchParams(given).toString()}`;
   return new Promise((resolve, reject) => {
     const headers = { 'x-consul-token': token };
     const asked = { agent, path: path + query, method: 'POST', headers, timeout: TIMEOUT_MS };

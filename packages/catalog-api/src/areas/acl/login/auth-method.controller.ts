@@ -1,7 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, type AuthMethod } from '@tribune/acl';
+import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, ownedBy, type AuthMethod } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { authMethodRecord, formatGoDuration, quoteGo } from '@tribune/http-api';
+import { localName } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -12,10 +13,13 @@ import { Serves } from '../../../http/route';
 import { decodeBytes } from '../../../http/decode-body';
 import type { CatalogApiOptions } from '../../../http/options';
 import { OPTIONS } from '../../../http/tokens';
-import { AclReads } from '../acl-reads';
+import { AclReads, listed } from '../acl-reads';
 import { AclWrites } from '../acl-writes';
+import { missing, ownerIn } from '../owner';
 import { methodJson, methodSummaryJson, Verifiers } from './auth-methods';
+import type { Verifier } from './identity';
 import { formatProblem } from './token-name';
+import { namespaceProblem } from './token-namespace';
 import { LoginService } from './login.service';
 
 const KIND = ACL_KINDS.authMethod;
@@ -42,9 +46,9 @@ export class AuthMethodController {
   @Serves('GET /v1/acl/auth-methods')
   list(call: Call): Promise<Answering> {
     return this.reads.serve(call, {
-      evaluate: (tables) => {
-        const { index, value } = entries(tables, KIND);
-        return { index, watch: WATCH, content: { kind: 'json', value: value.map(methodSummaryJson) } };
+      evaluate: (tables, grant) => {
+        const { rows, ...found } = listed(call, KIND, tables, grant);
+        return { ...found, watch: WATCH, content: { kind: 'json', value: rows.map(methodSummaryJson) } };
       },
     });
   }
@@ -53,11 +57,11 @@ export class AuthMethodController {
   read(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
-    const name = call.requiredTail('Missing auth method name');
+    const name = call.qualify(call.requiredTail('Missing auth method name'));
     return this.reads.serve(call, {
       evaluate: (tables) => {
         const row = authMethodNamed(tables, name);
-        if (!row) throw notFound('Requested auth method does not exist: ACL not found');
+        if (!row) throw notFound(missing(call, 'auth method'));
         return { index: entries(tables, KIND).index, watch: WATCH, content: { kind: 'json', value: methodJson(row) } };
       },
     });
@@ -72,21 +76,26 @@ export class AuthMethodController {
     const {
       CreateIndex: _c,
       ModifyIndex: _m,
+      Partition,
+      Namespace,
       ...given
     } = decodeBytes(body, authMethodRecord, true, 'AuthMethod decoding failed: ');
     if (call.tail !== '' && given.Name !== '' && given.Name !== call.tail)
       throw badRequest('AuthMethod Name in URL and payload do not match');
-    await call.caller.require('acl', 'write');
-    const method = { ...given, Name: given.Name || call.tail } as AuthMethod;
-    const complete = await this.checked(method);
-    await this.forgetFormer(call.caller, method.Name);
+    const tenant = ownerIn(call, { Partition, Namespace });
+    await call.caller.require('acl', 'write', call.qualify('', tenant));
+    const NamespaceRules = given.NamespaceRules?.length ? given.NamespaceRules : undefined;
+    const method = { ...given, Name: given.Name || call.tail, NamespaceRules, ...ownedBy(tenant) } as AuthMethod;
+    const name = call.qualify(method.Name, tenant);
+    const complete = await this.checked(method, name, call.hasTenants);
+    await this.forgetFormer(call.caller, name);
     const plan = (tables: ReadTables) => {
-      const stored = authMethodNamed(tables, method.Name);
+      const stored = authMethodNamed(tables, name);
       const { Type } = completed(method, stored);
-      return { kind: KIND, name: stored?.name ?? method.Name, value: JSON.stringify({ ...complete, Type }) };
+      return { kind: KIND, name: stored?.name ?? name, value: JSON.stringify({ ...complete, Type }) };
     };
     const toJson = (_tables: ReadTables, row: EntryRow) => methodJson(row);
-    return json(await this.writes.store(call.caller, { kind: KIND, plan, related: [KIND], toJson }));
+    return json(await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [KIND], toJson }));
   }
 
   /** With the tokens that it has created, and its binding rules. */
@@ -94,9 +103,9 @@ export class AuthMethodController {
   async delete(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
-    const name = call.requiredTail('Missing auth method name');
+    const name = call.qualify(call.requiredTail('Missing auth method name'));
     let stored = name;
-    await this.writes.delete(call.caller, KIND, (tables) => {
+    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
       const row = authMethodNamed(tables, name);
       if (!row) throw notFound('Cannot find auth method to delete');
       stored = row.name;
@@ -110,14 +119,16 @@ export class AuthMethodController {
   private async forgetFormer(caller: Caller, name: string): Promise<void> {
     if (await this.logins.methodRow(name)) return;
     if (!(await this.logins.forgetMethod(caller, name)))
-      throw serverError(`the tokens of a former auth method ${quoteGo(name)} could not be removed, try again`);
+      throw serverError(
+        `the tokens of a former auth method ${quoteGo(localName(name))} could not be removed, try again`,
+      );
   }
 
   /** Other systems are asked before anything is stored, so that a wrong address is noticed now. */
-  private async checked(given: AuthMethod): Promise<AuthMethod> {
+  private async checked(given: AuthMethod, name: string, hasTenants: boolean): Promise<AuthMethod> {
     if (given.Name === '') throw invalid('no Name is set');
     if (!NAME.test(given.Name)) throw invalid("invalid Name. Only alphanumeric characters, '-' and '_' are allowed");
-    const method = completed(given, await this.logins.methodRow(given.Name));
+    const method = completed(given, await this.logins.methodRow(name));
     if (!METHOD_TYPES.some((type) => type === method.Type))
       throw invalid(`Type should be one of: [${METHOD_TYPES.join(' ')}]`);
     checkTtl(method.MaxTokenTTL);
@@ -125,12 +136,19 @@ export class AuthMethodController {
       throw invalid("TokenLocality should be one of 'local' or 'global'");
     if (method.TokenLocality === 'global' && !this.primary.isHere)
       throw invalid("TokenLocality 'global' can only be used in the primary datacenter");
-    const { variables } = await this.verifiers.create(method).catch((error: unknown) => {
+    const { variables } = await this.verifierOf(method, hasTenants).catch((error: unknown) => {
       throw invalid(messageOf(error));
     });
     const problem = formatProblem(method, variables);
     if (problem !== undefined) throw serverError(problem);
     return method;
+  }
+
+  private async verifierOf(method: AuthMethod, hasTenants: boolean): Promise<Verifier> {
+    const verifier = await this.verifiers.create(method, hasTenants);
+    const problem = namespaceProblem(method, verifier.variables);
+    if (problem !== undefined) throw new Error(problem);
+    return verifier;
   }
 }
 

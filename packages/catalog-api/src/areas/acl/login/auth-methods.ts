@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { methodOf, ruleOf, type AuthMethod } from '@tribune/acl';
+import { methodOf, ruleOf, shownOwner, type AuthMethod } from '@tribune/acl';
 import { authMethodRecord, authMethodSummaryRecord, bindingRuleRecord, type ValueOf } from '@tribune/http-api';
 import { type Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
@@ -10,14 +10,18 @@ import { jwtVerifier } from './jwt-verifier';
 import { kubernetesVerifier } from './kubernetes-verifier';
 import { AWS, JWT, KUBERNETES, OIDC, readConfig } from './method-config';
 import { oidcVerifier, type OidcVerifier } from './oidc-verifier';
+import { withoutMapping } from './token-namespace';
 
 const indexes = ({ createIndex, modifyIndex }: EntryRow) => ({ CreateIndex: createIndex, ModifyIndex: modifyIndex });
 
-export const methodJson = (row: EntryRow): object => authMethodRecord.print({ ...methodOf(row), ...indexes(row) });
+export const methodJson = (row: EntryRow): object =>
+  authMethodRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) });
 export const methodSummaryJson = (row: EntryRow): object =>
-  authMethodSummaryRecord.print({ ...methodOf(row), ...indexes(row) });
+  authMethodSummaryRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) });
 export const ruleJson = (row: EntryRow): object =>
-  bindingRuleRecord.print({ BindVars: null, ...ruleOf(row), ...indexes(row) } as ValueOf<typeof bindingRuleRecord>);
+  bindingRuleRecord.print({ BindVars: null, ...ruleOf(row), ...shownOwner(ruleOf(row)), ...indexes(row) } as ValueOf<
+    typeof bindingRuleRecord
+  >);
 
 /** Verifiers of the stored auth methods. Each is made once for each version of its method. */
 @Injectable()
@@ -27,13 +31,13 @@ export class Verifiers {
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
   /** Throws if the configuration is wrong, or another system that it names does not answer. */
-  async create({ Type, Config }: Pick<AuthMethod, 'Type' | 'Config'>): Promise<Verifier> {
+  async create({ Type, Config }: Pick<AuthMethod, 'Type' | 'Config'>, hasTenants = true): Promise<Verifier> {
     const nowMs = (): number => this.clock.wallMs();
     const given = Config ?? {};
     if (Type === 'jwt') return jwtVerifier(readConfig(given, JWT), nowMs);
     if (Type === 'oidc') return oidcVerifier(readConfig(given, OIDC), nowMs);
     if (Type === 'aws-iam') return aws().awsVerifier(readConfig(given, AWS), this.clock);
-    return kubernetesVerifier(readConfig(given, KUBERNETES));
+    return kubernetesVerifier(readConfig(hasTenants ? withoutMapping(given) : given, KUBERNETES));
   }
 
   of(row: EntryRow): Promise<Verifier> {

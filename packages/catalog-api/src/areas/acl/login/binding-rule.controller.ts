@@ -1,7 +1,19 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, authMethodNamed, isUuid, ruleOf, rulesOf, type BindingRule } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  authMethodNamed,
+  ifOwnedBy,
+  isOfMethod,
+  isUuid,
+  methodOfRule,
+  ownedBy,
+  ownerOf,
+  ruleOf,
+  type BindingRule,
+} from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { bindingRuleRecord, quoteGo } from '@tribune/http-api';
+import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -12,8 +24,9 @@ import { Serves } from '../../../http/route';
 import { decodeBytes } from '../../../http/decode-body';
 import type { CatalogApiOptions } from '../../../http/options';
 import { OPTIONS, RANDOM } from '../../../http/tokens';
-import { AclReads } from '../acl-reads';
+import { AclReads, listed } from '../acl-reads';
 import { AclWrites } from '../acl-writes';
+import { missing, ownerIn } from '../owner';
 import { ruleJson, Verifiers } from './auth-methods';
 import { bindingProblem } from './bindings';
 import { LoginService } from './login.service';
@@ -39,10 +52,10 @@ export class BindingRuleController {
   list(call: Call): Promise<Answering> {
     const method = call.query.get('authmethod');
     return this.reads.serve(call, {
-      evaluate: (tables) => {
-        const { index, value } = entries(tables, KIND);
-        const rows = method === '' ? value : rulesOf(tables, authMethodNamed(tables, method)?.name ?? method);
-        return { index, watch: WATCH, content: { kind: 'json', value: rows.map(ruleJson) } };
+      evaluate: (tables, grant) => {
+        const { rows: all, ...found } = listed(call, KIND, tables, grant);
+        const rows = method === '' ? all : all.filter((row) => hasMethod(tables, ruleOf(row), method));
+        return { ...found, watch: WATCH, content: { kind: 'json', value: rows.map(ruleJson) } };
       },
     });
   }
@@ -54,8 +67,8 @@ export class BindingRuleController {
     const id = call.requiredTail('Missing binding rule ID');
     return this.reads.serve(call, {
       evaluate: (tables) => {
-        const row = withId(tables, id);
-        if (!row) throw notFound('Requested binding rule does not exist: ACL not found');
+        const row = withId(tables, call.tenant, id);
+        if (!row) throw notFound(missing(call, 'binding rule'));
         return { index: entries(tables, KIND).index, watch: WATCH, content: { kind: 'json', value: ruleJson(row) } };
       },
     });
@@ -70,18 +83,24 @@ export class BindingRuleController {
     const {
       CreateIndex: _c,
       ModifyIndex: _m,
+      Partition,
+      Namespace,
       ...given
     } = decodeBytes(body, bindingRuleRecord, true, 'BindingRule decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('BindingRule ID in URL and payload do not match');
-    await call.caller.require('acl', 'write');
-    const rule = await this.checked({ ...given, ID: call.tail });
+    const tenant = ownerIn(call, { Partition, Namespace });
+    await call.caller.require('acl', 'write', call.qualify('', tenant));
+    const AuthMethod = localName(call.qualify(given.AuthMethod, tenant));
+    const rule = await this.checked({ ...given, ID: call.tail, AuthMethod, ...ownedBy(tenant) });
     const ID = rule.ID || this.random.uuid();
     const plan = (tables: ReadTables) => {
-      if (!authMethodNamed(tables, rule.AuthMethod)) throw unknownMethod(rule);
+      if (!authMethodNamed(tables, methodOfRule(rule))) throw unknownMethod(rule);
       return { kind: KIND, name: ID.toLowerCase(), value: JSON.stringify({ ...rule, ID }) };
     };
     const toJson = (_tables: ReadTables, row: EntryRow) => ruleJson(row);
-    return json(await this.writes.store(call.caller, { kind: KIND, plan, related: [ACL_KINDS.authMethod], toJson }));
+    return json(
+      await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [ACL_KINDS.authMethod], toJson }),
+    );
   }
 
   @Serves('DELETE /v1/acl/binding-rule/{id}')
@@ -89,8 +108,8 @@ export class BindingRuleController {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
     const id = call.requiredTail('Missing binding rule ID');
-    await this.writes.delete(call.caller, KIND, (tables) => {
-      const row = withId(tables, id);
+    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+      const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find binding rule to delete');
       return row;
     });
@@ -99,7 +118,7 @@ export class BindingRuleController {
 
   private async checked(given: BindingRule): Promise<BindingRule> {
     const rule = await this.withMethod(given);
-    const method = await this.logins.methodRow(rule.AuthMethod);
+    const method = await this.logins.methodRow(methodOfRule(rule));
     if (!method) throw unknownMethod(rule);
     const { variables } = await this.verifiers.of(method);
     const selector = rule.Selector === '' ? undefined : filterProblem(rule.Selector);
@@ -108,6 +127,8 @@ export class BindingRuleController {
     if (rule.BindName === '') throw serverError('Invalid Binding Rule: no BindName is set');
     if (rule.BindType !== 'templated-policy' && rule.BindVars)
       throw serverError('invalid Binding Rule: BindVars cannot be set when bind type is not templated-policy.');
+    if (rule.BindType === 'node' && ownerOf(rule).namespace !== DEFAULT_NAME)
+      throw serverError('Invalid Binding Rule: node identities exist only in the default namespace');
     const problem = bindingProblem(rule, variables);
     if (problem !== undefined) throw serverError(`Invalid Binding Rule: invalid BindName or BindVars: ${problem}`);
     return rule;
@@ -120,7 +141,7 @@ export class BindingRuleController {
       return rule;
     }
     if (!isUuid(rule.ID)) throw serverError('Binding Rule ID invalid UUID');
-    const row = await this.logins.row(KIND, rule.ID.toLowerCase());
+    const row = ifOwnedBy(ownerOf(rule), await this.logins.row(KIND, rule.ID.toLowerCase()));
     if (!row) throw serverError(`cannot find binding rule ${rule.ID}`);
     const { AuthMethod } = ruleOf(row);
     if (rule.AuthMethod !== '' && rule.AuthMethod !== AuthMethod)
@@ -132,8 +153,13 @@ export class BindingRuleController {
 const unknownMethod = ({ AuthMethod }: BindingRule): Error =>
   serverError(`cannot find auth method with name ${quoteGo(AuthMethod)}`);
 
-function withId({ entries: all }: ReadTables, id: string): EntryRow | undefined {
+function hasMethod(tables: ReadTables, rule: BindingRule, method: string): boolean {
+  const name = qualify(ownerOf(rule), method);
+  return isOfMethod(tables, methodOfRule(rule), authMethodNamed(tables, name)?.name ?? name);
+}
+
+function withId({ entries: all }: ReadTables, tenant: Tenant, id: string): EntryRow | undefined {
   const malformed = malformedUuid(id);
   if (malformed !== undefined) throw serverError(`failed acl binding rule lookup: ${malformed}`);
-  return all.get(KIND, id.toLowerCase());
+  return ifOwnedBy(tenant, all.get(KIND, id.toLowerCase()));
 }

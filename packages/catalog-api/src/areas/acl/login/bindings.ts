@@ -10,6 +10,7 @@ import {
   type GivenToken,
 } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
+import type { Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { compileFilter } from '../../../http/queries/filter/filter';
 import { parseInterpolation } from '../../prepared-query/interpolation';
@@ -22,6 +23,8 @@ type Bind = (name: string, rule: BindingRule, variables: Variables, context: Con
 interface Context {
   readonly tables: ReadTables;
   readonly datacenter: string;
+  /** The tenant of the token, in which roles and policies are looked up. */
+  readonly tenant: Tenant;
 }
 
 /** By `BindType`: which names are valid, and what they stand for. Policies and roles that do not exist give nothing. */
@@ -33,11 +36,13 @@ const TYPES: Readonly<Record<string, { readonly isValid: (name: string) => boole
   },
   role: {
     isValid: isRoleName,
-    bind: (Name, _rule, _variables, { tables }) => (roleNamed(tables, Name) ? { Roles: [{ Name }] } : {}),
+    bind: (Name, _rule, _variables, { tables, tenant }) =>
+      roleNamed(tables, Name, tenant) ? { Roles: [{ Name }] } : {},
   },
   policy: {
     isValid: isPolicyName,
-    bind: (Name, _rule, _variables, { tables }) => (policyNamed(tables, Name) ? { Policies: [{ Name }] } : {}),
+    bind: (Name, _rule, _variables, { tables, tenant }) =>
+      policyNamed(tables, Name, tenant) ? { Policies: [{ Name }] } : {},
   },
   'templated-policy': {
     isValid: () => true,
@@ -76,7 +81,7 @@ export function boundTo(
 const TEXT_MAX = 1_024;
 
 /** As in Consul, a selector that cannot be evaluated matches nobody. */
-function isSelected(selector: string, { selectable }: Identity, fields: Verifier['fields']): boolean {
+export function isSelected(selector: string, { selectable }: Identity, fields: Verifier['fields']): boolean {
   if (selector === '') return true;
   try {
     return compileFilter(selector, fields, TEXT_MAX)(selectable);
@@ -86,7 +91,7 @@ function isSelected(selector: string, { selectable }: Identity, fields: Verifier
 }
 
 /** Values are in lower case, because names of services and nodes must be. */
-function completed(text: string, variables: Variables): string {
+export function completed(text: string, variables: Variables): string {
   const lower = new Map([...variables].map(([name, value]) => [name, value.toLowerCase()]));
   return parseInterpolation(text)({ variables: lower, match: () => '' });
 }

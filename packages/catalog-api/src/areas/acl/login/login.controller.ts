@@ -1,10 +1,13 @@
 import { Controller, Inject } from '@nestjs/common';
+import type { Owned } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { callbackRequest, loginRequest, pageRequest, type Type } from '@tribune/http-api';
+import { DEFAULT_TENANT } from '@tribune/model';
 import { HttpError } from '@tribune/platform/http-error';
 import { checkDatacenter } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
+import { chosenTenant, namedTenant } from '../../../http/request-tenant';
 import { Serves } from '../../../http/route';
 import { decodeBytes } from '../../../http/decode-body';
 import type { CatalogApiOptions } from '../../../http/options';
@@ -49,11 +52,26 @@ export class LoginController {
     return json(await this.logins.callback(call.caller, await this.given(call, callbackRequest)));
   }
 
-  private async given<T>(call: Call, type: Type<T>): Promise<T> {
+  /** Returns the request with the qualified name of its method. */
+  private async given<T extends MethodRequest>(call: Call, type: Type<T>): Promise<T> {
     this.reads.requireEnabled();
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     this.primary.requireTokensHere();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    return decodeBytes(body, type, true, 'Failed to decode request body: ');
+    const given = decodeBytes(body, type, true, 'Failed to decode request body: ');
+    return call.hasTenants ? { ...given, AuthMethod: methodName(call, given) } : given;
   }
+}
+
+interface MethodRequest extends Owned {
+  readonly AuthMethod: string;
+}
+
+/** A token that the request still carries, perhaps an expired one, has no say in where the method is looked up. */
+function methodName(call: Call, { AuthMethod, Partition: partition, Namespace: namespace }: MethodRequest): string {
+  const named = [{ partition, namespace }, namedTenant(call.reach, call.headers, call.query)];
+  return call.qualify(
+    AuthMethod,
+    chosenTenant(named, () => DEFAULT_TENANT, false),
+  );
 }

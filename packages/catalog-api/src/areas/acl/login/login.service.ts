@@ -11,12 +11,15 @@ import {
   unknownToken,
   type Token,
   methodOf,
+  methodOfToken,
+  ownerOf,
   ruleOf,
   rulesOf,
   type AuthMethod,
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { encodeJson, sortedMap } from '@tribune/http-api';
+import { localName, qualifyLike } from '@tribune/model';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { EntryWrites, Fence } from '@tribune/replica';
@@ -32,6 +35,7 @@ import { boundTo } from './bindings';
 import type { Identity, Verifier } from './identity';
 import { SealedStates } from './login-state';
 import { tokenName } from './token-name';
+import { tokenNamespace } from './token-namespace';
 import { isAllowedRedirect, type OidcVerifier } from './oidc-verifier';
 
 const TOPICS = [{ kind: 'settings' }, ...ACL_TOPICS] as const;
@@ -86,12 +90,12 @@ export class LoginService {
 
   /** The address of the provider's login page. */
   async page(request: PageRequest): Promise<string> {
-    const { method, verifier } = await this.oidcMethod(request.AuthMethod);
+    const { row, verifier } = await this.oidcMethod(request.AuthMethod);
     if (request.RedirectURI === '') throw serverError('missing redirect_uri');
     if (!isAllowedRedirect(request.RedirectURI, verifier.redirects))
       throw serverError(`unauthorized redirect_uri: ${request.RedirectURI}`);
     const login = {
-      method: method.Name,
+      method: stateName(row),
       redirectUri: request.RedirectURI,
       clientNonce: request.ClientNonce,
       nonce: randomBytes(20).toString('hex'),
@@ -106,7 +110,7 @@ export class LoginService {
   async callback(caller: Caller, { AuthMethod, State, Code, ClientNonce }: CallbackRequest): Promise<unknown> {
     const found = await this.oidcMethod(AuthMethod);
     const login = (await this.states()).open(State, this.clock.wallMs());
-    if (!login || login.method !== found.method.Name || login.clientNonce !== ClientNonce)
+    if (!login || login.method !== stateName(found.row) || login.clientNonce !== ClientNonce)
       throw new HttpError(403, 'Provider login failed: Expired or missing OAuth state.');
     if (Code === '') throw new HttpError(403, 'Provider login failed: OAuth code parameter not provided');
     const identity = await proven(() => found.verifier.complete(login, Code));
@@ -181,18 +185,22 @@ export class LoginService {
     meta: Meta,
   ): Promise<unknown> {
     const server = await this.server(caller);
+    const owner = ownerOf(method);
+    const namespace = await proven(async () => tokenNamespace(method, identity, verifier));
+    const tenant = { ...owner, namespace };
     const bound = await this.read((tables) => {
       const rules = rulesOf(tables, row.name).map(ruleOf);
-      return boundTo(rules, identity, verifier, { tables, datacenter: this.options.datacenter });
+      return boundTo(rules, identity, verifier, { tables, tenant, datacenter: this.options.datacenter });
     });
     if (!bound) throw forbidden();
     const hasMeta = Object.keys(meta).length > 0;
-    const token = await this.tokens.login(server, {
+    const token = await this.tokens.login(server, tenant, {
       ...bound,
       Name: tokenName(method, verifier.variables, identity.variables),
       Description: `token created via login${hasMeta ? `: ${encodeJson(sortedMap(meta))}` : ''}`,
       Local: method.TokenLocality !== 'global',
       AuthMethod: method.Name,
+      AuthMethodNamespace: owner.namespace,
       ExpirationTTL: method.MaxTokenTTL,
     });
     return identity.logoutUrl === undefined ? token : { ...(token as object), IDPLogoutURL: identity.logoutUrl };
@@ -229,16 +237,19 @@ export class LoginService {
   }
 }
 
+/** The state of a login in the browser names its method like this. */
+const stateName = (row: EntryRow): string => qualifyLike(row.name, methodOf(row).Name);
+
 /** The tokens that a method has created. Their text is searched first: there can be very many. */
 function tokensOf(tables: ReadTables, method: string): readonly EntryRow[] {
-  const member = new RegExp(`"AuthMethod":"${method.replaceAll(/[^\w-]/g, '.+')}"`, 'i');
+  const member = new RegExp(`"AuthMethod":"${localName(method).replaceAll(/[^\w-]/g, '.+')}"`, 'i');
   return tables.entries
     .ofKind(ACL_KINDS.token)
-    .filter((row) => member.test(row.value) && isOfMethod(tables, tokenOf(row), method));
+    .filter((row) => member.test(row.value) && isOfMethod(tables, methodOfToken(tokenOf(row)), method));
 }
 
 /** As in Consul, what the other system says against a token is an error of the server. */
-async function proven(identify: () => Promise<Identity>): Promise<Identity> {
+async function proven<T>(identify: () => Promise<T>): Promise<T> {
   try {
     return await identify();
   } catch (error) {

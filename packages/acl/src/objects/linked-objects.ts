@@ -1,0 +1,42 @@
+import { tenant, type Tenant } from '@tribune/model';
+import { hasTenants, namespaceOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { policyWithId, roleWithId } from './lookup';
+import { linksOf } from './namespace-objects';
+import { roleOf, type Link, type Owned, type Policy, type Privileges } from './objects';
+import { ifOwnedBy, ownerOf } from './ownership';
+import { syntheticPolicies } from './synthetic-policies';
+
+/** What decides about the rights of a token, beside its expiry. */
+export interface LinkedPrivileges extends Privileges, Owned {
+  readonly Roles?: readonly Link[];
+}
+
+/** What a token, or the defaults of a namespace, link to. Links count only within one tenant. */
+export interface LinkedObjects {
+  readonly roles: readonly EntryRow[];
+  readonly policies: readonly EntryRow[];
+  /** The ids of the policies of the token and its roles, each once, whether they exist or not. */
+  readonly policyIds: readonly string[];
+  /** The policies that identities and templates stand for. */
+  readonly synthetic: readonly Policy[];
+}
+
+export function linkedObjects(tables: ReadTables, privileges: LinkedPrivileges): LinkedObjects {
+  const owner = ownerOf(privileges);
+  const roles = (privileges.Roles ?? []).flatMap(({ ID }) => ifOwnedBy(owner, roleWithId(tables, ID)) ?? []);
+  const holders = [privileges, ...roles.map(roleOf)];
+  const policyIds = [...new Set(holders.flatMap(({ Policies = [] }) => Policies).map(({ ID }) => ID))];
+  return {
+    roles,
+    policies: policyIds.flatMap((id) => ifOwnedBy(owner, policyWithId(tables, id)) ?? []),
+    policyIds,
+    synthetic: holders.flatMap((holder) => syntheticPolicies(holder, hasTenants(tables) ? owner : undefined)),
+  };
+}
+
+/** Returns the privileges that all tokens of a namespace get. They belong to the namespace `default` of its partition. */
+export function namespaceDefaults(tables: ReadTables, of: Tenant): LinkedPrivileges {
+  const defaults = hasTenants(tables) ? namespaceOf(tables, of)?.ACLs : undefined;
+  const { partition: Partition, namespace: Namespace } = tenant(of.partition);
+  return { Partition, Namespace, Policies: linksOf(defaults?.PolicyDefaults), Roles: linksOf(defaults?.RoleDefaults) };
+}

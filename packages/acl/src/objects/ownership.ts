@@ -1,0 +1,50 @@
+import {
+  ACL_KINDS,
+  ANY_NAMESPACE,
+  DEFAULT_TENANT,
+  isDefaultTenant,
+  tenant,
+  tenantOf,
+  type Tenant,
+} from '@tribune/model';
+import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { parsed, type Owned } from './objects';
+
+/** These entries are found by an id, so their tenant is in their JSON. Tokens come first, because a deletion begins with them. */
+const FOUND_BY_ID: readonly string[] = [ACL_KINDS.token, ACL_KINDS.bindingRule, ACL_KINDS.role, ACL_KINDS.policy];
+
+const NAMES_TENANT = /"(?:Namespace|Partition)":/;
+
+export const ownerOf = ({ Partition, Namespace }: Owned): Tenant =>
+  Partition || Namespace ? tenant(Partition, Namespace) : DEFAULT_TENANT;
+
+/** Returns the members that an object of this tenant is stored with. */
+export const ownedBy = (owner: Tenant = DEFAULT_TENANT): Owned =>
+  isDefaultTenant(owner) ? {} : { Partition: owner.partition, Namespace: owner.namespace };
+
+/** Returns the members that responses have. Records print them only while tenants are shown. */
+export function shownOwner(object: Owned): { readonly Partition: string; readonly Namespace: string } {
+  const { partition, namespace } = ownerOf(object);
+  return { Partition: partition, Namespace: namespace };
+}
+
+/** Returns the tenant of an entry of any kind. */
+export function tenantOfEntry(entry: Pick<EntryRow, 'kind' | 'name' | 'value'>): Tenant {
+  if (!FOUND_BY_ID.includes(entry.kind)) return tenantOf(entry.name);
+  // Logins create very many tokens, and most of them need not be parsed.
+  return NAMES_TENANT.test(entry.value) ? ownerOf(parsed(entry)) : DEFAULT_TENANT;
+}
+
+/** Whether an entry belongs to `scope`, whose namespace can be `*`. */
+export function isOwnedBy(scope: Tenant, row: EntryRow): boolean {
+  const { partition, namespace } = tenantOfEntry(row);
+  return partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
+}
+
+/** Returns the entry only if it belongs to the tenant. */
+export const ifOwnedBy = (owner: Tenant, row: EntryRow | undefined): EntryRow | undefined =>
+  row && isOwnedBy(owner, row) ? row : undefined;
+
+/** Returns the ACL objects that are deleted with a namespace, or with a partition if the namespace of `scope` is `*`. */
+export const aclEntriesOf = ({ entries }: ReadTables, scope: Tenant): readonly EntryRow[] =>
+  [...FOUND_BY_ID, ACL_KINDS.authMethod].flatMap((kind) => entries.ofKind(kind).filter((row) => isOwnedBy(scope, row)));
