@@ -74,6 +74,25 @@ test('each operation of a transaction has its own namespace, or that of the requ
   expect(await status('PUT /v1/txn', [read({ Key: qualify(tenant('', 'a'), 'app/color') })])).toBe(400);
 });
 
+test('a transaction reaches the services and checks of its namespace only', async () => {
+  const service = (Verb, Namespace) => ({
+    Service: { Verb, Node: 'n9', Service: { ID: 'web', Service: 'web', Namespace } },
+  });
+  const check = (Verb, more) => ({ Check: { Verb, Check: { Node: 'n9', CheckID: 'up', Status: 'passing', ...more } } });
+  const node = { Node: { Verb: 'set', Node: { Node: 'n9', Address: '127.0.0.9' } } };
+  const written = [
+    node,
+    ...['a', 'default'].flatMap((ns) => [service('set', ns), check('set', { ServiceID: 'web', Namespace: ns })]),
+  ];
+  expect(await status('PUT /v1/txn', written)).toBe(200);
+  expect(jsonOf(await ask('PUT /v1/txn?ns=a', [service('get'), check('get')])).Results).toMatchObject([
+    { Service: { ID: 'web', Namespace: 'a' } },
+    { Check: { CheckID: 'up', ServiceID: 'web', Namespace: 'a' } },
+  ]);
+  await ask('PUT /v1/txn?ns=b', [service('delete'), check('delete')]);
+  expect(await get('health/checks/web')).toHaveLength(1);
+});
+
 test('a canary value is for the key of one namespace', async () => {
   await ask(`PUT /v1/key-change/propose/app/color?ns=a&first=node=${NODE_NAME}`, 'canary');
   const values = jsonOf(await ask('GET /v1/kv/app/color?recurse&ns=*')).map(({ Value }) => atob(Value));

@@ -1,23 +1,46 @@
-import { isDefaultTenant, type Tenant } from '@tribune/model';
-import { badRequest } from '@tribune/platform/http-error';
+import { checkIn, instanceIn, type Tenant } from '@tribune/model';
+import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
 import type { Call } from '../../http/call';
 import { namedTenant, type NamedTenant } from '../../http/request-tenant';
+import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
 
 /** Gives an operation its stored names. What it does not say about its tenant comes from the request, and then from the token. */
-export function operationIn(call: Call, named: NamedTenant, operation: TxnOperation): TxnOperation {
-  if (!call.hasTenants) return operation;
+export async function storedOperation(
+  call: Call,
+  fence: Fence,
+  operation: TxnOperation,
+  named: NamedTenant,
+): Promise<TxnOperation> {
   const ofRequest = namedTenant({ ...call.reach, tenancy: 'namespace' }, call.headers, call.query);
   const tenant = call.tenantWith({
     partition: named.partition || ofRequest.partition,
     namespace: named.namespace || ofRequest.namespace,
   });
-  return qualified(call, tenant, operation);
+  const stored = qualified(call, tenant, operation);
+  if (stored.kind !== 'check' || stored.check.serviceId !== '' || ['set', 'cas'].includes(stored.verb)) return stored;
+  // An operation on an existing check need not say whether it is of a service or of the node.
+  const { check } = stored;
+  const checkId = await meantCheckId(fence, check.node, call.qualify(check.checkId, tenant));
+  return { ...stored, check: { ...check, checkId } };
 }
 
 function qualified(call: Call, tenant: Tenant, operation: TxnOperation): TxnOperation {
-  if (operation.kind === 'kv')
-    return { kind: 'kv', operation: { ...operation.operation, key: call.qualify(operation.operation.key, tenant) } };
-  if (!isDefaultTenant(tenant)) throw badRequest('Only KV operations can be in a namespace');
-  return operation;
+  const nodeIn = (name: string): string => name && call.qualifyNode(name, tenant);
+  switch (operation.kind) {
+    case 'kv':
+      return { kind: 'kv', operation: { ...operation.operation, key: call.qualify(operation.operation.key, tenant) } };
+    case 'node':
+      return { ...operation, node: { ...operation.node, node: nodeIn(operation.node.node) } };
+    case 'service': {
+      refuseMarkedNames(operation.service);
+      const node = nodeIn(operation.node);
+      return { ...operation, node, service: { ...instanceIn(tenant, operation.service), node } };
+    }
+    case 'check':
+      refuseMarkedNames(operation.check);
+      return { ...operation, check: checkIn(tenant, operation.check) };
+    case 'session':
+      return operation;
+  }
 }

@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { Fence } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
@@ -15,6 +16,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLIENT_LIMITS, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
+import { storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
@@ -28,6 +30,7 @@ const SIZE_HELP = 'See https://developer.hashicorp.com/docs/agent/config/config-
 export class TxnController {
   constructor(
     private readonly txn: TxnService,
+    private readonly fence: Fence,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
     @Inject(CLIENT_LIMITS) private readonly limits: ClientLimits | null,
@@ -38,7 +41,10 @@ export class TxnController {
     const { consistency } = readOptions(call, 0);
     const request = await this.request(call);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    const { operations, errors } = operationsOf(request, this.options.datacenter, call);
+    const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
+    const operations = call.hasTenants
+      ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
+      : given;
     const isReadOnly = !request.some(writes);
     if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);

@@ -28,11 +28,9 @@ import {
   type TxnOperation,
   type TxnResult,
 } from '@tribune/state-store';
-import type { Call } from '../../http/call';
 import { goBytes } from '../../http/go-bytes';
 import type { NamedTenant } from '../../http/request-tenant';
 import { kvEntryJson } from '../kv/kv.json';
-import { operationIn } from './txn-tenants';
 
 const kv = record(
   'KVTxnOp',
@@ -81,23 +79,30 @@ const NO_VALUE = new Uint8Array(0);
 
 export interface ReadOperations {
   readonly operations: readonly TxnOperation[];
+  /** What each operation says about its tenant. */
+  readonly tenants: readonly NamedTenant[];
   readonly errors: readonly TxnError[];
 }
 
 /** The operations, and the errors found before any is applied. An empty operation is ignored. */
-export function operationsOf(request: TxnRequest, datacenter: string, call: Call): ReadOperations {
+export function operationsOf(request: TxnRequest, datacenter: string): ReadOperations {
   const isWrite = request.some(writes);
   const operations: TxnOperation[] = [];
+  const tenants: NamedTenant[] = [];
   const errors: TxnError[] = [];
   request.forEach((op, opIndex) => {
     const read = op && operationOf(op, datacenter, isWrite);
     if (typeof read === 'string') errors.push({ opIndex, what: read });
-    else if (read) operations.push(operationIn(call, tenantNamedIn(op), read));
+    else if (read) {
+      operations.push(read);
+      tenants.push(tenantNamedIn(op));
+    }
   });
-  return { operations, errors };
+  return { operations, tenants, errors };
 }
 
-const tenantNamedIn = ({ KV }: TxnOp): NamedTenant => ({ partition: KV?.Partition, namespace: KV?.Namespace });
+const tenantNamedIn = ({ KV, Node, Service, Check }: TxnOp): NamedTenant =>
+  KV ? { partition: KV.Partition, namespace: KV.Namespace } : (Node?.Node ?? Service?.Service ?? Check?.Check ?? {});
 
 const KV_WRITES = new Set(['set', 'cas', 'lock', 'unlock', 'delete', 'delete-cas', 'delete-tree']);
 
