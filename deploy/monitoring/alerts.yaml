@@ -8,7 +8,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.job }} has no leader: writes and consistent reads fail"
-          description: Check that a majority of the servers runs and that they reach each other on ports 8300 and 8301. See "Lost quorum" in docs/operations.md.
+          description: Check that a majority of the servers runs and that they reach each other on ports 8300 and 8301. See "Lost quorum" in docs/guides/troubleshoot.md.
 
       - alert: TribuneServerUnhealthy
         expr: max by (job) (tribune_raft_core_unhealthy_servers) > 0
@@ -31,7 +31,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The certificate authority of {{ $labels.job }} expires in {{ $value | humanizeDuration }}"
-          description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/mesh.md; if it belongs to Vault, the log of the leader says why it was not renewed.
+          description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/guides/certificate-authority.md; if it belongs to Vault, the log of the leader says why it was not renewed.
 
       - alert: TribuneVoterMissing
         expr: max by (job) (tribune_raft_core_voters) > count by (job) (tribune_raft_core_voters)
@@ -39,7 +39,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} voters, but fewer servers answer Prometheus"
-          description: One more failure can cost the majority. Start the missing server, or replace it as in docs/operations.md.
+          description: One more failure can cost the majority. Start the missing server, or replace it as in docs/guides/servers.md.
 
       - alert: TribuneServerWithoutVote
         expr: count by (job) (tribune_raft_core_voters) > max by (job) (tribune_raft_core_voters)
@@ -55,7 +55,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} does not vote: log entries are missing"
-          description: A leader restores them within seconds. If there is none, see "Corrupt log" in docs/operations.md.
+          description: A leader restores them within seconds. If there is none, see "Corrupt log" in docs/guides/troubleshoot.md.
 
       # A counter that appears with its first value has no increase yet: hence the first part.
       - alert: TribuneStateDivergence
@@ -65,7 +65,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} and another server differ in table {{ $labels.table }}"
-          description: The log line "state divergence detected" names the server. Replace it as in docs/operations.md.
+          description: The log line "state divergence detected" names the server. Replace it as in docs/guides/servers.md.
 
       - alert: TribuneReplicationLag
         expr: max by (job, source) (tribune_replication_lag_seconds) > 300
@@ -73,7 +73,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.job }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}"
-          description: GET /v1/internal/replication tells why. See "Replication lag" in docs/datacenters.md.
+          description: GET /v1/internal/replication tells why. See "Replication lag" in docs/guides/datacenters.md.
 
       - alert: TribuneDiskNearlyFull
         expr: tribune_raft_disk_free_bytes < 2 * tribune_raft_disk_required_bytes
@@ -81,14 +81,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of free disk space left"
-          description: A leader refuses writes when half of this is gone. See "Full disk" in docs/operations.md.
+          description: A leader refuses writes when half of this is gone. See "Full disk" in docs/guides/troubleshoot.md.
 
       - alert: TribuneDiskFull
         expr: tribune_raft_disk_free_bytes < tribune_raft_disk_required_bytes
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} takes no writes: {{ $value | humanize1024 }}B of free disk space left"
-          description: See "Full disk" in docs/operations.md.
+          description: See "Full disk" in docs/guides/troubleshoot.md.
 
       - alert: TribuneSlowDisk
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(tribune_raft_persist_seconds_bucket[5m]))) > 0.1

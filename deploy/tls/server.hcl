@@ -1,4 +1,4 @@
-# TLS for a server: copy to /etc/tribune.d/ beside agent.hcl, with its certificate and key (docs/SECURITY.md).
+# TLS for a server: copy to /etc/tribune.d/ beside agent.hcl, with its certificate and key (docs/guides/tls.md).
 ports {
   https    = 8501
   grpc_tls = 8503

@@ -24,7 +24,7 @@ describe('what documents show', () => {
   /** Pages of the web UI have relative addresses and a token. */
   const PAGE = `const token = ''; const load = fetch; globalThis.fetch = (path, init) => load('http://127.0.0.1:8500' + path, init);`;
 
-  const examples = [...readFileSync(join(ROOT, 'docs/applications.md'), 'utf8').matchAll(/```js\n(.*?)```/gs)];
+  const examples = [...readFileSync(join(ROOT, 'docs/guides/applications.md'), 'utf8').matchAll(/```js\n(.*?)```/gs)];
   const [streams, grpc] = examples.map(([, code]) => code!);
 
   test.each([

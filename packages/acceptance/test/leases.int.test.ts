@@ -162,7 +162,7 @@ describe('an instance without an agent', () => {
   });
 
   it('can be registered as the documentation says', async () => {
-    const text = readFileSync(join(ROOT, 'docs/applications.md'), 'utf8');
+    const text = readFileSync(join(ROOT, 'docs/guides/applications.md'), 'utf8');
     const [, script] = /```sh\n(.*?)```/s.exec(text)!;
     const address = `127.0.0.1:${agent.ports.http}`;
     const commands = `tribune() { ${TRIBUNE} "$@"; }\n${script!.replaceAll('127.0.0.1:8500', address)}`;

@@ -1,38 +1,42 @@
-import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 import { ROOT } from '../src/child';
+import { isInstalled, ManualBlocks, paste } from '../src/manual-blocks';
 
 const KEY = 'yJqVBxe12ZfE3z+4QSk8qA2sIfoP2HmbqT3f1pAyyM0=';
-const PATH = `${join(ROOT, 'node_modules/.bin')}${delimiter}${process.env.PATH}`;
+const blocks = new ManualBlocks();
 
-/** The block of a page with this text. */
-function block(page: string, text: string): string {
-  const blocks = [...readFileSync(join(ROOT, 'docs', page), 'utf8').matchAll(/```sh\n(.*?)```/gs)];
-  const found = blocks.find(([, code]) => code!.includes(text));
-  if (!found) throw new Error(`${page} shows no "${text}"`);
-  return found[1]!;
+/** These blocks change the machine or need more than an agent. `cli/test/documents.test.ts` checks their commands and flags. */
+const NOT_RUN = [
+  ['install', '', 'installs as root'],
+  ['cluster', '', 'needs systemd'],
+  ['tls', 'install -d', 'installs as root'],
+  ['components', '', 'uses fixed ports; five-processes.int.test.ts starts the same layout'],
+  ['containers', '', 'needs a container engine'],
+  ['kubernetes', '', 'needs Kubernetes'],
+  ['migrate', 'helm upgrade', 'needs Kubernetes'],
+  ['migrate', 'consul peering', 'needs Consul'],
+  ['access-control', '-type oidc', 'needs an identity provider'],
+  ['applications', 'grpcurl', 'needs grpcurl'],
+  ['datacenters', 'connect envoy', 'needs Envoy'],
+];
+for (const [page, text] of NOT_RUN) blocks.claim(page, text);
+
+const without = (script: string, lines: RegExp): string =>
+  script.replace(new RegExp(`^.*(${lines.source}).*$`, 'gm'), '');
+
+const agents: AgentProcess[] = [];
+async function start(name: string, configuration: object, ...flags: string[]): Promise<AgentProcess> {
+  const server = { server: true, bootstrap: true, connect: { enabled: true }, encrypt: KEY };
+  const agent = await AgentProcess.create(name, { ...server, ...configuration });
+  agents.push(agent);
+  return agent.start(...flags).ready();
 }
+afterAll(() => Promise.all(agents.map((agent) => agent.dispose())));
 
-describe('the commands that pages for operators show, pasted as they are', () => {
-  const agents: AgentProcess[] = [];
-  const start = async (name: string, configuration: object, ...flags: string[]): Promise<AgentProcess> => {
-    const server = { server: true, bootstrap: true, connect: { enabled: true }, encrypt: KEY };
-    const agent = await AgentProcess.create(name, { ...server, ...configuration });
-    agents.push(agent);
-    return agent.start(...flags).ready();
-  };
-  /** Runs a script in the folder of an agent, and returns what it prints. */
-  const paste = (agent: AgentProcess, script: string, exit = 0): string => {
-    const address = `127.0.0.1:${agent.ports.http}`;
-    const own = script.replaceAll('127.0.0.1:8500', address).replaceAll('-p 8600', `-p ${agent.ports.dns}`);
-    const env = { ...process.env, PATH, CONSUL_HTTP_ADDR: address };
-    const { stdout, stderr, status } = spawnSync('sh', ['-ec', own], { cwd: agent.folder, env, encoding: 'utf8' });
-    expect([status, stderr]).toEqual([exit, expect.not.stringMatching(/error|unknown|usage/i)]);
-    return stdout;
-  };
+describe('the commands of the manual, on an agent without ACLs', () => {
   let web: AgentProcess;
   beforeAll(async () => {
     web = await start('web-3', { service: { name: 'web', port: 80 } });
@@ -41,49 +45,158 @@ describe('the commands that pages for operators show, pasted as they are', () =>
       async () => (await web.http.json<unknown[]>('/v1/health/service/web')).length === 1,
     );
   });
-  afterAll(() => Promise.all(agents.map((agent) => agent.dispose())));
 
-  test('instances without an agent', () => {
-    expect(paste(web, block('applications.md', 'lease register'))).toMatch(/web-1/);
+  const tutorial = blocks.claim('tutorial');
+  test('the tutorial', () => {
+    const output = paste(web, tutorial);
+    const results = [
+      /^web-3 .* alive +server/m,
+      /"Port": 8080/,
+      ...(isInstalled('dig') ? [/^1 1 8080 web-3\.node/m] : []),
+      /^\[\]/m,
+      /critical: no database/,
+      /the new brand/,
+      /^blue$/m,
+      /green/,
+      /(first|second)\ndone\n(first|second)\ndone\n/,
+    ];
+    for (const result of results) expect(output).toMatch(result);
   });
 
-  test('a new key for gossip', () => {
-    expect(paste(web, block('SECURITY.md', 'keyring -install'))).toContain(KEY);
-    expect(paste(web, block('SECURITY.md', 'for `encrypt`'))).toMatch(/^\S{44}$/m);
+  test.each([
+    ['monitoring', blocks.claim('monitor'), /leader.*"Healthy":true.*tribune_raft_core_healthy/s],
+    ['change history', blocks.claim('troubleshoot'), /service\/web|web-3/],
+    ['a lease', blocks.claim('applications', 'lease register'), /web-1/],
+    ['a new gossip key', blocks.claim('tls', 'keyring -install'), KEY],
+    ['the first gossip key', blocks.claim('tls', 'for `encrypt`'), /^\S{44}$/m],
+    ['a query that fails over to a peer', blocks.claim('migrate', 'name_prefix_match'), /"ID":"/],
+    ['the settings of the CA', blocks.claim('certificate-authority', 'get-config'), /Configuration updated/],
+    ['rate limits', blocks.claim('rate-limiting'), /request-limit\/clients.*service-defaults\/api/s],
+    ['intentions for a port', blocks.claim('mesh', 'api:admin'), /service-defaults\/api:admin/],
+    ['an API gateway', without(blocks.claim('mesh', '"api-gateway"'), /connect envoy/), /http-route\/api/],
+    [
+      'a canary',
+      `tribune kv put shop/config/db 1\n${without(blocks.claim('keys', '-first='), /kv withdraw/)}tribune kv get shop/config/db`,
+      /^\{"pool": 80\}$/m,
+    ],
+    [
+      'a backup and its restore',
+      blocks
+        .claim('backup')
+        .replace(/ \/backups/g, ' backups')
+        .replace('tribune snapshot list', 'tribune snapshot agent -interval=0 -local-path=backups\n$&'),
+      /Saved and verified.*Restored.*Restored/s,
+    ],
+  ])('%s', (_, script, expected) => {
+    expect(paste(web, script)).toMatch(expected);
   });
 
-  test('a query that asks another cluster, and peering with it', async () => {
-    expect(paste(web, block('from-consul.md', 'name_prefix_match'))).toMatch(/"ID":"/);
+  const stream = blocks.claim('applications', '/v1/watch');
+  test('an event stream, until curl reaches its time limit', () => {
+    expect(paste(web, stream, 28)).toMatch(/^event: snapshot$/m);
+  });
+
+  const schema = blocks.claim('keys', 'key-rules');
+  test('a schema rejects a value', () => {
+    expect(paste(web, schema, 1)).toMatch(/key-rules\/shop.*\/pool must be integer/s);
+  });
+
+  const undo = blocks.claim('keys', 'kv history');
+  test('the history of a key, and undo', async () => {
+    const write = async (value: string): Promise<string> => {
+      await web.http.send('PUT', '/v1/kv/app/color', value);
+      return String((await web.http.json<{ ModifyIndex: number }[]>('/v1/kv/app/color'))[0]!.ModifyIndex);
+    };
+    const [blue] = [await write('blue'), await write('red')];
+    await web.http.send('PUT', '/v1/kv/app/size', 'large');
+    const [{ ModifyIndex: size }] = await web.http.json<[{ ModifyIndex: number }]>('/v1/kv/app/size');
+    paste(web, undo.replaceAll('1042', blue).replace('1077', String(size)).replace(' 2h', ` ${blue}`));
+    expect(paste(web, 'tribune kv get -recurse app/')).toBe('app/color:blue\n');
+  });
+
+  const rotation = blocks.claim('certificate-authority', 'openssl');
+  (isInstalled('jq') && isInstalled('openssl') ? test : test.skip)('a root rotation', async () => {
+    paste(web, `tribune connect ca get-config > ca.json\n${rotation}`);
+    expect((await web.http.json<{ Roots: unknown[] }>('/v1/connect/ca/roots')).Roots).toHaveLength(2);
+  });
+
+  const [offer, accept] = [blocks.claim('datacenters', 'generate-token'), blocks.claim('datacenters', '-name=east')];
+  test('peering', async () => {
     const west = await start('west-1', { datacenter: 'west' });
-    paste(web, block('datacenters.md', 'generate-token'));
-    const establish = block('datacenters.md', '-name=east').replace('@west.token', `@${web.folder}/west.token`);
-    expect(paste(west, establish)).toMatch(/^east /m);
-    await eventually('the instance', async () => {
-      return (await west.http.json<unknown[]>('/v1/health/service/web?peer=east')).length === 1;
-    });
+    paste(web, offer);
+    expect(paste(west, accept.replace('@west.token', `@${web.folder}/west.token`))).toMatch(/^east /m);
+    await eventually(
+      'the instance',
+      async () => (await west.http.json<unknown[]>('/v1/health/service/web?peer=east')).length > 0,
+    );
   });
 
-  test('take an instance out, weigh it and protect a service', () => {
-    expect(paste(web, block('operations.md', 'catalog drain'))).toMatch(/"Service"/);
-    expect(paste(web, block('operations.md', 'ProtectionThreshold'))).toMatch(/written: service-defaults\/web/);
+  const maintenance = blocks.claim('maintenance');
+  test('drain, weight, removal and protection', () => {
+    expect(paste(web, maintenance)).toMatch(/written: service-defaults\/web/);
   });
 
-  test('access control: the first token, a policy and why it decides so', async () => {
-    const server = await start('acl', { acl: { enabled: true, default_policy: 'deny' } });
-    const script = block('SECURITY.md', 'acl bootstrap').replace('<accessor>', '"$accessor"');
-    const create = /^tribune acl token create.*$/m;
-    const named = script.replace(create, (line) => `accessor=$(${line} | awk '/^AccessorID/ { print $2 }')`);
-    // The policy allows reads only.
-    expect(paste(server, named, 2)).toMatch(/web\/color/);
+  const sidecars = without(blocks.claim('mesh', 'services register'), /connect envoy|curl|intention/);
+  test('the services of the mesh register with their sidecars', async () => {
+    const files = readFileSync(join(ROOT, 'docs/guides/mesh.md'), 'utf8').matchAll(/```json\n(.*?)```/gs);
+    for (const name of ['api', 'web']) writeFileSync(join(web.folder, `${name}.json`), files.next().value![1]!);
+    paste(web, sidecars);
+    expect(await web.http.json('/v1/agent/services')).toHaveProperty(
+      'web-sidecar-proxy.Proxy.Upstreams.0.LocalBindPort',
+      9191,
+    );
   });
 
+  const [create, run] = blocks.claim('tls', '-grpc-tls-port=8503').split(/(?=^tribune agent)/m);
+  const [ask, forCluster] = [blocks.claim('tls', 'curl --cacert'), blocks.claim('tls', 'for server in')];
   test('certificates, and an agent that uses them', async () => {
-    const [create, run] = block('SECURITY.md', '-grpc-tls-port=8503').split(/(?=^tribune agent)/m);
     paste(web, create!);
     const files = /-hcl '(.*)'/s.exec(run!)![1]!.replaceAll('= "', `= "${web.folder}/`);
     const { http: https, grpc } = await AgentProcess.choosePorts();
-    await start('tls', {}, `-https-port=${https}`, `-grpc-tls-port=${grpc}`, '-hcl', files);
-    const ask = block('SECURITY.md', 'curl --cacert').replaceAll('8501', String(https));
-    expect(paste(web, ask)).toMatch(/^tls +/m);
+    const secure = await start('tls', {}, `-https-port=${https}`, `-grpc-tls-port=${grpc}`, '-hcl', files);
+    expect(paste(web, ask.replaceAll('8501', String(https)))).toMatch(/^tls +/m);
+    expect(paste(secure, forCluster)).toContain('dc1-server-consul-2.pem');
   });
+});
+
+describe('the commands of the manual, on an agent with ACLs', () => {
+  const MANAGER = 'export CONSUL_HTTP_TOKEN_FILE=management.token\n';
+  let server: AgentProcess;
+  beforeAll(async () => {
+    server = await start('acl', { acl: { enabled: true, default_policy: 'deny' } });
+  });
+
+  const bootstrap = blocks
+    .claim('access-control', 'acl bootstrap')
+    .replace('<accessor>', '"$accessor"')
+    .replace(/^tribune acl token create.*$/m, (line) => `accessor=$(${line} | awk '/^AccessorID/ { print $2 }')`);
+  test('the bootstrap token, a policy, and why it denies a write', () => {
+    expect(paste(server, bootstrap, 2)).toMatch(/web\/color/);
+  });
+
+  test.each([
+    ["Nomad's token", blocks.claim('nomad'), /SecretID.* - nomad$/ms],
+    ["Vault's token", blocks.claim('vault'), /SecretID.* - vault$/ms],
+    [
+      'an auth method for AWS',
+      without(blocks.claim('access-control', 'aws-iam'), /tribune login/),
+      /BindName: +\$\{entity_name\}/,
+    ],
+  ])('%s', (_, script, expected) => {
+    expect(paste(server, MANAGER + script)).toMatch(expected);
+  });
+
+  const approval = without(blocks.claim('keys', 'kv approve'), /kv withdraw/);
+  test('a second token approves a change', async () => {
+    const [propose, approve] = approval.split(/(?=^tribune kv approve)/m);
+    const rule = `echo '{"Kind": "key-rules", "Name": "shop", "Keys": "shop/config/", "NeedsApproval": true}' | tribune config write -\n`;
+    const id = /\bID\D+(\d+)/.exec(paste(server, MANAGER + rule + propose))![1]!;
+    const second = `tribune acl token create -policy-name global-management | awk '/^SecretID/ { print $2 }' > second.token\n`;
+    const script = `${MANAGER}${second}export CONSUL_HTTP_TOKEN_FILE=second.token\n${approve!.replace('42', id)}`;
+    expect(paste(server, `${script}\ntribune kv get shop/config/db`)).toContain('{"pool": 50}');
+  });
+});
+
+test('every block of the tutorial and the guides is run above, or listed with the reason why not', () => {
+  expect(blocks.unclaimed).toEqual([]);
 });

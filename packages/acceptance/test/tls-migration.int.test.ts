@@ -6,7 +6,7 @@ import type { AgentProcess } from '../src/agent-process';
 import { TRIBUNE } from '../src/child';
 import { ServerCluster } from '../src/server-cluster';
 
-/** The rounds of "Enable TLS in a running cluster" in docs/SECURITY.md. */
+/** The rounds of "Enable TLS in a running cluster" in docs/guides/tls.md. */
 const ROUNDS = [
   {},
   { verify_outgoing: true, verify_server_hostname: true },

@@ -35,7 +35,7 @@ const HEAD = [
   'generator',
 ];
 
-/** A Markdown table for docs/figures.md. */
+/** A Markdown table for docs/reference/figures.md. */
 export function table(rows: readonly Row[]): string {
   const cells = rows.map(({ setting, target, turn, ratio }) => [
     setting,

@@ -3,4 +3,7 @@
  * @packageDocumentation
  */
 export { fishScript } from './completion/shells';
-export { manPage } from './manual/man-page';
+export type { Manual } from './commands/command';
+export { commands, manualOf, type Group } from './commands/tree';
+export { clientFlags, serverFlags } from './flags/http-flags';
+export { ENVIRONMENT, manPage } from './manual/man-page';

@@ -5,7 +5,9 @@ import { flagsOf } from '../src/commands/command';
 import { commands, manualOf, type Group } from '../src/commands/tree';
 
 const root = join(__dirname, '../../..');
-const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+const manual = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.md'),
+);
 const pages = ['README.md', ...manual.map((name) => `docs/${name}`)];
 const BLOCK = /^ *```(\w*)\n(.*?)^ *```$/gms;
 

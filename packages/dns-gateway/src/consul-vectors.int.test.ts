@@ -85,7 +85,7 @@ function settingsOf(config: Vectors['agent']['dns_config']): Partial<DnsSettings
 
 const SOA = 'consul. 0 SOA ns.consul. hostmaster.consul. NOW 3600 600 86400 0';
 
-/** Where we mean to differ: docs/compatibility.md says why. */
+/** Where we mean to differ: docs/reference/compatibility.md says why. */
 const EXISTS = { rcode: 'NOERROR' };
 const DIFFERENCES: Readonly<Record<string, Partial<Sections & Pick<Flags, 'rcode'>>>> = {
   'consul A': EXISTS,

@@ -4,6 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { engine } from '../containers/engine.mjs';
+import { demand } from '../suites/suites.mjs';
 import { root, setUp } from './setup.mjs';
 
 function run(script, args, environment = {}) {
@@ -12,11 +13,8 @@ function run(script, args, environment = {}) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
+demand('containers');
 const program = engine();
-if (spawnSync(program, ['compose', 'version'], { stdio: 'ignore' }).status !== 0) {
-  console.error(`\`${program} compose\` is missing: install the Compose plugin (version 2.20 or later).`);
-  process.exit(1);
-}
 setUp();
 run('packages/tooling/bin/images.mjs', []);
 const words = process.argv.slice(2).map((word) => `test/containers/.*${word}`);

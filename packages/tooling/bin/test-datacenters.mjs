@@ -3,14 +3,10 @@
 // Needs root, iproute2, and netem in the kernel or Debian's vde-switch and vde-wirefilter. Words after `--` choose files.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { demand } from '../suites/suites.mjs';
 import { root, setUp } from './setup.mjs';
 
-const isMissing = (program) => spawnSync(program, ['-V'], { stdio: 'ignore' }).error !== undefined;
-
-if (process.getuid?.() !== 0 || isMissing('ip')) {
-  console.error('These tests make network namespaces: run them as root, with iproute2 installed.');
-  process.exit(1);
-}
+demand('datacenters');
 setUp();
 const words = process.argv.slice(2).map((word) => `test/datacenters/.*${word}`);
 const files = words.length > 0 ? words : ['test/datacenters/'];

@@ -3,12 +3,10 @@
 // 1.22 or later as `consul` or in CONSUL_BINARY, and uses `vault` if that is installed. Words after `--` choose tests by their names.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { demand } from '../suites/suites.mjs';
 import { root, setUp } from './setup.mjs';
 
-if (spawnSync(process.env.CONSUL_BINARY ?? 'consul', ['version'], { stdio: 'ignore' }).error) {
-  console.error('These tests need Consul 1.22 or later: install it as `consul`, or name it in CONSUL_BINARY.');
-  process.exit(1);
-}
+demand('migration');
 setUp();
 const names = process.argv.length > 2 ? ['--testNamePattern', process.argv.slice(2).join('|')] : [];
 const jest = ['--projects', 'packages/acceptance', '--runInBand', '--verbose', ...names];

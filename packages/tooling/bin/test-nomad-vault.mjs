@@ -6,22 +6,11 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { demand } from '../suites/suites.mjs';
 import { envoyBinary } from './envoy.mjs';
 import { root, setUp } from './setup.mjs';
 
 const PACKAGES = ['nomad=1.11.3', 'vault=2.0.1'];
-const DEBIAN_PACKAGES = { curl: 'curl', jq: 'jq', dig: 'dnsutils', ip: 'iproute2', iptables: 'iptables' };
-
-const isInstalled = (program) => spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
-
-function missingRequirements({ CNI = '/usr/lib/cni', NOMAD, VAULT }) {
-  return [
-    ...(process.getuid?.() === 0 ? [] : ['root privileges']),
-    ...Object.entries(DEBIAN_PACKAGES).flatMap(([program, name]) => (isInstalled(program) ? [] : [name])),
-    ...(existsSync(join(CNI, 'bridge')) ? [] : [`containernetworking-plugins (in ${CNI}, or set CNI)`]),
-    ...((NOMAD && VAULT) || isInstalled('micromamba') ? [] : ['micromamba']),
-  ];
-}
 
 function condaProgram(name) {
   const prefix = join(root, '.tribune/clients', `conda-${PACKAGES.join('-')}`);
@@ -49,11 +38,7 @@ async function runParts(parts, programs) {
   if (status !== 0 && results.failed === failedBefore) results.failed += 1;
 }
 
-const missing = missingRequirements(process.env);
-if (missing.length > 0) {
-  console.error(`These tests need: ${missing.join(', ')}.`);
-  process.exit(1);
-}
+demand('nomad-vault');
 setUp();
 const programs = {
   BIN: process.env.BIN ?? join(root, 'node_modules/.bin/tribune'),

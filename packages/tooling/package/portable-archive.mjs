@@ -20,7 +20,7 @@ export function portableArchive(build, arch) {
     .copy(join(root, 'LICENSE'), 'LICENSE')
     .add('licences/node', node.get('LICENSE'))
     .add('licences/third-party', thirdPartyLicences());
-  for (const folder of ['server', 'client', 'services', 'systemd'])
+  for (const folder of ['server', 'client', 'services', 'systemd', 'tls', 'monitoring'])
     tree.copy(join(root, 'deploy', folder), `examples/${folder}`);
   return { name: `${name}.tar.gz`, content: tarball(tree, build.epoch, `${name}/`) };
 }

@@ -2,20 +2,19 @@
 // `npm run test:ui [part of a file name]`: builds, then runs the tests in Chromium and in Firefox, one file after the other.
 // `TRIBUNE_UI_BROWSER=firefox npm run test:ui kv` runs them in one browser.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, setUp } from '../../tooling/bin/setup.mjs';
+import { browserPath } from '../../tooling/suites/requirements.mjs';
 
 setUp();
 const known = JSON.parse(readFileSync(new URL('../test/browsers.json', import.meta.url), 'utf8'));
-const isThere = (name) =>
-  [process.env[name.toUpperCase()] ?? '', ...known[name].programs].some((one) => existsSync(one));
 const wanted = process.env.TRIBUNE_UI_BROWSER ? [process.env.TRIBUNE_UI_BROWSER] : Object.keys(known);
 const jest = join(root, 'node_modules/jest/bin/jest.js');
 const args = [jest, '-c', join(root, 'packages/web-ui/jest.config.cjs'), '--runInBand', ...process.argv.slice(2)];
 let status = 0;
 for (const name of wanted) {
-  if (!isThere(name)) {
+  if (!browserPath(name)) {
     console.error(`There is no ${name}: install it, or name its program in ${name.toUpperCase()}.`);
     status = 1;
     continue;

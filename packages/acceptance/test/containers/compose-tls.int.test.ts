@@ -10,7 +10,7 @@ import { ComposeProject } from '../../src/containers/compose-project';
 
 const certificates = mkdtempSync(join(tmpdir(), 'tribune-certificates-'));
 
-/** As in docs/SECURITY.md. */
+/** As in docs/guides/containers.md. */
 beforeAll(() => {
   const create = (...args: readonly string[]) => execFileSync(TRIBUNE, ['tls', ...args], { cwd: certificates });
   create('ca', 'create');

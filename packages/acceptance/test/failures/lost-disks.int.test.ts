@@ -27,7 +27,7 @@ describe('three servers', () => {
 
   const killAll = (): Promise<unknown> => Promise.all(cluster.servers.map((server) => server.kill()));
 
-  it('recover after two lost disks with the steps of docs/operations.md', async () => {
+  it('recover after two lost disks with the steps of docs/guides/troubleshoot.md', async () => {
     const keys = Array.from({ length: 50 }, (_, i) => `kept/${i}`);
     for (const [i, key] of keys.entries()) await written(cluster.servers[i % 3]!, key, key);
     const [survivor, ...lost] = cluster.servers as [AgentProcess, AgentProcess, AgentProcess];

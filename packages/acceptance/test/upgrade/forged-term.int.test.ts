@@ -32,7 +32,7 @@ import { ServerCluster } from '../../src/server-cluster';
     client.close();
   }
 
-  it('is recovered by the new version with the steps of docs/operations.md, and keeps its data', async () => {
+  it('is recovered by the new version with the steps of docs/guides/troubleshoot.md, and keeps its data', async () => {
     for (const key of keys) await cluster.servers[0]!.http.put(`/v1/kv/${key}`, key);
     await sendHeartbeat(Number.MAX_SAFE_INTEGER);
     await Promise.all(cluster.servers.map((server) => server.kill()));

@@ -17,7 +17,7 @@ interface Instance {
   readonly ServiceSocketPath?: string;
 }
 
-/** The steps of "Upgrade" in docs/operations.md, with real processes of both versions. */
+/** The steps of docs/guides/upgrade.md, with real processes of both versions. */
 describe('three servers and a client agent of the previous release', () => {
   let cluster: ServerCluster;
   let client: AgentProcess;

@@ -9,7 +9,7 @@ export interface Edition {
 }
 
 /** Variables with the prefix TRIBUNE_ or CONSUL_, and others. */
-const ENVIRONMENT = [
+export const ENVIRONMENT = [
   ['TRIBUNE_HTTP_ADDR', 'The agent: an address with port, a URL that may have a path, or unix://PATH.'],
   [
     'TRIBUNE_HTTP_TOKEN, TRIBUNE_HTTP_TOKEN_FILE',
@@ -25,7 +25,7 @@ const ENVIRONMENT = [
     'Files and name for HTTPS.',
   ],
   ['CONSUL_*', 'The same variables of Consul, where there is none with TRIBUNE_.'],
-  ['HTTP_PROXY, HTTPS_PROXY, NO_PROXY', 'The way to agents on other machines.'],
+  ['HTTP_PROXY, HTTPS_PROXY, NO_PROXY', 'The proxy for agents on other machines.'],
   ['SHELL', 'Runs the commands of watch and lock.'],
 ] as const;
 

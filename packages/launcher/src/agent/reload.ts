@@ -32,7 +32,7 @@ const RELOADED = [
 /** These keys are in such a group, but need a restart. */
 const NOT_RELOADED = /^(acl\.tokens\.initial_management|telemetry\.(statsd|statsite|dogstatsd)_\w+)$/;
 
-function isReloaded({ path, leaf }: PathedLeaf): boolean {
+export function isReloaded({ path, leaf }: PathedLeaf): boolean {
   const key = leaf.replacedBy ?? path.join('.');
   return !NOT_RELOADED.test(key) && RELOADED.some((one) => key === one || key.startsWith(`${one}.`));
 }

@@ -118,7 +118,7 @@ const CONSUL: Readonly<Record<string, string | number | boolean>> = {
   'xds.update_max_per_second': 250,
 };
 
-/** Each has a line in docs/compatibility.md that tells why. */
+/** Each has a line in docs/reference/compatibility.md that tells why. */
 const DIFFERENT = [
   'http_config.read_header_timeout',
   'http_config.write_timeout',
@@ -157,7 +157,7 @@ test('every default is that of Consul, or has a reason', () => {
     return JSON.stringify(theirs) !== JSON.stringify(leaf.default);
   });
   expect(different.map(({ key }) => key)).toEqual(DIFFERENT);
-  const reasons = readFileSync(join(__dirname, '../../../../docs/compatibility.md'), 'utf8');
+  const reasons = readFileSync(join(__dirname, '../../../../docs/reference/compatibility.md'), 'utf8');
   for (const key of DIFFERENT) expect(reasons).toContain(`\`${key}\``);
 });
 

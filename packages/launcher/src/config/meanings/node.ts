@@ -1,0 +1,57 @@
+import type { Topic } from './topic';
+
+export const nodeTopics: readonly Topic[] = [
+  {
+    title: 'Node',
+    meanings: {
+      node_name: "The node's name, unique in the datacenter. The default is the host name.",
+      node_id: 'A UUID that identifies the node across renames. By default one is generated and kept in `data_dir`.',
+      disable_host_node_id:
+        "With `false`, a generated node ID is derived from the machine's ID instead of being random.",
+      node_meta: 'Labels of the node, which queries, canaries and Autopilot can select by.',
+      datacenter: "The name of the agent's datacenter. Agents of one LAN pool must agree on it.",
+      data_dir: "The directory for the agent's state. It is required, except with `-dev`, and must survive restarts.",
+      pid_file: 'A file that gets the process ID while the agent runs.',
+      'locality.region':
+        'The region of the node and its services, for [locality-aware routing](../guides/mesh.md#locality-aware-routing).',
+      'locality.zone': 'The zone within that region.',
+      auto_reload_config: 'Reloads automatically when a configuration file or certificate changes.',
+      leave_on_terminate:
+        'SIGTERM leaves the cluster instead of only stopping. The default is `true` on client agents, `false` on servers.',
+      skip_leave_on_interrupt:
+        'SIGINT stops without leaving the cluster. The default is `true` on servers, `false` on client agents.',
+    },
+  },
+  {
+    title: 'Components',
+    meanings: {
+      layout: '`inline` runs all [components](../guides/components.md) in one process, `processes` each in its own.',
+      'pieces.run': 'The components that this process runs; by default all. It reaches the others at their addresses.',
+      'pieces.token':
+        "A long random secret that a server's separately started components share. It grants all permissions, and ACLs require it.",
+      'pieces.gossip.address':
+        'Where a separately started `gossip` serves the other components: `host:port` or `unix:///path`.',
+      'pieces.raft-core.address': 'The same for `raft-core`.',
+      'pieces.health-runner.address': 'The same for `health-runner`.',
+      'pieces.catalog-api.address': 'The same for `catalog-api`.',
+      'pieces.dns-gateway.address': 'The same for `dns-gateway`.',
+      'pieces.catalog-api.instances':
+        'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores.',
+      'pieces.dns-gateway.instances': 'The same for DNS.',
+    },
+  },
+  {
+    title: 'Logging',
+    meanings: {
+      log_level: 'The lowest level that is logged: `trace`, `debug`, `info`, `warn` or `error`.',
+      log_json: 'Writes each log line as a JSON object.',
+      log_file: 'Also writes the log to this file.',
+      log_rotate_bytes: 'Rotates the log file at this size. 0 sets no size limit.',
+      log_rotate_duration: 'Rotates the log file at this age.',
+      log_rotate_max_files: 'The number of rotated files to keep. 0 keeps all, and -1 none.',
+      enable_syslog: 'Also sends the log to the local syslog daemon.',
+      syslog_facility: 'The facility of those messages, such as `DAEMON` or `LOCAL3`.',
+      enable_debug: 'Serves profiles at `/debug/pprof/`, which `tribune debug` records.',
+    },
+  },
+];

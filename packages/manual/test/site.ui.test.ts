@@ -1,0 +1,70 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { chromium, type Browser, type Page } from 'playwright-core';
+import sirv from 'sirv';
+
+const server = createServer(sirv(join(__dirname, '../dist/site')));
+const problems: string[] = [];
+let browser: Browser;
+let page: Page;
+let site: string;
+
+beforeAll(async () => {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  browser = await chromium.launch({ executablePath: process.env.TRIBUNE_SITE_BROWSER });
+  page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  page.setDefaultTimeout(120_000);
+  page.on('pageerror', (error) => problems.push(error.message));
+  page.on(
+    'response',
+    (response) => response.status() >= 400 && problems.push(`${response.status()} ${response.url()}`),
+  );
+  // The site must work offline, so a request to any other host is stopped and reported.
+  await page.route(
+    (url) => url.origin !== site,
+    (route) => {
+      problems.push(`a request to ${route.request().url()}`);
+      return route.abort();
+    },
+  );
+});
+afterEach(() => expect(problems.splice(0)).toEqual([]));
+afterAll(async () => {
+  await browser.close();
+  server.close();
+});
+
+test.each([
+  ['migration', '/guides/migrate.html'],
+  ['downtime', '/guides/migrate.html#downtime'],
+  ['rollback', '/guides/migrate.html#rollback'],
+  ['latency', '/reference/figures.html'],
+  ['rate limit', '/guides/rate-limiting.html'],
+  ['sizing', '/guides/sizing.html'],
+])('the first result for "%s" is %s', async (words, expected) => {
+  await page.goto(site, { waitUntil: 'networkidle' });
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('searchbox').fill(words);
+  await page.locator('.VPLocalSearchBox .result').first().click();
+  await page.waitForURL((url) => url.pathname !== '/');
+  expect(page.url().slice(site.length, site.length + expected.length)).toBe(expected);
+});
+
+test('the navigation has the four kinds of pages, and a link leads to its section', async () => {
+  await page.goto(site, { waitUntil: 'networkidle' });
+  const kinds = await page.locator('.VPNavBarMenuLink').allInnerTexts();
+  expect(kinds).toEqual(['Get started', 'Concepts', 'Guides', 'Reference']);
+  await page.locator('.VPSidebar').getByRole('link', { name: 'Production checklist' }).click();
+  await page.getByRole('link', { name: 'Schedule snapshots' }).click();
+  expect(await page.locator('#scheduled-snapshots').innerText()).toContain('Scheduled snapshots');
+});
+
+test('templates and placeholders appear as they are written', async () => {
+  await page.goto(`${site}/reference/configuration.html`);
+  const text = await page.locator('main').innerText();
+  expect(text).toContain('{{ GetInterfaceIP "eth0" }}');
+  expect(text).toContain('server.<datacenter>.<domain>');
+});
