@@ -51,8 +51,11 @@ function withinNamespace(command, place, step) {
     case 'deregister':
     case 'override':
       return { ...command, serviceId: command.serviceId ?? (command.checkId ? undefined : 'i1') };
-    case 'session-create':
-      return { ...command, session: { ...command.session, id: sessionId(command.session.id, place) } };
+    case 'session-create': {
+      // Few random checks exist and pass, so most sessions go without.
+      const checks = step % 3 === 0 ? {} : { nodeChecks: null, serviceChecks: null };
+      return { ...command, session: { ...command.session, ...checks, id: sessionId(command.session.id, place) } };
+    }
     case 'session-destroy':
       return { ...command, id: sessionId(command.id, place) };
     default:
