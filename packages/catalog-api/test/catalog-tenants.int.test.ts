@@ -58,6 +58,36 @@ test.each([
   expect(await get(`catalog/service/web?${query}&filter=${filter}`)).toMatchObject([{ ServicePort: Port, Partition }]);
 });
 
+test('lists have the rows of one namespace, or of all with a wildcard', async () => {
+  const namespaces = (rows) => rows.map(({ Namespace, CheckID, ID }) => `${Namespace}/${CheckID ?? ID}`).sort();
+  expect([await get('catalog/services?ns=a'), await get('catalog/services?ns=missing')]).toEqual([{ web: [] }, {}]);
+  expect(await get('catalog/nodes?partition=eu')).toMatchObject([{ Node: 'n1', Partition: 'eu' }]);
+  expect((await get(`catalog/node/${NODE_ID}?ns=a&partition=eu`)).Services).toMatchObject({ web: { Port: 4 } });
+  expect(await get(`catalog/node/${NODE_ID}`)).toBeNull();
+  expect(namespaces((await get('catalog/node-services/n1?ns=*')).Services)).toEqual(['a/web', 'b/web', 'default/web']);
+  expect(namespaces(await get('health/node/n1?ns=b'))).toEqual(['b/alive', 'default/disk']);
+  expect(namespaces(await get('health/state/passing?ns=*&partition=eu'))).toEqual(['a/alive', 'default/disk']);
+  expect((await ask('GET /v1/catalog/services?ns=*')).status).toBe(400);
+});
+
+test('a prepared query names the tenant of its service, and fails over to other tenants', async () => {
+  const Targets = [{ Namespace: 'missing' }, { Partition: 'eu', Namespace: 'a' }];
+  const Service = { Service: 'web', Namespace: '${name.suffix}', Failover: { Targets } };
+  await ask('POST /v1/query', { Name: 'in-', Template: { Type: 'name_prefix_match' }, Service });
+  expect(await get('query/in-b/execute')).toMatchObject({
+    Service: 'web',
+    Namespace: 'b',
+    Nodes: [{ Service: { Port: 3 } }],
+  });
+  expect(await get('query/in-c/execute')).toMatchObject({
+    Partition: 'eu',
+    Failovers: 2,
+    Nodes: [{ Service: { Port: 4 } }],
+  });
+  const refused = await ask('POST /v1/query', { Name: 'bad', Service: { Service: 'web', Namespace: '*' } });
+  expect(textOf(refused)).toMatch(/Bad namespace '\*'/);
+});
+
 test('a proxy stands for the service of its own namespace, which is also the default of its upstreams', async () => {
   const Upstreams = [
     { DestinationName: 'db', LocalBindPort: 1 },

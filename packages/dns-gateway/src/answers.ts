@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Clock, Logger, Random, Startable } from '@tribune/platform';
-import type { CheckServiceNode } from '@tribune/model';
-import type { CatalogApi, QueryResult } from '@tribune/protocol';
+import { isDefaultTenant, tenant, type CheckServiceNode, type Tenant } from '@tribune/model';
+import { ApiError, type CatalogApi, type QueryResult } from '@tribune/protocol';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
 import { FullMirror } from './catalog/full-mirror';
@@ -10,12 +10,18 @@ import { behindGateway } from './datacenters/remote-datacenter';
 import { RemoteDatacenters } from './datacenters/remote-datacenters';
 import type { DnsMetrics } from './metrics';
 import type { DnsGatewayOptions, DnsSettings } from './options';
-import type { ResolverContext } from './resolvers/context';
+import type { ResolverContext, SharedQuery } from './resolvers/context';
 import { ExternalNames } from './resolvers/forward/external-names';
 import { Forwarder } from './resolvers/forward/forwarder';
 import { serviceAddresses } from './resolvers/ptr/service-addresses';
 import { QueryHandler } from './server/query-handler';
 import { nameFromText, type Name } from './wire/name';
+
+/** The cluster's switch for namespaces and admin partitions. */
+export interface Tenancy {
+  readonly isEnabled: boolean;
+  follow(listener: () => void): () => void;
+}
 
 export interface AnswersCollaborators {
   /** The only source of data. */
@@ -24,9 +30,11 @@ export interface AnswersCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: DnsMetrics;
+  /** @default tenants are off */
+  readonly tenancy?: Tenancy;
 }
 
-/** Answers queries from the catalog, as one access token may read it. */
+/** Answers queries from the catalog, as one access token may read it. `ownTenant` is that of names which say none. */
 export class Answers implements Startable {
   readonly handler: QueryHandler;
   private context: ResolverContext;
@@ -40,11 +48,14 @@ export class Answers implements Startable {
   private readonly gatewayInstances: CatalogFetch<readonly CheckServiceNode[]>;
   private readonly virtualAddresses: CatalogFetch<string>;
   private readonly importedInstances: CatalogFetch<readonly CheckServiceNode[]>;
+  private readonly sharedInstances: CatalogFetch<readonly CheckServiceNode[]>;
+  private unfollow: (() => void) | undefined;
 
   constructor(
     private readonly options: Omit<DnsGatewayOptions, 'settings'>,
     private settings: DnsSettings,
     private readonly collaborators: AnswersCollaborators,
+    private readonly ownTenant: Tenant = tenant(options.partition),
   ) {
     const { bounds } = options;
     const { catalog, random, clock, logger, metrics } = collaborators;
@@ -52,9 +63,9 @@ export class Answers implements Startable {
     // Each waiting query listens to it.
     setMaxListeners(0, signal);
     this.cache = new AnswerCache(bounds);
-    const Mirror = options.catalogScope === 'full' ? FullMirror : OnDemandMirror;
+    const Mirror = options.catalogScope === 'full' && isDefaultTenant(ownTenant) ? FullMirror : OnDemandMirror;
     const changed = (dependency: string): void => this.cache.drop(dependency);
-    this.mirror = new Mirror(bounds, collaborators, changed);
+    this.mirror = new Mirror({ ...bounds, partition: ownTenant.partition }, collaborators, changed);
     this.elsewhere = new RemoteDatacenters(bounds, collaborators, changed);
     const forwarder = new Forwarder(() => this.settings, {
       clock,
@@ -64,7 +75,10 @@ export class Answers implements Startable {
     });
     const isRecursive = (): boolean => this.settings.recursors.length > 0;
     this.external = new ExternalNames(isRecursive, { forwarder, clock, random, signal });
-    this.serviceAddresses = serviceAddresses(catalog, { clock, logger });
+    this.serviceAddresses = serviceAddresses(catalog, () => (this.context.hasTenants ? ownTenant : undefined), {
+      clock,
+      logger,
+    });
     const consistency = 'stale';
     this.preparedQueries = new CatalogFetch((query) => catalog.executeQuery({ query, consistency }), { clock, logger });
     const gateways = (key: string) => catalog.instances({ ...behindGateway(key), consistency });
@@ -76,6 +90,9 @@ export class Answers implements Startable {
     this.virtualAddresses = new CatalogFetch(virtual, { clock, logger });
     const imported = (key: string) => catalog.instances({ ...ofPeer(key), consistency });
     this.importedInstances = new CatalogFetch(imported, { clock, logger });
+    const shared = (key: string) =>
+      catalog.instances({ ...(JSON.parse(key) as SharedQuery), consistency }).catch(noneIfMissing);
+    this.sharedInstances = new CatalogFetch(shared, { clock, logger });
     this.context = this.contextNow();
     const { cache } = this;
     const context = (): ResolverContext => this.context;
@@ -96,6 +113,8 @@ export class Answers implements Startable {
   }
 
   start(): Promise<void> {
+    this.unfollow ??= this.collaborators.tenancy?.follow(() => this.reload(this.settings));
+    this.context = this.contextNow();
     return this.mirror.start();
   }
 
@@ -106,6 +125,8 @@ export class Answers implements Startable {
 
   async stop(): Promise<void> {
     this.abort();
+    this.unfollow?.();
+    this.unfollow = undefined;
     await Promise.all([this.mirror.stop(), this.elsewhere.stop()]);
   }
 
@@ -126,6 +147,10 @@ export class Answers implements Startable {
       gatewayInstances: this.gatewayInstances.lookup,
       virtualAddress: this.virtualAddresses.lookup,
       importedInstances: this.importedInstances.lookup,
+      sharedInstances: this.sharedInstances.lookup,
+      hasTenants: this.collaborators.tenancy?.isEnabled ?? false,
+      tenant: this.ownTenant,
+      ownTenant: this.ownTenant,
       settings,
       datacenter: options.datacenter,
       ownDatacenter: options.datacenter,
@@ -135,6 +160,12 @@ export class Answers implements Startable {
       external: this.external.lookup,
     };
   }
+}
+
+/** A sameness group that cannot be used has no instances. */
+function noneIfMissing(error: unknown): { readonly value: readonly CheckServiceNode[] } {
+  if (error instanceof ApiError && error.code === 'NOT_FOUND') return { value: [] };
+  throw error;
 }
 
 /** `<peer>/<service>` */

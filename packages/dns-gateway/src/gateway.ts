@@ -7,8 +7,9 @@ import {
   type Readiness,
   type Startable,
 } from '@tribune/platform';
-import type { CallSender, CatalogApi, DnsApi, DnsTransport } from '@tribune/protocol';
-import { Answers } from './answers';
+import { invalidArgument, type CallSender, type CatalogApi, type DnsApi, type DnsTransport } from '@tribune/protocol';
+import { isSameTenant, tenant, tenantNameProblem, type Tenant } from '@tribune/model';
+import { Answers, type Tenancy } from './answers';
 import { dnsMetrics, type DnsMetrics } from './metrics';
 import { OptionsInvalid, validateDnsOptions, validateDnsSettings } from './options-validation';
 import type { DnsGatewayOptions, DnsSettings } from './options';
@@ -23,6 +24,8 @@ export interface DnsGatewayCollaborators {
   readonly catalog: CatalogApi;
   /** The same for queries that come with an access token. @default `catalog` */
   readonly catalogFor?: (token: string) => CatalogApi;
+  /** @default tenants are off */
+  readonly tenancy?: Tenancy;
   /** @default none */
   readonly queryLimit?: QueryLimit;
   readonly random: Random;
@@ -67,7 +70,13 @@ class Gateway implements DnsGateway {
     const narrow = { ...options, catalogScope: 'on-demand' } as const;
     const { catalogFor = () => collaborators.catalog } = collaborators;
     this.others = new TokenAnswers(
-      (token) => new Answers(narrow, this.settings, { ...collaborators, metrics, catalog: catalogFor(token) }),
+      (token, own) =>
+        new Answers(
+          narrow,
+          this.settings,
+          { ...collaborators, metrics, catalog: token === '' ? collaborators.catalog : catalogFor(token) },
+          own,
+        ),
     );
     this.listeners = new Listeners(options, this.answering(), collaborators.clock, collaborators.logger);
   }
@@ -108,8 +117,20 @@ class Gateway implements DnsGateway {
     const packet = Buffer.from(message);
     if (sender && queryLimit?.isOn() && queryLimit.refuses(sender, token))
       return this.answers.handler.refuseAboveLimit(packet);
-    const { handler } = token === '' ? this.answers : await this.others.for(token);
+    const own = this.tenantOf(sender);
+    const isPlain = token === '' && isSameTenant(own, this.tenantOf(undefined));
+    const { handler } = isPlain ? this.answers : await this.others.for(token, own);
     return handler.handle(packet, transport);
+  }
+
+  /** The metadata of a call gives the tenant of names that say none. While tenants are off it is ignored, as in Consul. */
+  private tenantOf(sender: CallSender | undefined): Tenant {
+    const named = this.collaborators.tenancy?.isEnabled ? sender?.tenant : undefined;
+    for (const [part, name] of Object.entries(named ?? {})) {
+      const problem = name && tenantNameProblem(name);
+      if (problem) throw invalidArgument(part, problem);
+    }
+    return tenant(named?.partition || this.options.partition, named?.namespace);
   }
 
   reload(next: DnsSettings): void {

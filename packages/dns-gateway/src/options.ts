@@ -1,4 +1,4 @@
-import type { Locality } from '@tribune/model';
+import { localName, type Locality } from '@tribune/model';
 
 /** Values of the SOA record, in seconds. `minTtl` is the TTL of negative answers (RFC 2308). */
 export interface SoaSettings {
@@ -34,6 +34,8 @@ export interface DnsSettings {
   /** Timeout of a recursor before the next one is tried. */
   readonly recursorTimeoutMs: number;
   readonly soa: SoaSettings;
+  /** With tenants, the label after `web.service` names a namespace instead of a datacenter. @default false */
+  readonly preferNamespace?: boolean;
   /** Instances near this place come first; null: in random order. */
   readonly locality: Locality | null;
 }
@@ -50,6 +52,8 @@ export interface DnsGatewayOptions {
   /** Other processes of this agent listen at the same addresses and port. @default none */
   readonly sharesPort?: boolean;
   readonly datacenter: string;
+  /** The partition of names that say none, which is that of the agent. @default 'default' */
+  readonly partition?: string;
   /**
    * `full`: all names and nodes in memory; for servers and separate gateway processes. `on-demand`: only what is requested; for
    * client agents.
@@ -138,7 +142,7 @@ export const dnsGatewayDefaults: DnsGatewayOptions = {
 
 /** The TTL of a service's answers: its exact name, else the longest prefix with `*`, else 0. */
 export function serviceTtl(settings: DnsSettings, service: string): number {
-  const name = service.toLowerCase();
+  const name = localName(service).toLowerCase();
   let best = -1;
   let ttl = 0;
   for (const [pattern, seconds] of Object.entries(settings.serviceTtl)) {

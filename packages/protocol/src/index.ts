@@ -87,6 +87,7 @@ export {
   type Watch,
   type WatchChange,
   type WatchEvent,
+  type InTenant,
   type WatchedInstances,
   type WatchOptions,
 } from './api/catalog';

@@ -1,4 +1,4 @@
-import type { CheckServiceNode, Node } from '@tribune/model';
+import { isQualified, type CheckServiceNode, type Node } from '@tribune/model';
 import {
   FirstSnapshot,
   keepWatching,
@@ -10,10 +10,11 @@ import type { CatalogMirror, Lookup } from './catalog-reader';
 import { Nodes } from './nodes';
 import { ServiceNames } from './service-names';
 import { serviceItems, WatchPool, type PoolOptions } from './watch-pool';
+import { nodeItems } from './on-demand-mirror';
 
 /**
  * Keeps all service names and all nodes, and the instances of the services that are requested. Names that do not exist need no
- * request. For servers and separate gateways, which have the whole catalog nearby.
+ * request. For servers and separate gateways, which have the whole catalog nearby. Names outside of the default tenant are watched on demand.
  */
 export class FullMirror implements CatalogMirror {
   private readonly nodes: Nodes;
@@ -60,6 +61,10 @@ export class FullMirror implements CatalogMirror {
   }
 
   node(name: string): Lookup<Node | undefined> {
+    if (isQualified(name)) {
+      const found = this.pool.lookup(nodeItems(this.collaborators.catalog, name));
+      return found.kind === 'known' ? { ...found, value: found.value[0] } : found;
+    }
     if (!this.nodesFirst.arrived) return this.await(this.nodesFirst);
     const sources = [{ dependency: `node/${name.toLowerCase()}` }];
     return { kind: 'known', value: this.nodes.get(name), sources };
@@ -77,7 +82,7 @@ export class FullMirror implements CatalogMirror {
 
   instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
     if (!this.namesFirst.arrived) return this.await(this.namesFirst);
-    if (this.names.has(name)) return this.lookup(name, false);
+    if (isQualified(name) || this.names.has(name)) return this.lookup(name, false);
     return { kind: 'known', value: undefined, sources: [{ dependency: `service/${name.toLowerCase()}` }] };
   }
 

@@ -1,11 +1,11 @@
-import type { Node } from '@tribune/model';
+import { localName, qualifyLike, type Node } from '@tribune/model';
 import type { NodesWatchEvent } from '@tribune/protocol';
 import { addressBytes, addressKey } from '../wire/ip-address';
 
 /** The names above one with dots: `b.c` and `c` for `a.b.c`. */
 export function namesAbove(name: string): readonly string[] {
-  const labels = name.toLowerCase().split('.');
-  return labels.slice(1).map((_, place) => labels.slice(place + 1).join('.'));
+  const labels = localName(name).toLowerCase().split('.');
+  return labels.slice(1).map((_, place) => qualifyLike(name, labels.slice(place + 1).join('.')));
 }
 
 /** All nodes by name (case-insensitive) and by address. */

@@ -1,4 +1,4 @@
-import type { CheckServiceNode, Node } from '@tribune/model';
+import { tenant, type CheckServiceNode, type Node } from '@tribune/model';
 import type { CatalogApi, ItemsDescription, WatchCollaborators } from '@tribune/protocol';
 import { Fetched } from '../cache/fetched';
 import { addressBytes, addressKey } from '../wire/ip-address';
@@ -6,7 +6,7 @@ import type { CatalogMirror, Lookup } from './catalog-reader';
 import { namesAbove } from './nodes';
 import { serviceItems, WatchPool, type PoolOptions } from './watch-pool';
 
-/** The list of nodes, which reverse lookups and unknown names need, is cached for this time. */
+/** The list of the own partition's nodes, which reverse lookups and unknown names need, is cached for this time. */
 const NODE_LIST_KEEP_MS = 2000;
 
 interface NodeList {
@@ -25,7 +25,7 @@ export class OnDemandMirror implements CatalogMirror {
   private readonly nodeList: Fetched<NodeList>;
 
   constructor(
-    options: PoolOptions,
+    private readonly options: PoolOptions & { readonly partition?: string },
     private readonly collaborators: WatchCollaborators & {
       readonly catalog: Pick<CatalogApi, 'watch' | 'watchNodes' | 'listNodes'>;
     },
@@ -80,7 +80,10 @@ export class OnDemandMirror implements CatalogMirror {
     const byAddress = new Map<string, Node>();
     const above = new Set<string>();
     try {
-      const { value } = await this.collaborators.catalog.listNodes({ consistency: 'stale' });
+      const { value } = await this.collaborators.catalog.listNodes({
+        consistency: 'stale',
+        tenant: tenant(this.options.partition),
+      });
       for (const node of value) {
         for (const name of namesAbove(node.node)) above.add(name);
         const bytes = addressBytes(node.address);
@@ -94,7 +97,7 @@ export class OnDemandMirror implements CatalogMirror {
   }
 }
 
-function nodeItems(catalog: Pick<CatalogApi, 'watchNodes'>, node: string): ItemsDescription<Node, string> {
+export function nodeItems(catalog: Pick<CatalogApi, 'watchNodes'>, node: string): ItemsDescription<Node, string> {
   const key = node.toLowerCase();
   return {
     name: `node/${key}`,

@@ -5,7 +5,8 @@ import { nameFromLabels, type Name } from '../wire/name';
 import { TYPE } from '../wire/codes';
 import type { ResourceRecord } from '../wire/record';
 import type { Random } from '@tribune/platform';
-import type { CheckServiceNode, Node } from '@tribune/model';
+import { DEFAULT_NAME, localName, tenantOf, type CheckServiceNode, type Node, type Tenant } from '@tribune/model';
+import type { InstancesQuery } from '@tribune/protocol';
 import type { FetchLookup } from '../cache/catalog-fetch';
 import type { Resolution } from './resolution';
 
@@ -21,6 +22,16 @@ export interface ResolverContext extends DatacenterData {
   readonly virtualAddress: FetchLookup<string>;
   /** What a peered cluster exports, by `<peer>/<service>`. */
   readonly importedInstances: FetchLookup<readonly CheckServiceNode[]>;
+  /** The instances of another partition, or of a sameness group, by the JSON of a {@link SharedQuery}. */
+  readonly sharedInstances: FetchLookup<readonly CheckServiceNode[]>;
+  /** Whether names can say a namespace, a partition or a sameness group. */
+  readonly hasTenants: boolean;
+  /** The tenant that a question is about. */
+  readonly tenant: Tenant;
+  /** The tenant of names that say none. */
+  readonly ownTenant: Tenant;
+  /** The sameness group that a question is about. */
+  readonly samenessGroup?: string;
   /** @default true */
   readonly hasNodeNames?: boolean;
   readonly settings: DnsSettings;
@@ -34,6 +45,11 @@ export interface ResolverContext extends DatacenterData {
   /** Addresses of a host name outside the served domains; see {@link ExternalNames}. */
   readonly external: ExternalLookup;
 }
+
+export type SharedQuery = Pick<
+  InstancesQuery,
+  'service' | 'connect' | 'tags' | 'passingOnly' | 'samenessGroup' | 'exportedTo'
+>;
 
 /** Addresses of a name outside the served domains. */
 export type ExternalLookup = (
@@ -57,7 +73,14 @@ export function nameInDomain(labels: readonly string[], domain: Name): Name | un
 export const nodeName = (node: PlacedNode, context: ResolverContext, domain: Name): Name | undefined =>
   context.hasNodeNames === false
     ? undefined
-    : nameInDomain([...node.node.split('.'), 'node', datacenterOf(node, context)], domain);
+    : nameInDomain(nodeLabels(node.node, datacenterOf(node, context), context.ownTenant), domain);
+
+/** Returns the labels of a node's name. They say its partition unless a name without one means the same. */
+function nodeLabels(node: string, datacenter: string, own: Tenant): readonly string[] {
+  const { partition } = tenantOf(node);
+  const isPlain = partition === DEFAULT_NAME && own.partition === DEFAULT_NAME;
+  return [...localName(node).split('.'), 'node', ...(isPlain ? [datacenter] : [partition, 'ap', datacenter, 'dc'])];
+}
 
 type PlacedNode = Pick<Node, 'node' | 'datacenter'>;
 

@@ -29,21 +29,35 @@ export interface Locality {
   readonly peer?: string;
   /** Of an instance with several named ports; SRV only. */
   readonly port?: string;
+  readonly namespace?: string;
+  readonly partition?: string;
+  readonly samenessGroup?: string;
 }
 
-const LOCALITY_LABELS = { dc: 'datacenter', peer: 'peer', port: 'port' } as const;
+const PLAIN_LABELS = { dc: 'datacenter', peer: 'peer', port: 'port' } as const;
+const TENANT_LABELS = { ns: 'namespace', ap: 'partition', sg: 'samenessGroup' } as const;
+const LOCALITY_LABELS = { ...PLAIN_LABELS, ...TENANT_LABELS };
+const PAIRS_MAX = { plain: 3, withTenants: 6 };
 
-export const isLocalityLabel = (label: string): label is keyof typeof LOCALITY_LABELS =>
-  Object.hasOwn(LOCALITY_LABELS, label);
+export const isTenantLabel = (label = ''): boolean => Object.hasOwn(TENANT_LABELS, label);
 
-/** `<datacenter>`, or pairs like `<datacenter>.dc` and `<name>.port`; undefined for anything else. */
-export function parseLocality(labels: readonly string[]): Locality | undefined {
+export const isLocalityLabel = (label: string, hasTenants: boolean): label is keyof typeof LOCALITY_LABELS =>
+  Object.hasOwn(hasTenants ? LOCALITY_LABELS : PLAIN_LABELS, label);
+
+/**
+ * Reads `<datacenter>`, or pairs like `<datacenter>.dc` and `<name>.port`. With tenants it also reads `<namespace>.<datacenter>`. The result is
+ * undefined for anything else.
+ */
+export function parseLocality(labels: readonly string[], hasTenants = false): Locality | undefined {
   if (labels.length === 1) return { datacenter: labels[0]! };
-  if (labels.length % 2 === 1 || labels.length > 6) return undefined;
+  if (hasTenants && labels.length === 2 && !isLocalityLabel(labels[1]!, true))
+    return { namespace: labels[0]!, datacenter: labels[1] };
+  if (labels.length % 2 === 1 || labels.length > 2 * (hasTenants ? PAIRS_MAX.withTenants : PAIRS_MAX.plain))
+    return undefined;
   const locality: { -readonly [part in keyof Locality]: string } = {};
   for (let i = 0; i < labels.length; i += 2) {
     const label = labels[i + 1]!;
-    if (!isLocalityLabel(label)) return undefined;
+    if (!isLocalityLabel(label, hasTenants)) return undefined;
     locality[LOCALITY_LABELS[label]] = labels[i]!;
   }
   return locality;

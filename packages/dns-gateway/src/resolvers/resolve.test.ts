@@ -1,4 +1,11 @@
-import { indexedCheck, indexedNode, indexedService, type CheckServiceNode, type Node } from '@tribune/model';
+import {
+  DEFAULT_TENANT,
+  indexedCheck,
+  indexedNode,
+  indexedService,
+  type CheckServiceNode,
+  type Node,
+} from '@tribune/model';
 import type { Lookup } from '../catalog/catalog-reader';
 import { dnsSettingsDefaults, type DnsSettings } from '../options';
 import { readReply } from '../testing/dns-client';
@@ -52,6 +59,8 @@ function contextOf(instances: readonly CheckServiceNode[], settings: Partial<Dns
     settings: { ...dnsSettingsDefaults, ...settings },
     datacenter: 'dc1',
     ownDatacenter: 'dc1',
+    tenant: DEFAULT_TENANT,
+    ownTenant: DEFAULT_TENANT,
     domains: [nameFromText('consul')!],
     nowSeconds: () => 0,
     random: seededRandom(2),

@@ -1,10 +1,18 @@
+import { DEFAULT_NAME, inPartition, isQualified, qualify } from '@tribune/model';
 import { TYPE } from '../wire/codes';
 import { labelsOf, type Name } from '../wire/name';
 import { resolveAddr } from './addr/addr';
 import { soaRecord, type ResolveName, type ResolverContext } from './context';
 import { resolveNode } from './node/node';
 import { isReverseName, resolvePtr } from './ptr/ptr';
-import { inDomains, parseLocality, parseServiceName, type DomainQuestion, type Question } from './question';
+import {
+  inDomains,
+  isTenantLabel,
+  parseServiceName,
+  type DomainQuestion,
+  type Locality,
+  type Question,
+} from './question';
 import { onlyNamesBelow, resolvePlace } from './places';
 import { queryName, resolveQuery } from './query/query';
 import { isFound, isNameError, nameError, noData, type Resolution } from './resolution';
@@ -12,6 +20,7 @@ import { resolveGateways } from './service/gateways';
 import { resolveConnect, resolveImported, resolveService } from './service/service';
 import { resolveVirtual } from './virtual/virtual';
 import { resolveZone } from './zone/zone';
+import { localityOf, tenantIn } from './tenants';
 
 /** From question to records. Reads memory only, so the same question may be asked again when something has arrived. */
 export function resolve(question: Question, context: ResolverContext): Resolution {
@@ -42,7 +51,7 @@ function resolveKind(question: DomainQuestion, context: ResolverContext, depth: 
   const { labels } = question;
   const refuse = (reason: string): Resolution => nameError(soaRecord(context, question.domain), reason);
   const resolveName = (name: Name, type: number, deeper: number): Resolution => resolveAt(name, type, context, deeper);
-  let at = labels.findLastIndex((label) => KINDS.has(label));
+  let at = kindIndex(labels, context);
   let kind = labels[at];
   // RFC 2782 names do without `.service`: what follows the last label with an underscore is the datacenter.
   const underscored = labels.findLastIndex((label) => label.startsWith('_'));
@@ -57,27 +66,60 @@ function resolveKind(question: DomainQuestion, context: ResolverContext, depth: 
   // The label tells an address, not a place: Consul answers it in any datacenter.
   if (kind === 'addr')
     return front.length === 1 ? resolveAddr(question, front[0]!, context) : refuse('an address must be one label');
-  const locality = parseLocality(suffixes);
+  const locality = localityOf(kind, suffixes, context);
   if (!locality) return refuse('no such datacenter');
-  // Virtual addresses mean something in their own datacenter only: a single label is the name of a peer, another datacenter ignored.
+  const tenant = tenantIn(locality, context.ownTenant);
+  if (!tenant || front.some(isMarked)) return refuse('no such tenant');
+  const problem = problemOf(kind, locality, suffixes.length);
+  if (problem !== undefined) return refuse(problem);
+  const { samenessGroup } = locality;
+  const here =
+    tenant === context.tenant && samenessGroup === undefined ? context : { ...context, tenant, samenessGroup };
+  // Virtual addresses mean something in their own datacenter only: a label without `dc` is the name of a peer, another datacenter ignored.
   if (kind === 'virtual') {
-    const { peer = suffixes.length === 1 ? suffixes[0]! : '' } = locality;
-    return resolveVirtual(question, { service: front.at(-1)!, port: front.at(-2) ?? '', peer }, context);
+    const isBare =
+      suffixes.length === 1 || (suffixes.length === 2 && suffixes[1] === locality.datacenter && suffixes[1] !== 'dc');
+    const { peer = isBare ? suffixes.at(-1)! : '' } = locality;
+    return resolveVirtual(question, { service: front.at(-1)!, port: front.at(-2) ?? '', peer }, here);
   }
   const { datacenter = context.datacenter, port = '', peer } = locality;
-  if (peer !== undefined) {
-    if (kind !== 'service' || locality.datacenter !== undefined) return refuse('a peer has names of services only');
-    return resolveImported(question, { ...parseServiceName(front)!, port, peer }, context, resolveName, depth);
-  }
-  if (kind === 'query' && suffixes.length > 1) return refuse('only a datacenter may follow the kind of name');
+  if (peer !== undefined)
+    return resolveImported(question, { ...parseServiceName(front)!, port, peer }, here, resolveName, depth);
   if (datacenter.toLowerCase() === context.datacenter.toLowerCase())
-    return resolveIn(context, question, { kind, front, port }, resolveName, depth);
+    return resolveIn(here, question, { kind, front, port }, resolveName, depth);
+  if (samenessGroup !== undefined) return refuse('a sameness group has no other datacenter');
   const elsewhere = context.elsewhere(datacenter);
   if (elsewhere.kind !== 'known') return elsewhere;
   if (!elsewhere.value) return refuse('no such datacenter');
   const { catalog, preparedQuery, gatewayInstances } = elsewhere.value;
-  const there = { ...context, catalog, preparedQuery, gatewayInstances, datacenter };
+  const there = { ...here, catalog, preparedQuery, gatewayInstances, datacenter };
   return resolveIn(there, question, { kind, front, port }, resolveName, depth);
+}
+
+/** A tenant can be called like a kind of name, as in `web.service.ingress.ns`. */
+function kindIndex(labels: readonly string[], { hasTenants }: ResolverContext): number {
+  const last = labels.findLastIndex((label) => KINDS.has(label));
+  if (!hasTenants || !isTenantLabel(labels[last + 1])) return last;
+  const earlier = labels.findLastIndex((label, at) => KINDS.has(label) && !isTenantLabel(labels[at + 1]));
+  return earlier < 0 ? last : earlier;
+}
+
+/** Such a label would pose as a stored name of another tenant, also behind the underscore of RFC 2782. */
+const isMarked = (label: string): boolean => isQualified(label) || isQualified(label.slice(1));
+
+/** Says why a kind of name cannot be followed by these labels. */
+function problemOf(
+  kind: string,
+  { peer, datacenter, namespace, samenessGroup }: Locality,
+  labelCount: number,
+): string | undefined {
+  if (samenessGroup !== undefined && (kind !== 'service' || peer !== undefined))
+    return 'a sameness group has names of services only';
+  if (kind === 'virtual') return undefined;
+  if (peer !== undefined && (kind !== 'service' || datacenter !== undefined))
+    return 'a peer has names of services only';
+  if (kind === 'query' && labelCount > 1) return 'only a datacenter may follow the kind of name';
+  return kind === 'node' && (namespace ?? DEFAULT_NAME) !== DEFAULT_NAME ? 'nodes have no namespace' : undefined;
 }
 
 /** Other types at a name that has only SRV records, if it exists. */
@@ -116,14 +158,14 @@ function resolveWanted(
 ): Resolution {
   switch (kind) {
     case 'node':
-      return resolveNode(question, front.join('.'), context, resolveName, depth);
+      return resolveNode(question, inPartition(context.tenant.partition, front.join('.')), context, resolveName, depth);
     case 'query':
       return resolveQuery(question, queryName(front), context, resolveName, depth);
     case 'ingress':
     case 'api-gateway':
       return resolveGateways(
         question,
-        { kind, service: front.at(-1)!, port: front.at(-2) ?? '' },
+        { kind, service: qualify(context.tenant, front.at(-1)!), port: front.at(-2) ?? '' },
         context,
         resolveName,
         depth,

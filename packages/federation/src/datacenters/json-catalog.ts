@@ -1,19 +1,21 @@
 import type { Agent } from 'node:http';
 import { decodeJson, importedHealthRecord, list, parseJson, txnNode, type ApiPath } from '@tribune/http-api';
 import { withTimeLimit } from '@tribune/platform';
-import { indexedNode, type CheckServiceNode, type Node } from '@tribune/model';
+import { indexedNode, isDefaultTenant, isQualified, type CheckServiceNode, type Node } from '@tribune/model';
 import {
   ApiError,
   type CatalogApi,
   type InstancesQuery,
+  type InTenant,
   type QueryExecution,
   type QueryResult,
   type ReadConsistency,
+  type ReadOptions,
   type Revisioned,
   type Watch,
   type WatchChange,
-  type WatchEvent,
   type WatchedInstances,
+  type WatchEvent,
 } from '@tribune/protocol';
 import { healthOf, nodeOf } from '@tribune/state-store';
 import { askForWhole } from '../relay/whole-answer';
@@ -58,18 +60,21 @@ export class JsonCatalog implements CatalogApi {
     return this.refuse();
   }
 
-  async listServices({ consistency }: { readonly consistency?: ReadConsistency } = {}) {
+  async listServices({ consistency, tenant }: ReadOptions & InTenant = {}) {
+    requireDefault('', { tenant });
     const { revision, value } = await this.ask('/v1/catalog/services', options(consistency), parseJson);
     const services = value as Readonly<Record<string, readonly string[]>>;
     return { revision, value: Object.entries(services).map(([service, tags]) => ({ service, tags })) };
   }
 
-  listNodes({ consistency }: { readonly consistency?: ReadConsistency } = {}): Promise<Revisioned<readonly Node[]>> {
+  async listNodes({ consistency, tenant }: ReadOptions & InTenant = {}): Promise<Revisioned<readonly Node[]>> {
+    requireDefault('', { tenant });
     return this.ask('/v1/catalog/nodes', options(consistency), nodesIn);
   }
 
   async instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
     const { service, connect, ingress, apiGateway, passingOnly, address, tags = [], consistency } = query;
+    requireDefault(service, query);
     // Its servers find neither of these by RPC.
     if (service === '' || apiGateway) return { revision: 0, value: [] };
     const kind = ingress ? 'ingress' : connect ? 'connect' : 'service';
@@ -84,6 +89,7 @@ export class JsonCatalog implements CatalogApi {
 
   async executeQuery(execution: QueryExecution): Promise<Revisioned<QueryResult | undefined>> {
     const { query, serviceJson, limit, connect, consistency } = execution;
+    requireDefault('', execution);
     const path = serviceJson === undefined ? executionOf(query) : '/v1/internal/query';
     const parameters = { ...options(consistency), limit: limit || undefined, connect };
     try {
@@ -106,18 +112,24 @@ export class JsonCatalog implements CatalogApi {
 
   watch(
     service: string,
-    { connect, kind }: WatchedInstances,
+    { connect, kind, tenant }: WatchedInstances,
     signal: AbortSignal,
   ): Watch<WatchEvent<CheckServiceNode, never>> {
+    requireDefault(service, { tenant });
     const path: ApiPath = `/v1/health/${connect ? 'connect' : 'service'}/${encodeURIComponent(service)}`;
     return this.follow(kind ? `/v1/internal/instances/${kind}` : path, instancesIn, signal);
   }
 
-  watchServices(_: object, signal: AbortSignal): Watch<WatchEvent<string, never>> {
+  watchServices(options: InTenant, signal: AbortSignal): Watch<WatchEvent<string, never>> {
+    requireDefault('', options);
     return this.follow('/v1/catalog/services', (json) => Object.keys(parseJson(json) as object), signal);
   }
 
-  watchNodes({ node: wanted }: { readonly node?: string }, signal: AbortSignal): Watch<WatchEvent<Node, never>> {
+  watchNodes(
+    { node: wanted, tenant }: InTenant & { readonly node?: string },
+    signal: AbortSignal,
+  ): Watch<WatchEvent<Node, never>> {
+    requireDefault(wanted ?? '', { tenant });
     const isMeant = ({ node }: Node): boolean => wanted === undefined || node.toLowerCase() === wanted.toLowerCase();
     return this.follow('/v1/catalog/nodes', (json) => nodesIn(json).filter(isMeant), signal);
   }
@@ -165,6 +177,15 @@ export class JsonCatalog implements CatalogApi {
   private async refuse(): Promise<never> {
     throw new ApiError({ code: 'FAILED_PRECONDITION' }, 'the datacenter is run by Consul: register at its own agents');
   }
+}
+
+/** Consul's servers are asked without a tenant, so they would answer from `default`. */
+function requireDefault(name: string, { tenant }: InTenant): void {
+  if (isQualified(name) || (tenant && !isDefaultTenant(tenant)))
+    throw new ApiError(
+      { code: 'FAILED_PRECONDITION' },
+      'the datacenter is run by Consul: only its default namespace can be read',
+    );
 }
 
 const executionOf = (query: string): ApiPath => `/v1/query/${encodeURIComponent(query)}/execute`;

@@ -1,4 +1,4 @@
-import type { Node } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, type Node } from '@tribune/model';
 import {
   ApiError,
   INSTANCE_IDS,
@@ -66,21 +66,27 @@ export function acrossDatacenters(
     executeQuery: async (execution) => at(execution).executeQuery(execution),
     virtualAddress: (service, peer) => own.virtualAddress(service, peer),
     listDatacenters: () => remote.names(),
-    watch: (service, { connect = false, kind, ...options }, signal) =>
+    watch: (service, { connect = false, kind, tenant, ...options }, signal) =>
       watch(
         options,
-        watchName(service, { connect, kind }),
-        (catalog, from, either) => catalog.watch(service, { ...from, connect, ...(kind && { kind }) }, either),
+        watchName(service, { connect, kind, tenant }),
+        (catalog, from, either) => catalog.watch(service, { ...from, connect, tenant, ...(kind && { kind }) }, either),
         INSTANCE_IDS,
         signal,
       ),
-    watchServices: (options, signal) =>
-      watch(options, 'services', (catalog, from, either) => catalog.watchServices(from, either), NAME_IDS, signal),
-    watchNodes: ({ node, ...options }, signal) =>
+    watchServices: ({ tenant = DEFAULT_TENANT, ...options }, signal) =>
       watch(
         options,
-        `node/${node?.toLowerCase() ?? ''}`,
-        (catalog, from, either) => catalog.watchNodes({ ...from, ...(node !== undefined && { node }) }, either),
+        qualify(tenant, 'services'),
+        (catalog, from, either) => catalog.watchServices({ ...from, tenant }, either),
+        NAME_IDS,
+        signal,
+      ),
+    watchNodes: ({ node, tenant = DEFAULT_TENANT, ...options }, signal) =>
+      watch(
+        options,
+        `node/${node?.toLowerCase() ?? qualify(tenant, '')}`,
+        (catalog, from, either) => catalog.watchNodes({ ...from, tenant, ...(node !== undefined && { node }) }, either),
         NODE_IDS,
         signal,
       ),

@@ -41,15 +41,18 @@ export const query = operations(COMMON, {
       parameter('connect', 'Finds the proxies of the service instead', schema.boolean),
     ],
     answer: json(
-      schema.object({
-        Service: schema.string,
-        Nodes: schema.list(serviceHealthRecord.printedSchema()),
-        DNS: schema.object({ TTL: schema.string }),
-        Datacenter: schema.string,
-        PeerName: schema.string,
-        Failovers: schema.integer,
-        ...queryMeta,
-      }),
+      schema.object(
+        {
+          Service: schema.string,
+          Nodes: schema.list(serviceHealthRecord.printedSchema()),
+          DNS: schema.object({ TTL: schema.string }),
+          Datacenter: schema.string,
+          PeerName: schema.string,
+          Failovers: schema.integer,
+          ...queryMeta,
+        },
+        { Partition: schema.string, Namespace: schema.string },
+      ),
     ),
   },
   'GET /v1/query/{name}/explain': {

@@ -1,8 +1,19 @@
-import { bool, int, list, map, named, record, safeUint64, text, type ValueOf } from '../type';
+import { bool, int, list, map, maybe, named, record, safeUint64, text, type Type, type ValueOf } from '../type';
+import { withTenantsOnly } from '../tenancy/fields';
+import { DEFAULT_NAME } from '../tenancy/tenant';
 
+const tenantPart = withTenantsOnly(maybe(text));
+const ownPart: Type<string | undefined, string, string | undefined> = {
+  ...tenantPart,
+  print: (name) => name || DEFAULT_NAME,
+};
+
+/** The parts of a tenant that a target does not name are those of its query. */
 const failoverTarget = record('QueryFailoverTarget', {
   Peer: text,
   Datacenter: text,
+  Partition: tenantPart,
+  Namespace: tenantPart,
 });
 
 /** Which instances a query selects. */
@@ -22,6 +33,8 @@ export const serviceQuery = record('ServiceQuery', {
   ServiceMeta: map(text),
   Connect: bool,
   Peer: text,
+  Partition: ownPart,
+  Namespace: ownPart,
 });
 
 /** A prepared query as clients send it; the order is that of answers. */

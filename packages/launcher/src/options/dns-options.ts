@@ -53,6 +53,7 @@ export function dnsSettingsOf(config: AgentConfig): DnsSettings {
       expire: dnsConfig.soa.expire,
       minTtl: dnsConfig.soa.min_ttl,
     },
+    preferNamespace: dnsConfig.prefer_namespace,
     locality: (dnsConfig.prefer_locality && config.locality) || null,
   };
 }

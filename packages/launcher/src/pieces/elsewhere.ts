@@ -138,9 +138,9 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
   const client = openClient('tribune.catalog.v1.Catalog', to);
   const settings = { ...to, channel: client.getChannel() };
   const api: PublicClient = {
-    catalogFor: (token, sender) => connectCatalog({ ...settings, token, sender }),
-    kvFor: (token, sender) => connectKv({ ...settings, token, sender }),
-    leasesFor: (token, sender) => connectLeases({ ...settings, token, sender }),
+    catalogFor: (token, sender, tenant) => connectCatalog({ ...settings, token, sender, tenant }),
+    kvFor: (token, sender, tenant) => connectKv({ ...settings, token, sender, tenant }),
+    leasesFor: (token, sender, tenant) => connectLeases({ ...settings, token, sender, tenant }),
     close: () => client.close(),
   };
   const tunnel = connectTunnel({ ...ports, servers: () => [to.address], security: to.security });

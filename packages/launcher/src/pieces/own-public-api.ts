@@ -29,9 +29,9 @@ export function ownPublicApi(
 
 /** The API of this agent, or that of the servers while `asksServers`. */
 const eitherApi = (own: PublicClient, servers: PublicClient, asksServers: () => boolean): PublicClient => ({
-  catalogFor: (token, sender) => latest(() => (asksServers() ? servers : own).catalogFor(token, sender)),
-  kvFor: (token, sender) => latest(() => (asksServers() ? servers : own).kvFor(token, sender)),
+  catalogFor: (...caller) => latest(() => (asksServers() ? servers : own).catalogFor(...caller)),
+  kvFor: (...caller) => latest(() => (asksServers() ? servers : own).kvFor(...caller)),
   // A client agent's copy of the state does not have all leases.
-  leasesFor: (token, sender) => servers.leasesFor(token, sender),
+  leasesFor: (...caller) => servers.leasesFor(...caller),
   close: () => own.close(),
 });

@@ -1,4 +1,4 @@
-import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance, Unindexed } from '@tribune/model';
+import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance, Tenant, Unindexed } from '@tribune/model';
 import type { Reasoned } from './origin';
 
 /** `linearizable`: contains every write acknowledged before the call. `stale`: the local copy; needs no leader. */
@@ -13,6 +13,12 @@ export interface ReadOptions {
 export interface InDatacenter {
   /** Servers of another datacenter answer; NOT_FOUND if there is none with this name. @default the own one */
   readonly datacenter?: string;
+}
+
+/** Selects the tenant of a request that has no stored name in it. */
+export interface InTenant {
+  /** The namespace can be `*` where instances are found by their address or their kind. @default the default tenant */
+  readonly tenant?: Tenant;
 }
 
 /** A result, and a revision that it includes. */
@@ -44,7 +50,7 @@ export interface ServiceSummary {
   readonly tags: readonly string[];
 }
 
-export interface InstancesQuery extends ReadOptions, InDatacenter {
+export interface InstancesQuery extends ReadOptions, InDatacenter, InTenant {
   /** May be '' together with `address`. */
   readonly service: string;
   /** All must be on the instance. */
@@ -63,9 +69,13 @@ export interface InstancesQuery extends ReadOptions, InDatacenter {
   readonly peer?: string;
   /** Instances of this zone come first, then those of its region, then the others. */
   readonly locality?: Locality;
+  /** Selects the instances of the first member of this sameness group that has healthy ones. NOT_FOUND: the group cannot be used. */
+  readonly samenessGroup?: string;
+  /** There are no instances unless the service is exported to this partition, or belongs to it. */
+  readonly exportedTo?: string;
 }
 
-export interface QueryExecution extends ReadOptions, InDatacenter {
+export interface QueryExecution extends ReadOptions, InDatacenter, InTenant {
   /** Its id or name, or a name that a query template matches. */
   readonly query: string;
   /** @default 0: all */
@@ -133,7 +143,7 @@ export interface WatchOptions {
 }
 
 /** Which instances a watch gives. @default those of the service */
-export interface WatchedInstances {
+export interface WatchedInstances extends InTenant {
   /** Proxies and Connect-native instances of the service, instead of its other instances. */
   readonly connect?: boolean;
   /** All instances of this kind, such as `mesh-gateway`; `service` is ''. */
@@ -143,12 +153,12 @@ export interface WatchedInstances {
 /** A watch ends when `signal` aborts and throws {@link ApiError} when the server goes away. */
 export type Watch<Event> = AsyncIterable<Event>;
 
-/** `catalog.v1`: service discovery for applications. In-process object or {@link connectCatalog}. */
+/** `catalog.v1`: service discovery for applications. Names are the stored ones. In-process object or {@link connectCatalog}. */
 export interface CatalogApi {
   register(registration: CatalogRegistration): Promise<{ readonly revision: number }>;
   deregister(deregistration: CatalogDeregistration): Promise<{ readonly revision: number }>;
-  listServices(options?: ReadOptions & InDatacenter): Promise<Revisioned<readonly ServiceSummary[]>>;
-  listNodes(options?: ReadOptions & InDatacenter): Promise<Revisioned<readonly Node[]>>;
+  listServices(options?: ReadOptions & InDatacenter & InTenant): Promise<Revisioned<readonly ServiceSummary[]>>;
+  listNodes(options?: ReadOptions & InDatacenter & InTenant): Promise<Revisioned<readonly Node[]>>;
   instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>>;
   /** Undefined: there is no such query. */
   executeQuery(execution: QueryExecution): Promise<Revisioned<QueryResult | undefined>>;
@@ -162,10 +172,10 @@ export interface CatalogApi {
     options: WatchOptions & InDatacenter & WatchedInstances,
     signal: AbortSignal,
   ): Watch<ServiceWatchEvent>;
-  watchServices(options: WatchOptions & InDatacenter, signal: AbortSignal): Watch<ServiceNamesWatchEvent>;
+  watchServices(options: WatchOptions & InDatacenter & InTenant, signal: AbortSignal): Watch<ServiceNamesWatchEvent>;
   /** All nodes, or the one with this name. */
   watchNodes(
-    options: WatchOptions & InDatacenter & { readonly node?: string },
+    options: WatchOptions & InDatacenter & InTenant & { readonly node?: string },
     signal: AbortSignal,
   ): Watch<NodesWatchEvent>;
 }

@@ -1,3 +1,5 @@
+import type { Tenant } from '@tribune/model';
+
 /** Where a change comes from, as the agent that takes the request knows it. The leader adds who the token belongs to. */
 export interface Origin {
   /** The agent that took the request. */
@@ -57,4 +59,6 @@ export interface CallSender {
   readonly address: string;
   /** For whom the other side calls, as it says. Only agents can be believed. */
   readonly relayed?: Sender;
+  /** The parts of a tenant that the metadata of the call names, which are not validated yet. */
+  readonly tenant?: Partial<Tenant>;
 }

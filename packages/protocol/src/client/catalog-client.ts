@@ -1,33 +1,31 @@
 import type { CatalogApi } from '../api/catalog';
-import type { Sender } from '../api/origin';
-import { ApiCaller } from '../grpc/api-unary';
+import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
-import { openClient, type ChannelSettings } from '../grpc/channel';
+import { openClient } from '../grpc/channel';
 import type { CatalogProto, Received } from '../grpc/messages';
 import { safeFromWire, type Uint64 } from '../grpc/wire-fields';
 import { readWatch } from '../grpc/watch-stream';
-import { listPartFromWire, partFromWire, watchOptionsToWire } from '../grpc/watch-wire';
+import { listPartFromWire, partFromWire, watchOptionsToWire, withRemovals } from '../grpc/watch-wire';
+import { instanceKeyFromWire } from '../grpc/tenant-wire';
+import { withStoredNames } from './stored-names';
+import { callerIn, type ApiClientSettings } from './tenant-caller';
 
-export interface ApiClientSettings extends ChannelSettings {
-  /** Timeout of a unary call. @default 10 s */
-  readonly timeoutMs?: number;
-  /** The access token of each call. @default none */
-  readonly token?: () => string;
-  /** For whom another agent is asked. @default this process itself */
-  readonly sender?: Sender;
-}
+export type { ApiClientSettings };
+
+type Stub = InstanceType<CatalogProto['Catalog']>;
 
 const revisionOf = ({ revision }: { revision: Uint64 }): number => safeFromWire(revision, 'revision');
 
 /** The {@link CatalogApi} of another process. Reconnects by itself; a broken watch throws and must be restarted. */
 export function connectCatalog(settings: ApiClientSettings): CatalogApi & { close(): void } {
-  const stub = openClient<InstanceType<CatalogProto['Catalog']>>('tribune.catalog.v1.Catalog', settings);
-  const caller = new ApiCaller<CatalogProto['Catalog']>(
-    stub,
-    settings.timeoutMs ?? 10_000,
-    settings.token,
-    settings.sender,
-  );
+  const stub = openClient<Stub>('tribune.catalog.v1.Catalog', settings);
+  const catalog = settings.tenant
+    ? callsOf(stub, callerIn(stub, settings))
+    : withStoredNames((tenant) => callsOf(stub, callerIn(stub, settings, tenant)));
+  return { ...catalog, close: () => stub.close() };
+}
+
+function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): CatalogApi {
   return {
     async register(registration) {
       return { revision: revisionOf(await caller.write('register', wire.registrationToWire(registration))) };
@@ -43,7 +41,7 @@ export function connectCatalog(settings: ApiClientSettings): CatalogApi & { clos
     async listNodes(options = {}) {
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listNodes', request);
-      return { revision: revisionOf(response), value: response.nodes.map((node) => wire.nodeFromWire(node)) };
+      return { revision: revisionOf(response), value: response.nodes.map(wire.listedNodeFromWire) };
     },
     async instances(query) {
       const request = wire.instancesQueryToWire(query);
@@ -65,20 +63,17 @@ export function connectCatalog(settings: ApiClientSettings): CatalogApi & { clos
     watch(service, { connect = false, kind = '', datacenter = '', ...options }, signal) {
       const request = { service, connect, kind, datacenter, ...watchOptionsToWire(options) };
       const open = () => stub.watch(request, caller.metadata());
-      return readWatch(open, (event) => partFromWire(event, 'instances', wire.instanceFromWire), signal);
+      const fromWire = (event: Received<CatalogProto['WatchEvent']>) =>
+        withRemovals(partFromWire(event, 'instances', wire.instanceFromWire), instanceKeyFromWire);
+      return caller.watch(() => readWatch(open, fromWire, signal));
     },
     watchServices({ datacenter = '', ...options }, signal) {
       const open = () => stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata());
-      return readWatch(open, (event) => listPartFromWire(event, (name: string) => name), signal);
+      return caller.watch(() => readWatch(open, (event) => listPartFromWire(event, (name: string) => name), signal));
     },
     watchNodes({ node = '', datacenter = '', ...options }, signal) {
       const open = () => stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata());
-      return readWatch(
-        open,
-        (event) => listPartFromWire(event, (node: Received<CatalogProto['Node']>) => wire.nodeFromWire(node)),
-        signal,
-      );
+      return caller.watch(() => readWatch(open, (event) => listPartFromWire(event, wire.listedNodeFromWire), signal));
     },
-    close: () => stub.close(),
   };
 }

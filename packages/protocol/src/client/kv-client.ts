@@ -1,19 +1,18 @@
 import type { KvApi } from '../api/kv';
-import { ApiCaller } from '../grpc/api-unary';
 import { openClient } from '../grpc/channel';
 import { consistencyToWire, safeFromWire, type Uint64 } from '../grpc/wire-fields';
 import * as wire from '../grpc/kv-wire';
 import type { KvProto } from '../grpc/messages';
 import { readWatch } from '../grpc/watch-stream';
 import { partFromWire, watchOptionsToWire } from '../grpc/watch-wire';
-import type { ApiClientSettings } from './catalog-client';
+import { callerIn, type ApiClientSettings } from './tenant-caller';
 
 const revisionOf = ({ revision }: { revision: Uint64 }): number => safeFromWire(revision, 'revision');
 
 /** The {@link KvApi} of another process. Reconnects by itself; a broken watch throws and must be restarted. */
 export function connectKv(settings: ApiClientSettings): KvApi & { close(): void } {
   const stub = openClient<InstanceType<KvProto['KV']>>('tribune.kv.v1.KV', settings);
-  const caller = new ApiCaller<KvProto['KV']>(stub, settings.timeoutMs ?? 10_000, settings.token, settings.sender);
+  const caller = callerIn<KvProto['KV']>(stub, settings);
   return {
     async get(key, options = {}) {
       const { consistency, revision = 0 } = options;
@@ -47,7 +46,7 @@ export function connectKv(settings: ApiClientSettings): KvApi & { close(): void 
     },
     watch(prefix, options, signal) {
       const open = () => stub.watch({ prefix, ...watchOptionsToWire(options) }, caller.metadata());
-      return readWatch(open, (event) => partFromWire(event, 'entries', wire.entryFromWire), signal);
+      return caller.watch(() => readWatch(open, (event) => partFromWire(event, 'entries', wire.entryFromWire), signal));
     },
     close: () => stub.close(),
   };

@@ -1,19 +1,13 @@
 import type { LeaseApi } from '../api/lease';
-import { ApiCaller } from '../grpc/api-unary';
 import { openClient } from '../grpc/channel';
 import * as wire from '../grpc/lease-wire';
 import type { LeaseProto } from '../grpc/messages';
-import type { ApiClientSettings } from './catalog-client';
+import { callerIn, type ApiClientSettings } from './tenant-caller';
 
 /** The {@link LeaseApi} of another process. Reconnects by itself. */
 export function connectLeases(settings: ApiClientSettings): LeaseApi & { close(): void } {
   const stub = openClient('tribune.lease.v1.Leases', settings);
-  const caller = new ApiCaller<LeaseProto['Leases']>(
-    stub,
-    settings.timeoutMs ?? 10_000,
-    settings.token,
-    settings.sender,
-  );
+  const caller = callerIn<LeaseProto['Leases']>(stub, settings);
   return {
     async register(registration) {
       const request = wire.registrationToWire(registration);

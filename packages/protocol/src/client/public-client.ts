@@ -1,3 +1,4 @@
+import type { Tenant } from '@tribune/model';
 import type { CatalogApi } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import type { LeaseApi } from '../api/lease';
@@ -9,10 +10,13 @@ import { ServersChannel, type ServersChannelOptions } from './servers-channel';
 
 /** The public API of the servers, for an agent that answers nothing from a copy of the state. */
 export interface PublicClient {
-  /** For requests with this access token; '' is the anonymous one. `sender`: for whom this agent asks. */
-  catalogFor(token: () => string, sender?: Sender): CatalogApi;
-  kvFor(token: () => string, sender?: Sender): KvApi;
-  leasesFor(token: () => string, sender?: Sender): LeaseApi;
+  /**
+   * For requests with this access token; '' is the anonymous one. `sender`: for whom this agent asks.
+   * `tenant` is given for an application: its requests have local names, and the parts that it does not name are those of the token.
+   */
+  catalogFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): CatalogApi;
+  kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): KvApi;
+  leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LeaseApi;
   close(): void;
 }
 
@@ -26,9 +30,9 @@ export function connectPublicApi(options: ServersChannelOptions): PublicClient {
     channel: channel.client().getChannel(),
   });
   return {
-    catalogFor: (token, sender = OWN) => latest(() => connectCatalog({ ...settings(), token, sender })),
-    kvFor: (token, sender) => latest(() => connectKv({ ...settings(), token, sender })),
-    leasesFor: (token, sender) => latest(() => connectLeases({ ...settings(), token, sender })),
+    catalogFor: (token, sender = OWN, tenant) => latest(() => connectCatalog({ ...settings(), token, sender, tenant })),
+    kvFor: (token, sender, tenant) => latest(() => connectKv({ ...settings(), token, sender, tenant })),
+    leasesFor: (token, sender, tenant) => latest(() => connectLeases({ ...settings(), token, sender, tenant })),
     close: () => channel.close(),
   };
 }

@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { InstanceKey, Watch, WatchedInstances, WatchEvent, WatchOptions } from '../api/catalog';
-import type { CheckServiceNode } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, type CheckServiceNode } from '@tribune/model';
 
 export interface WatchCollaborators {
   readonly clock: Clock;
@@ -88,8 +88,11 @@ export const INSTANCE_IDS: Pick<ItemsDescription<CheckServiceNode, InstanceKey>,
 };
 
 /** Watches with the same name give the same instances. */
-export const watchName = (service: string, { connect = false, kind = '' }: WatchedInstances): string =>
-  kind === '' ? `${connect ? 'connect' : 'service'}/${service.toLowerCase()}` : `kind/${kind}`;
+export const watchName = (
+  service: string,
+  { connect = false, kind = '', tenant = DEFAULT_TENANT }: WatchedInstances,
+): string =>
+  kind === '' ? `${connect ? 'connect' : 'service'}/${service.toLowerCase()}` : `kind/${qualify(tenant, kind)}`;
 
 /** The current result of one watch. */
 export class WatchedItems<Item, Key> implements WatchHandler<Item, Key> {

@@ -1,5 +1,6 @@
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
+import { withLocalNames } from '@tribune/model';
 import { ApiError, type ApiErrorDetail } from '../api/api-error';
 import { RpcError, toServiceError } from './server';
 
@@ -20,7 +21,8 @@ export function apiErrorToStatus(thrown: unknown): Partial<ServiceError> {
   if (!(thrown instanceof ApiError)) return toServiceError(thrown);
   const metadata = new Metadata();
   if (thrown.detail.code === 'INVALID_ARGUMENT') metadata.set(FIELD_TRAILER, encodeURIComponent(thrown.detail.field));
-  return { code: STATUS[thrown.code], details: thrown.message, message: thrown.message, metadata };
+  const message = withLocalNames(thrown.message);
+  return { code: STATUS[thrown.code], details: message, message, metadata };
 }
 
 /** Converts any error of a call. After a broken connection the outcome of a write is unknown. */

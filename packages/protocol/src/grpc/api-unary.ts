@@ -1,7 +1,8 @@
 import { Metadata, type Client, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
+import type { Tenant } from '@tribune/model';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { callUnary } from './channel';
-import { senderOf, withSender, type CallSender } from './call-sender';
+import { senderOf, withSender, withTenant, type CallSender } from './call-sender';
 import type { Sender } from '../api/origin';
 import type { Ask } from './messages';
 import { tokenOf, withToken } from './permission';
@@ -20,6 +21,13 @@ export function apiUnary<Request, Response>(
   };
 }
 
+/** The tenant that calls name in their metadata. */
+export interface CalledTenant {
+  readonly named: Partial<Tenant>;
+  /** Rejects if the other side would ignore the tenant. */
+  readonly confirm?: () => Promise<void>;
+}
+
 /** Calls a unary method of `Service`; rejects with {@link ApiError}. */
 export class ApiCaller<Service> {
   readonly read: Ask<Service> = (method, request) => this.call(method, request, false);
@@ -30,14 +38,26 @@ export class ApiCaller<Service> {
     private readonly timeoutMs: number,
     private readonly token: () => string = () => '',
     private readonly sender?: Sender,
+    private readonly tenant?: CalledTenant,
   ) {}
 
   /** Of a call with the present token. */
   metadata(): Metadata {
-    return withSender(withToken(new Metadata(), this.token()), this.sender);
+    return withTenant(withSender(withToken(new Metadata(), this.token()), this.sender), this.tenant?.named);
+  }
+
+  /** Opens a stream as soon as the other side is known to understand the tenant. */
+  watch<Event>(open: () => AsyncIterable<Event>): AsyncIterable<Event> {
+    const confirm = this.tenant?.confirm;
+    if (!confirm) return open();
+    return (async function* () {
+      await confirm();
+      yield* open();
+    })();
   }
 
   private async call<Response>(method: string, request: unknown, isWrite: boolean): Promise<Response> {
+    if (this.tenant?.confirm) await this.tenant.confirm();
     try {
       return await callUnary<unknown, Response>(this.client, method, request, this.timeoutMs, this.metadata());
     } catch (thrown) {

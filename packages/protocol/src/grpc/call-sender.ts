@@ -1,8 +1,13 @@
 import type { Metadata } from '@grpc/grpc-js';
+import type { Tenant } from '@tribune/model';
 import type { CallSender, Sender } from '../api/origin';
+import { invalidArgument } from '../api/api-error';
+import { PRINTABLE } from './permission';
 
 /** The address of the client and the node of its agent, with a space between them. Binary, as nodes can have any name. */
 export const SENDER_METADATA = 'x-tribune-sender-bin';
+
+const TENANT_METADATA = { partition: 'x-consul-partition', namespace: 'x-consul-namespace' } as const;
 
 type Call = { readonly metadata: Pick<Metadata, 'get'>; getPeer(): string };
 
@@ -11,7 +16,23 @@ export type { CallSender };
 export function senderOf(call: Call): CallSender {
   const [given] = call.metadata.get(SENDER_METADATA);
   const address = addressOf(call.getPeer());
-  return given === undefined ? { address } : { address, relayed: decoded(given.toString()) };
+  const sender = given === undefined ? { address } : { address, relayed: decoded(given.toString()) };
+  const [partition = ''] = call.metadata.get(TENANT_METADATA.partition);
+  const [namespace = ''] = call.metadata.get(TENANT_METADATA.namespace);
+  return partition === '' && namespace === ''
+    ? sender
+    : { ...sender, tenant: { partition: String(partition), namespace: String(namespace) } };
+}
+
+/** Adds the parts of a tenant that are named to the metadata of a call. */
+export function withTenant(metadata: Metadata, tenant: Partial<Tenant> | undefined): Metadata {
+  for (const part of ['partition', 'namespace'] as const) {
+    const name = tenant?.[part];
+    if (!name) continue;
+    if (!PRINTABLE.test(name)) throw invalidArgument(part, 'must consist of letters, digits and inner hyphens');
+    metadata.set(TENANT_METADATA[part], name);
+  }
+  return metadata;
 }
 
 /** Who may call at a listener: only agents can be believed for whom they ask. */

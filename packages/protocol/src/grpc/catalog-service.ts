@@ -5,7 +5,8 @@ import type { CallSender } from './call-sender';
 import * as wire from './catalog-wire';
 import type { CatalogProto, Implementation, Received } from './messages';
 import { serveWatch } from './watch-stream';
-import { listPartToWire, partToWire, watchOptionsFromWire } from './watch-wire';
+import { listPartToWire, partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
+import { instanceKeyToWire, shownName } from './tenant-wire';
 
 const watchOptions = ({
   datacenter,
@@ -21,18 +22,18 @@ export function catalogService(
 ): Implementation<CatalogProto['Catalog']> {
   return {
     register: apiUnary(async (request, token, sender) =>
-      apiFor(token, sender).register(wire.registrationFromWire(request)),
+      apiFor(token, withTenantOf(request, sender)).register(wire.registrationFromWire(request)),
     ),
     deregister: apiUnary(async (request, token, sender) =>
       apiFor(token, sender).deregister(wire.deregistrationFromWire(request)),
     ),
     listServices: apiUnary(async (request, token, sender) => {
       const { revision, value } = await apiFor(token, sender).listServices(wire.listOptionsFromWire(request));
-      return { revision, services: value };
+      return { revision, services: value.map(({ service, tags }) => ({ service: shownName(service), tags })) };
     }),
     listNodes: apiUnary(async (request, token, sender) => {
       const { revision, value } = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
-      return { revision, nodes: value.map(wire.nodeToWire) };
+      return { revision, nodes: value.map(wire.listedNodeToWire) };
     }),
     instances: apiUnary(async (request, token, sender) => {
       const { revision, value } = await apiFor(token, sender).instances(wire.instancesQueryFromWire(request));
@@ -47,6 +48,7 @@ export function catalogService(
     })),
     listDatacenters: apiUnary(async (_request, token, sender) => ({
       datacenters: await apiFor(token, sender).listDatacenters(),
+      hasTenants: sender.tenant !== undefined,
     })),
     watch: (call) =>
       void serveWatch(
@@ -54,14 +56,14 @@ export function catalogService(
         ({ service, connect, kind, ...request }, signal, token, sender) =>
           apiFor(token, sender).watch(service, { ...watchOptions(request), connect, ...(kind && { kind }) }, signal),
         instanceBytes,
-        (part) => partToWire(part, 'instances', wire.instanceToWire),
+        (part) => partToWire(withRemovals(part, instanceKeyToWire), 'instances', wire.instanceToWire),
       ),
     watchServices: (call) =>
       void serveWatch(
         call,
         (request, signal, token, sender) => apiFor(token, sender).watchServices(watchOptions(request), signal),
         (name: string) => name.length + 8,
-        (part) => listPartToWire(part, (name) => name),
+        (part) => listPartToWire(withRemovals(part, shownName), shownName),
       ),
     watchNodes: (call) =>
       void serveWatch(
@@ -69,9 +71,15 @@ export function catalogService(
         ({ node, ...request }, signal, token, sender) =>
           apiFor(token, sender).watchNodes({ ...watchOptions(request), ...(node === '' ? {} : { node }) }, signal),
         nodeBytes,
-        (part) => listPartToWire(part, wire.nodeToWire),
+        (part) => listPartToWire(withRemovals(part, shownName), wire.listedNodeToWire),
       ),
   };
+}
+
+/** The tenant in the records of a registration takes precedence over the metadata. */
+function withTenantOf({ node, service }: Received<CatalogProto['RegisterRequest']>, sender: CallSender): CallSender {
+  const partition = node?.partition || service?.partition || sender.tenant?.partition;
+  return { ...sender, tenant: { partition, namespace: service?.namespace || sender.tenant?.namespace } };
 }
 
 const nodeBytes = (node: Node): number => 150 + mapBytes(node.meta) + mapBytes(node.taggedAddresses);

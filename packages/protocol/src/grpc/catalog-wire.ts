@@ -26,6 +26,7 @@ import {
   safeFromWire,
   type Uint64,
 } from './wire-fields';
+import { localInstance, localNode, storedInstance, storedNode } from './tenant-wire';
 
 type Unindexed<T> = UnindexedRecord<T> & { readonly createIndex?: number; readonly modifyIndex?: number };
 
@@ -45,7 +46,16 @@ const indexesFromWire = (wire: { createIndex: Uint64; modifyIndex: Uint64 }, fie
 export function nodeToWire(node: Unindexed<Node>): Sent<CatalogProto['Node']> {
   const { id, node: name, address, datacenter, taggedAddresses, meta } = node;
   const maps = { taggedAddresses: taggedAddresses ?? {}, meta: meta ?? {} };
-  return { id, node: name, address, datacenter, ...maps, locality: node.locality ?? null, ...indexesToWire(node) };
+  return {
+    id,
+    node: name,
+    partition: '',
+    address,
+    datacenter,
+    ...maps,
+    locality: node.locality ?? null,
+    ...indexesToWire(node),
+  };
 }
 
 export function nodeFromWire(wire: Received<CatalogProto['Node']>, field = 'node'): Node {
@@ -70,6 +80,8 @@ export function serviceToWire(service: Omit<Unindexed<ServiceInstance>, 'node'>)
     meta: service.meta ?? {},
     proxyJson: jsonToWire(service.proxy),
     protected: service.isProtected ?? false,
+    namespace: '',
+    partition: '',
     ...indexesToWire(service),
   };
 }
@@ -112,9 +124,15 @@ export function checkFromWire(wire: Received<CatalogProto['Check']>, field = 'ch
   return indexedCheck({ ...wire, definition }, indexesFromWire(wire, field));
 }
 
-export function instanceToWire({ node, service, checks }: CheckServiceNode): Sent<CatalogProto['Instance']> {
+/** Converts a node of a response, which names its partition. */
+export const listedNodeToWire = (node: Node): Sent<CatalogProto['Node']> => localNode(nodeToWire(node), node);
+export const listedNodeFromWire = (wire: Received<CatalogProto['Node']>): Node => storedNode(nodeFromWire(wire), wire);
+
+export function instanceToWire(instance: CheckServiceNode): Sent<CatalogProto['Instance']> {
+  const { node, service, checks } = instance;
   const status = aggregatedStatus(checks);
-  return { node: nodeToWire(node), service: serviceToWire(service), checks: checks.map(checkToWire), status };
+  const wire = { node: nodeToWire(node), service: serviceToWire(service), checks: checks.map(checkToWire), status };
+  return localInstance(wire, instance);
 }
 
 export function instanceFromWire(wire: Received<CatalogProto['Instance']>): CheckServiceNode {
@@ -122,7 +140,8 @@ export function instanceFromWire(wire: Received<CatalogProto['Instance']>): Chec
   if (!wire.service) throw invalidArgument('instance.service', 'is missing');
   const node = nodeFromWire(wire.node, 'instance.node');
   const service = serviceFromWire(wire.service, node.node, 'instance.service');
-  return { node, service, checks: wire.checks.map((check, i) => checkFromWire(check, `instance.checks[${i}]`)) };
+  const checks = wire.checks.map((check, i) => checkFromWire(check, `instance.checks[${i}]`));
+  return storedInstance({ node, service, checks }, wire);
 }
 
 export function registrationToWire({
@@ -241,6 +260,8 @@ export const instancesQueryToWire = (query: InstancesQuery): Sent<CatalogProto['
   datacenter: query.datacenter ?? '',
   peer: query.peer ?? '',
   locality: query.locality ?? null,
+  samenessGroup: query.samenessGroup ?? '',
+  exportedTo: query.exportedTo ?? '',
 });
 
 export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesRequest']>): InstancesQuery => ({
@@ -254,5 +275,7 @@ export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesReq
   ...(wire.address === '' ? {} : { address: wire.address }),
   ...(wire.peer === '' ? {} : { peer: wire.peer }),
   ...(wire.locality && { locality: wire.locality }),
+  ...(wire.samenessGroup && { samenessGroup: wire.samenessGroup }),
+  ...(wire.exportedTo && { exportedTo: wire.exportedTo }),
   ...datacenterFromWire(wire.datacenter),
 });

@@ -5,8 +5,9 @@ import type { CallSender } from './call-sender';
 import * as wire from './kv-wire';
 import type { Implementation, KvProto, Received, Sent } from './messages';
 import { serveWatch } from './watch-stream';
-import { partToWire, watchOptionsFromWire } from './watch-wire';
+import { partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
 import { consistencyFromWire, safeFromWire } from './wire-fields';
+import { shownName } from './tenant-wire';
 
 /** `kv.v1` over gRPC: converts requests, calls the {@link KvApi} of the caller's token, converts results. */
 export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi): Implementation<KvProto['KV']> {
@@ -32,7 +33,7 @@ export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi)
         (request, signal, token, sender) =>
           apiFor(token, sender).watch(request.prefix, watchOptionsFromWire(request), signal),
         (entry: KvEntry) => entry.value.length + entry.key.length * 3 + 80,
-        (part) => partToWire(part, 'entries', wire.entryToWire),
+        (part) => partToWire(withRemovals(part, shownName), 'entries', wire.entryToWire),
       ),
   };
 }
@@ -44,7 +45,7 @@ async function list(
   const query = { prefix, consistency: consistencyFromWire(consistency) };
   if (keysOnly || separator !== '') {
     const { revision, value } = await api.listKeys({ ...query, separator });
-    return { revision, entries: [], keys: value };
+    return { revision, entries: [], keys: value.map(shownName) };
   }
   const { revision, value } = await api.list(query);
   return { revision, entries: value.map(wire.entryToWire), keys: [] };

@@ -9,9 +9,10 @@ import type {
   KvTxnOutcome,
   KvVersion,
 } from '../api/kv';
-import type { KvEntry } from '@tribune/model';
+import { withLocalNames, type KvEntry } from '@tribune/model';
 import type { KvProto, Received, Sent } from './messages';
 import { bigFromWire, bigToWire, safeFromWire } from './wire-fields';
+import { shownName } from './tenant-wire';
 
 const VERBS = {
   SET: 'set',
@@ -32,7 +33,7 @@ const WIRE_VERBS = new Map(Object.entries(VERBS).map(([wire, verb]) => [verb, wi
 const NO_BYTES = new Uint8Array(0);
 
 export const entryToWire = (entry: KvEntry): Sent<KvProto['Entry']> => ({
-  key: entry.key,
+  key: shownName(entry.key),
   value: entry.value,
   flags: String(entry.flags),
   lockIndex: String(entry.lockIndex),
@@ -179,7 +180,12 @@ export function txnOpFromWire(wire: Received<KvProto['TxnOp']>, position: number
 export function txnOutcomeToWire(outcome: KvTxnOutcome): Sent<KvProto['TxnResponse']> {
   const revision = String(outcome.revision);
   if (outcome.committed) return { revision, committed: true, results: outcome.results.map(entryToWire), errors: [] };
-  return { revision, committed: false, results: [], errors: outcome.errors };
+  return {
+    revision,
+    committed: false,
+    results: [],
+    errors: outcome.errors.map((error) => ({ ...error, what: withLocalNames(error.what) })),
+  };
 }
 
 export function txnOutcomeFromWire(wire: Received<KvProto['TxnResponse']>): KvTxnOutcome {

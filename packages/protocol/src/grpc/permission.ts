@@ -19,7 +19,7 @@ export const tokenOf = ({ metadata }: { readonly metadata: Pick<Metadata, 'get'>
   String(metadata.get(TOKEN_METADATA)[0] ?? '');
 
 /** What metadata can hold. No existing token has other characters. */
-const PRINTABLE = /^[\x20-\x7e]*$/;
+export const PRINTABLE = /^[\x20-\x7e]*$/;
 
 export function withToken(metadata: Metadata, token: string | undefined): Metadata {
   if (!token) return metadata;

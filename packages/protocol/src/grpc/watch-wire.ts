@@ -39,6 +39,15 @@ export function* partsOf<Item, Key>(
   } while (from < all.length || removed < removals.length);
 }
 
+/** Converts the keys of the items that a part removes. */
+export const withRemovals = <Item, Key, Other>(
+  part: WatchPart<Item, Key>,
+  convert: (key: Key) => Other,
+): WatchPart<Item, Other> => ({
+  ...part,
+  removals: part.removals.map(convert),
+});
+
 /** Assembles an event from its parts. */
 export class PartAssembler<Item, Key> {
   private items: Item[] = [];

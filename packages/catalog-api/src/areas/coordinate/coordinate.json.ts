@@ -1,13 +1,13 @@
 import type { Coordinate } from '@tribune/protocol';
 import type { CoordinateRow } from '@tribune/state-store';
-import { localName } from '@tribune/model';
-import { tenantJson } from '../catalog/tenant.json';
+import { localName, tenantOf } from '@tribune/model';
+import { tenantJson } from '../../http/tenant-json';
 
 export function coordinateRowJson(row: CoordinateRow): Record<string, unknown> {
   return {
     Node: localName(row.node),
     Segment: row.segment,
-    Partition: tenantJson(row.node).Partition,
+    Partition: tenantJson(tenantOf(row.node)).Partition,
     Coord: coordJson(row),
   };
 }

@@ -1,7 +1,7 @@
 import { formatGoDuration } from '@tribune/http-api';
-import { LEASED_NODE, localName, type ServiceInstance } from '@tribune/model';
+import { LEASED_NODE, localName, tenantOf, type ServiceInstance } from '@tribune/model';
 import type { LeasedInstance } from '@tribune/protocol';
-import { tenantJson } from '../catalog/tenant.json';
+import { tenantJson } from '../../http/tenant-json';
 
 const duration = (ms: number): string => formatGoDuration(ms * 1e6);
 
@@ -25,7 +25,7 @@ export const leaseRowJson = ({
 }: ServiceInstance): object => ({
   ID: localName(id),
   Service: localName(service),
-  ...tenantJson(id),
+  ...tenantJson(tenantOf(id)),
   Address: address,
   Port: port,
   TTL: duration(lease!.ttlMs),

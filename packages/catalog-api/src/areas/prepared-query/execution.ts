@@ -1,16 +1,16 @@
 import type { ServiceQuery } from '@tribune/http-api';
 import { shuffle, type Random } from '@tribune/platform';
-import type { CheckServiceNode, HealthCheck } from '@tribune/model';
+import { localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
 import { metaTest, serviceHealth, type ReadTables } from '@tribune/state-store';
 
-/** The healthy instances that a query selects, and the protected ones, in random order. */
+/** The healthy instances that a query selects, and the protected ones, in random order. `service` is the stored name. */
 export function executeQuery(
   tables: ReadTables,
   query: ServiceQuery,
   random: Random,
-  options: { readonly connect: boolean },
+  options: { readonly connect: boolean; readonly service?: string },
 ): CheckServiceNode[] {
-  const { value } = serviceHealth(tables, query.Service, {
+  const { value } = serviceHealth(tables, options.service ?? query.Service, {
     connect: query.Connect || options.connect,
     nodeMeta: query.NodeMeta ?? undefined,
   });
@@ -39,7 +39,7 @@ function healthyOf(instances: readonly CheckServiceNode[], query: ServiceQuery, 
 function healthTest({ OnlyPassing, IgnoreCheckIDs }: ServiceQuery): (check: HealthCheck) => boolean {
   const ignored = new Set(IgnoreCheckIDs);
   return ({ status, checkId }) =>
-    status === 'passing' || ignored.has(checkId) || (status !== 'critical' && !OnlyPassing);
+    status === 'passing' || ignored.has(localName(checkId)) || (status !== 'critical' && !OnlyPassing);
 }
 
 /** Whether an instance is healthy. If all are only protected, other places are better. */

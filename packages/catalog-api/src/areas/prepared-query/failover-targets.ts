@@ -1,7 +1,10 @@
 import type { ServiceQuery } from '@tribune/http-api';
 
-/** Where a query looks next: another datacenter, or the services that a peer exports. */
-export type FailoverTarget = { readonly datacenter: string } | { readonly peer: string };
+/** Where a query looks next: another datacenter, the services that a peer exports, or (with the peer '') another tenant here. */
+export type FailoverTarget = ({ readonly datacenter: string } | { readonly peer: string }) & {
+  readonly partition?: string;
+  readonly namespace?: string;
+};
 
 /** The places in the order in which they are tried. `others`: the other datacenters, the nearest first. */
 export function failoverTargets(
@@ -9,11 +12,14 @@ export function failoverTargets(
   others: readonly string[],
 ): readonly FailoverTarget[] {
   const nearest = others.slice(0, Math.max(0, NearestN));
-  const given = Datacenters?.length ? Datacenters.map((Datacenter) => ({ Datacenter, Peer: '' })) : (Targets ?? []);
-  const chosen = given.flatMap(({ Datacenter: datacenter, Peer: peer }): FailoverTarget[] => {
+  const given: NonNullable<typeof Targets> = Datacenters?.length
+    ? Datacenters.map((Datacenter) => ({ Datacenter, Peer: '' }))
+    : (Targets ?? []);
+  const chosen = given.flatMap(({ Datacenter: datacenter, Peer: peer, Partition, Namespace }): FailoverTarget[] => {
+    const tenant = { ...(Partition && { partition: Partition }), ...(Namespace && { namespace: Namespace }) };
     if (datacenter !== '' && !others.includes(datacenter)) return [];
-    if (peer !== '') return [{ peer }];
-    return datacenter === '' || nearest.includes(datacenter) ? [] : [{ datacenter }];
+    if (peer !== '' || (datacenter === '' && (Partition || Namespace))) return [{ peer, ...tenant }];
+    return datacenter === '' || nearest.includes(datacenter) ? [] : [{ datacenter, ...tenant }];
   });
   return [...nearest.map((datacenter) => ({ datacenter })), ...chosen];
 }

@@ -40,7 +40,7 @@ describe('failover of a prepared query', () => {
   const request: FailoverRequest = {
     service: { ...serviceQuery.zero, Service: 'web', Failover: { NearestN: 9, Datacenters: null, Targets: null } },
     ...{ limit: 3, connect: true, consistency: 'stale', token: () => 't' },
-    ofPeer: async () => instances('imported'),
+    selectHere: async () => instances('imported'),
   };
 
   test('ends at the first datacenter with instances, and passes the request on', async () => {

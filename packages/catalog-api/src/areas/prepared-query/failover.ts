@@ -5,6 +5,7 @@ import type { CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
 import { hasHealthy } from './execution';
 import { failoverTargets, type FailoverTarget } from './failover-targets';
+import { tenantOfQuery } from './definition';
 
 /** What a query found, and where. */
 export interface Located {
@@ -22,8 +23,8 @@ export interface FailoverRequest {
   readonly connect: boolean;
   readonly consistency: ReadConsistency;
   readonly token: () => string;
-  /** The imported instances of a peer. */
-  readonly ofPeer: (peer: string) => Promise<readonly CheckServiceNode[]>;
+  /** Selects instances in this datacenter, which include the imported ones of a peer. */
+  readonly selectHere: (service: ServiceQuery) => Promise<readonly CheckServiceNode[]>;
 }
 
 /** A datacenter that does not answer within this time is passed over. DNS clients wait for 5 s in total. Milliseconds. */
@@ -51,7 +52,7 @@ export class QueryFailover {
       failovers++;
       if ('datacenter' in target && !this.mayAsk(target.datacenter)) continue;
       try {
-        found = { ...(await this.ask(request, target)), failovers };
+        found = { ...(await this.ask(request, target, here.datacenter)), failovers };
       } catch (error) {
         const { Service: service } = request.service;
         this.collaborators.logger.warn('failed querying for service', { service, ...target, error: messageOf(error) });
@@ -61,14 +62,25 @@ export class QueryFailover {
     return { ...(here.instances.length > 0 ? here : found), failovers };
   }
 
-  private async ask(request: FailoverRequest, target: FailoverTarget): Promise<Omit<Located, 'failovers'>> {
+  private async ask(
+    request: FailoverRequest,
+    target: FailoverTarget,
+    own: string,
+  ): Promise<Omit<Located, 'failovers'>> {
+    const { partition = request.service.Partition, namespace = request.service.Namespace } = target;
+    const service = { ...request.service, Partition: partition, Namespace: namespace };
     if ('peer' in target) {
-      return { instances: await request.ofPeer(target.peer), datacenter: '', peer: target.peer };
+      const { peer } = target;
+      return {
+        instances: await request.selectHere({ ...service, Peer: peer }),
+        datacenter: peer === '' ? own : '',
+        peer,
+      };
     }
     const { datacenter } = target;
     const catalog = this.remote.catalogFor(datacenter, request.token);
     if (!catalog) throw unavailable('No path to datacenter');
-    const instances = await this.patiently(datacenter, () => selectedBy(catalog, datacenter, request));
+    const instances = await this.patiently(datacenter, () => selectedBy(catalog, datacenter, { ...request, service }));
     return { instances, datacenter, peer: '' };
   }
 
@@ -107,7 +119,15 @@ async function selectedBy(
   { service, limit, connect, consistency }: FailoverRequest,
 ): Promise<readonly CheckServiceNode[]> {
   const serviceJson = JSON.stringify({ ...service, Peer: '' });
-  const { value } = await catalog.executeQuery({ query: '', serviceJson, datacenter, limit, connect, consistency });
+  const { value } = await catalog.executeQuery({
+    query: '',
+    serviceJson,
+    tenant: tenantOfQuery(service),
+    datacenter,
+    limit,
+    connect,
+    consistency,
+  });
   return value?.instances ?? [];
 }
 

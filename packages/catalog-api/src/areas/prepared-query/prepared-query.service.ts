@@ -4,10 +4,10 @@ import { PeerReads, tokenAbroad, withWanAddresses, type RemoteCatalogs } from '@
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
-import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
+import { inPartition, PREPARED_QUERY, tenantOf, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
-import { entries, malformedUuid, type ReadTables } from '@tribune/state-store';
+import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../http/caller';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
@@ -16,7 +16,7 @@ import { healthJson } from '../health/health.json';
 import { protectionHeaders } from '../health/health.service';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
-import { isTemplate, preparedQueryJson } from './definition';
+import { isTemplate, preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
@@ -24,6 +24,7 @@ import { QueryFailover, type Located } from './failover';
 import { conflictOf, findQuery, stored, type StoredQuery } from './lookup';
 import { problemOf } from './problem';
 import { compileTemplate } from './template';
+import { tenantJson } from '../../http/tenant-json';
 
 export const QUERIES: readonly Topic[] = [{ kind: 'entries', of: PREPARED_QUERY }];
 
@@ -145,6 +146,7 @@ export class PreparedQueryService {
       isFiltered: executed.isFiltered && isToldOfHidden(await caller.grant()),
       value: {
         Service: query.Service.Service,
+        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? '')),
         Nodes: translates ? nodes.map(withWanAddresses) : nodes,
         DNS: query.DNS,
         Datacenter: datacenter,
@@ -178,8 +180,7 @@ export class PreparedQueryService {
         connect: execution.connect,
         consistency: isStale ? 'stale' : 'linearizable',
         token: () => tokenAbroad(runner),
-        ofPeer: async (name) =>
-          (await this.select({ ...query.Service, Peer: name }, execution, isStale, runner)).instances,
+        selectHere: async (service) => (await this.select(service, execution, isStale, runner)).instances,
       },
       here,
     );
@@ -192,18 +193,22 @@ export class PreparedQueryService {
     const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
       execution.limit > 0 ? all.slice(0, execution.limit) : all;
     const connect = service.Connect || execution.connect;
+    const name = serviceOf(service);
+    if (name === undefined) return { near: '', instances: [], isHealthy: false, isFiltered: false };
+    const tenant = tenantOf(name);
     if (service.Peer !== '') {
-      const imported = await peers.instances(service.Peer, { service: service.Service, connect }, caller);
+      const imported = await peers.instances(service.Peer, { service: name, connect }, caller);
       const selected = selectImported(imported, service, random);
       return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
     }
     const { authorizer } = await caller.grant();
     const wanted = execution.near || service.Near;
-    const topics = instanceTopics(service.Service, { connect, isSorted: wanted !== '' });
+    const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
     const { value } = await fence.read(topics, isStale, async (all) => {
-      const tables = authorizer.isUnlimited ? all : new VisibleTables(all, authorizer);
-      const near = this.nodeOf(tables, wanted, execution);
-      const visible = executeQuery(tables, service, random, execution);
+      const own = inTenant(all, tenant);
+      const tables = authorizer.isUnlimited ? own : new VisibleTables(own, authorizer);
+      const near = this.nodeOf(tables, wanted, execution, tenant.partition);
+      const visible = executeQuery(tables, service, random, { connect, service: name });
       const isFiltered = tables instanceof VisibleTables && tables.hasHidden;
       return { near, isFiltered, instances: await this.sorted(tables, visible, near) };
     });
@@ -229,9 +234,9 @@ export class PreparedQueryService {
     return tables.nodes.get(agentNode)?.meta?.['consul-network-segment'];
   }
 
-  private nodeOf(tables: ReadTables, near: string, { clientAddress, agentNode }: Execution): string {
-    if (near === '_agent') return agentNode ?? this.local.nodeName;
-    if (near !== '_ip') return near;
+  private nodeOf(tables: ReadTables, near: string, { clientAddress, agentNode }: Execution, partition: string): string {
+    const named = near === '_agent' ? (agentNode ?? this.local.nodeName) : near;
+    if (near !== '_ip') return named && inPartition(partition, named);
     for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
     return '';
   }

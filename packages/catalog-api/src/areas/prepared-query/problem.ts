@@ -1,6 +1,6 @@
 import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
-import { isTemplate } from './definition';
+import { isTemplate, tenantProblem } from './definition';
 
 /** What Consul shows instead of a token that the reader may not see. */
 const REDACTED_TOKEN = '<hidden>';
@@ -11,7 +11,11 @@ export function problemOf(query: PreparedQuery): string | undefined {
   if (query.Token === REDACTED_TOKEN) {
     return `Bad Token '${REDACTED_TOKEN}', it looks like a query definition with a redacted token was submitted`;
   }
-  return serviceProblem(query.Service) ?? ttlProblem(query.DNS.TTL);
+  return (
+    serviceProblem(query.Service) ??
+    (isTemplate(query) ? undefined : tenantsProblem(query.Service)) ??
+    ttlProblem(query.DNS.TTL)
+  );
 }
 
 function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta }: ServiceQuery): string | undefined {
@@ -24,6 +28,9 @@ function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta }: ServiceQ
   if (problem !== undefined) return problem;
   return SamenessGroup === '' ? undefined : 'sameness-groups are an enterprise-only feature';
 }
+
+const tenantsProblem = (service: ServiceQuery): string | undefined =>
+  [service, ...(service.Failover.Targets ?? [])].map(tenantProblem).find((problem) => problem !== undefined);
 
 function ttlProblem(ttl: string): string | undefined {
   if (ttl === '') return undefined;

@@ -1,12 +1,15 @@
 import type { Authorizer, Grant } from '@tribune/acl';
-import { mayReadImported, type PeerReads } from '@tribune/federation';
+import { mayReadImported, type PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { decodeJson, serviceQuery, type ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
 import {
+  DEFAULT_TENANT,
+  inPartition,
   isAnswered,
   localityOf,
   PEER_ADDRESS,
   peerAddressName,
+  qualify,
   VIRTUAL_ADDRESS,
   type CheckServiceNode,
   type Node,
@@ -20,6 +23,7 @@ import {
   type CatalogRegistration,
   type InstanceKey,
   type InstancesQuery,
+  type InTenant,
   type NodesWatchEvent,
   type QueryExecution,
   type QueryResult,
@@ -33,7 +37,7 @@ import {
   type WatchedInstances,
   type WatchOptions,
 } from '@tribune/protocol';
-import { succeeded } from '@tribune/replica';
+import { succeeded, type Fence } from '@tribune/replica';
 import { listNodes, listServices, type Command, type ReadTables, type View } from '@tribune/state-store';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
@@ -45,6 +49,7 @@ import { serviceNameProjection } from '../../watch/projections/service-names';
 import { instancesOf } from '../health/instances';
 import { withApiErrors, type PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
+import { meantCheckId } from '../catalog/registration-tenant';
 
 const VIRTUAL_ADDRESSES: readonly Topic[] = [
   { kind: 'entries', of: VIRTUAL_ADDRESS },
@@ -58,6 +63,8 @@ export class PublicCatalog implements CatalogApi {
     private readonly datacenter: string,
     private readonly collaborators: {
       readonly view: View;
+      readonly fence: Fence;
+      readonly remote: RemoteCatalogs;
       readonly state: PublicState;
       readonly queries: PreparedQueryService;
       readonly peers: PeerReads;
@@ -70,18 +77,23 @@ export class PublicCatalog implements CatalogApi {
 
   async deregister(deregistration: CatalogDeregistration): Promise<{ readonly revision: number }> {
     checkDeregistration(deregistration);
-    const { node, serviceId, checkId, message } = deregistration;
+    const { node, serviceId, checkId: given, message } = deregistration;
+    const checkId = given && (await withApiErrors(() => meantCheckId(this.collaborators.fence, node, given)));
     return this.write({ type: 'deregister', node, serviceId, checkId, lasts: true }, message);
   }
 
-  listServices(options: ReadOptions = {}): Promise<Revisioned<readonly ServiceSummary[]>> {
-    return this.collaborators.state.read(CATALOG, options, (tables) =>
+  listServices({ tenant = DEFAULT_TENANT, ...options }: ReadOptions & InTenant = {}): Promise<
+    Revisioned<readonly ServiceSummary[]>
+  > {
+    return this.collaborators.state.read(CATALOG, { ...options, tenant }, (tables) =>
       [...listServices(tables).value].map(([service, tags]) => ({ service, tags })),
     );
   }
 
-  listNodes(options: ReadOptions = {}): Promise<Revisioned<readonly Node[]>> {
-    return this.collaborators.state.read(CATALOG, options, (tables) => listNodes(tables).value);
+  listNodes({ tenant = DEFAULT_TENANT, ...options }: ReadOptions & InTenant = {}): Promise<
+    Revisioned<readonly Node[]>
+  > {
+    return this.collaborators.state.read(CATALOG, { ...options, tenant }, (tables) => listNodes(tables).value);
   }
 
   async instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
@@ -90,16 +102,17 @@ export class PublicCatalog implements CatalogApi {
   }
 
   private async found(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
-    const { service, address } = query;
+    const { service, address, consistency } = query;
+    const scope = { consistency, tenant: service === '' ? (query.tenant ?? DEFAULT_TENANT) : undefined };
     if (service === '' && address === undefined) throw invalidArgument('service', 'is empty, and there is no address');
     if (query.peer !== undefined) return this.imported(query, query.peer);
     const gateway = query.ingress ? 'ingress-gateway' : query.apiGateway ? 'api-gateway' : undefined;
     if (gateway)
-      return this.collaborators.state.read(GATEWAY_TOPICS, query, (tables) =>
+      return this.collaborators.state.read(GATEWAY_TOPICS, scope, (tables) =>
         gatewaysTo(tables, service, gateway).flatMap((name) => instancesOf(tables, name, query)),
       );
     const topics: readonly Topic[] = service === '' ? CATALOG : [{ kind: 'service', service }];
-    return this.collaborators.state.read(topics, query, (tables) =>
+    return this.collaborators.state.read(topics, scope, (tables) =>
       service === '' ? withAddress(tables, address!, query) : instancesOf(tables, service, query),
     );
   }
@@ -112,7 +125,7 @@ export class PublicCatalog implements CatalogApi {
     const elsewhere = given.datacenter === undefined ? {} : { agentNode: '' };
     const execution = { limit, connect, near: '', clientAddress: '', ...elsewhere };
     if (serviceJson !== undefined) {
-      const service = serviceFrom(serviceJson);
+      const service = serviceFrom(serviceJson, given.tenant);
       const { instances } = await withApiErrors(() =>
         queries.select({ ...service, Near: '' }, execution, isStale, state.caller()),
       );
@@ -146,26 +159,34 @@ export class PublicCatalog implements CatalogApi {
 
   async *watch(
     service: string,
-    { connect = false, kind, ...options }: WatchOptions & WatchedInstances,
+    { connect = false, kind, tenant = DEFAULT_TENANT, ...options }: WatchOptions & WatchedInstances,
     signal: AbortSignal,
   ): Watch<ServiceWatchEvent> {
     if (service === '' && !kind) throw invalidArgument('service', 'is empty');
     if (service !== '' && kind) throw invalidArgument('kind', 'and service exclude one another');
     const project = (rules: Authorizer): Projection<CheckServiceNode, InstanceKey> =>
-      kind ? kindProjection(kind, rules) : instanceProjection(service, connect, rules);
-    yield* this.collaborators.state.watch(watchName(service, { connect, kind }), project, options, signal);
+      kind ? kindProjection(kind, rules, tenant) : instanceProjection(service, connect, rules);
+    yield* this.collaborators.state.watch(watchName(service, { connect, kind, tenant }), project, options, signal);
   }
 
-  async *watchServices(options: WatchOptions, signal: AbortSignal): Watch<ServiceNamesWatchEvent> {
-    yield* this.collaborators.state.watch('service-names', serviceNameProjection, options, signal);
+  async *watchServices(
+    { tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant,
+    signal: AbortSignal,
+  ): Watch<ServiceNamesWatchEvent> {
+    yield* this.collaborators.state.watch(
+      qualify(tenant, 'service-names'),
+      (rules) => serviceNameProjection(rules, tenant),
+      options,
+      signal,
+    );
   }
 
   async *watchNodes(
-    { node, ...options }: WatchOptions & { readonly node?: string },
+    { node, tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant & { readonly node?: string },
     signal: AbortSignal,
   ): Watch<NodesWatchEvent> {
-    const name = node === undefined ? 'node-rows' : `node-row/${node.toLowerCase()}`;
-    yield* this.collaborators.state.watch(name, (rules) => nodeProjection(rules, node), options, signal);
+    const name = node === undefined ? inPartition(tenant.partition, 'node-rows') : `node-row/${node.toLowerCase()}`;
+    yield* this.collaborators.state.watch(name, (rules) => nodeProjection(rules, node, tenant), options, signal);
   }
 
   private async imported(query: InstancesQuery, peer: string): Promise<Revisioned<readonly CheckServiceNode[]>> {
@@ -189,9 +210,11 @@ export class PublicCatalog implements CatalogApi {
   }
 }
 
-function serviceFrom(json: string): ServiceQuery {
+/** The parts of the tenant that the JSON does not name are those of the call. */
+function serviceFrom(json: string, { partition, namespace } = DEFAULT_TENANT): ServiceQuery {
   try {
-    return decodeJson(json, serviceQuery, false);
+    const service = decodeJson(json, serviceQuery, false);
+    return { ...service, Partition: service.Partition || partition, Namespace: service.Namespace || namespace };
   } catch (error) {
     throw invalidArgument('service_json', messageOf(error));
   }

@@ -30,7 +30,8 @@ import {
   type StateApi,
 } from '@tribune/protocol';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes } from '@tribune/replica';
-import type { View } from '@tribune/state-store';
+import { hasTenants, type View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/model';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';
@@ -45,6 +46,8 @@ import { publicLeases } from './leases';
 import { limitedCatalog, limitedKv, type RefusesRead } from './limited-calls';
 import type { PublicApiOptions } from './options';
 import { PublicState } from './public-state';
+import { callTenant, type CallTenant } from './call-tenant';
+import { catalogInTenant, kvInTenant, leasesInTenant } from './tenant-calls';
 
 export interface PublicApiCollaborators {
   readonly state: StateApi;
@@ -54,6 +57,8 @@ export interface PublicApiCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Whether namespaces and admin partitions are enabled. @default as the view says */
+  readonly tenancy?: { readonly isEnabled: boolean };
   /** @default no other datacenters */
   readonly remote?: RemoteCatalogs;
   /** Connections to peered clusters. @default new ones */
@@ -70,10 +75,13 @@ export interface PublicApiCollaborators {
 
 /** The public API inside this process. */
 export interface PublicApi {
-  /** For requests with this token; '' is the anonymous one. @default `sender` this agent itself */
-  catalogFor(token: () => string, sender?: Sender): CatalogApi;
-  kvFor(token: () => string, sender?: Sender): KvApi;
-  leasesFor(token: () => string, sender?: Sender): LeaseApi;
+  /**
+   * For requests with this token; '' is the anonymous one. Without `sender` this agent asks for itself. `tenant` is given for an application: its
+   * requests have local names, and the parts that it does not name are those of the token.
+   */
+  catalogFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): CatalogApi;
+  kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): KvApi;
+  leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LeaseApi;
   /** For reads that come by gRPC. @default none */
   readonly limits?: ClientLimits;
   /** Releases the view. Running watches end when their callers abort them. */
@@ -114,6 +122,16 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const own: Sender = { node: options.nodeName, address: '' };
   const stateFor = (token: () => string, sender = own): PublicState =>
     new PublicState({ fence, leader, writes, watches, access, waits }, token, sender);
+  const inTenant = <Api>(
+    api: Api,
+    translate: (api: Api, tenant: CallTenant) => Api,
+    own: PublicState,
+    named?: Partial<Tenant>,
+  ): Api => {
+    const tenant =
+      named && callTenant(named, collaborators.tenancy?.isEnabled ?? hasTenants(view.tables), () => own.caller());
+    return tenant ? translate(api, tenant) : api;
+  };
   const gauge = metrics.gauge('tribune_catalog_api_watches', 'Watches of the public API', ['kind']);
   const collect = (): void => {
     gauge.set({ kind: 'watchers' }, watches.counts.watchers);
@@ -122,15 +140,27 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   Object.assign(gauge, { collect });
   return {
     limits: collaborators.clientLimits,
-    catalogFor(token, sender) {
+    catalogFor(token, sender, tenant) {
       const own = stateFor(token, sender);
-      const catalog = new PublicCatalog(datacenter, { view, state: own, queries, peers });
-      return acrossDatacenters(catalog, datacenter, { remote, watches: remoteWatches, sender }, () =>
+      const catalog = new PublicCatalog(datacenter, { view, fence, state: own, queries, peers, remote });
+      const everywhere = acrossDatacenters(catalog, datacenter, { remote, watches: remoteWatches, sender }, () =>
         tokenAbroad(own.caller()),
       );
+      return inTenant(everywhere, catalogInTenant, own, tenant);
     },
-    kvFor: (token, sender) => new PublicKv({ state: stateFor(token, sender), history }),
-    leasesFor: (token, sender) => publicLeases(leases, () => stateFor(token, sender).caller()),
+    kvFor(token, sender, tenant) {
+      const own = stateFor(token, sender);
+      return inTenant<KvApi>(new PublicKv({ state: own, history }), kvInTenant, own, tenant);
+    },
+    leasesFor(token, sender, tenant) {
+      const own = stateFor(token, sender);
+      return inTenant(
+        publicLeases(leases, () => own.caller()),
+        leasesInTenant,
+        own,
+        tenant,
+      );
+    },
     close() {
       if (!collaborators.watches) watches.close();
       if (!collaborators.peers) void links.stop();
@@ -144,6 +174,8 @@ export interface PublicGrpcOptions {
   /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
   readonly discovery?: RelayOptions;
 }
+
+const UNNAMED: Partial<Tenant> = {};
 
 /** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
 export function servePublicGrpc(
@@ -165,7 +197,7 @@ export function servePublicGrpc(
   server.add(
     'tribune.catalog.v1.Catalog',
     catalogService((token, sender) => {
-      const catalog = api.catalogFor(() => token, known(sender));
+      const catalog = api.catalogFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
       const refuses = limitOf(token, sender);
       return refuses ? limitedCatalog(catalog, refuses) : catalog;
     }),
@@ -173,13 +205,13 @@ export function servePublicGrpc(
   server.add(
     'tribune.kv.v1.KV',
     kvService((token, sender) => {
-      const kv = api.kvFor(() => token, known(sender));
+      const kv = api.kvFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
       const refuses = limitOf(token, sender);
       return refuses ? limitedKv(kv, refuses) : kv;
     }),
   );
   server.add(
     'tribune.lease.v1.Leases',
-    leaseService((token, sender) => api.leasesFor(() => token, known(sender))),
+    leaseService((token, sender) => api.leasesFor(() => token, known(sender), sender?.tenant ?? UNNAMED)),
   );
 }

@@ -12,6 +12,7 @@ import {
   invalidArgument,
   readMessage,
   type ApiErrorDetail,
+  type InTenant,
   type ReadOptions,
   type Revisioned,
   type Sender,
@@ -19,9 +20,9 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
-import type { KvEntry } from '@tribune/model';
+import { tenantOf, type KvEntry } from '@tribune/model';
 import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
-import { hasStaged, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
+import { hasStaged, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
 import { Caller } from '../../http/caller';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
 import { HistoryError } from '../../http/history-error';
@@ -93,15 +94,16 @@ export class PublicState {
     private readonly sender: Sender,
   ) {}
 
-  /** The query runs on the rows that the token may read. */
+  /** The query runs on the rows that the token may read. With a tenant, its lists have only the rows of that tenant. */
   read<T>(
     topics: readonly Topic[],
-    { consistency }: ReadOptions,
+    { consistency, tenant }: ReadOptions & InTenant,
     query: (tables: ReadTables) => T,
     requires?: Requirement,
   ): Promise<Revisioned<T>> {
-    const visible = (tables: ReadTables, grant: Grant): T => {
+    const visible = (all: ReadTables, grant: Grant): T => {
       if (requires) enforce(grant, requires);
+      const tables = tenant ? inTenant(all, tenant) : all;
       const { accessor, authorizer } = grant;
       const seen = hasStaged(tables, '') ? new StagedTables(tables, { ...this.sender, accessor }) : tables;
       return query(authorizer.isUnlimited ? seen : new VisibleTables(seen, authorizer));
@@ -117,7 +119,7 @@ export class PublicState {
     requires: Requirement,
   ): Promise<Revisioned<T>> {
     const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.sender.node)];
-    return this.read(topics, options, query, requires);
+    return this.read(topics, { ...options, tenant: tenantOf(prefix) }, query, requires);
   }
 
   /** The query gets all rows, and must check itself what the token may read. */

@@ -1,11 +1,12 @@
 import type { Authorizer } from '@tribune/acl';
-import type { CheckServiceNode, ServiceInstance } from '@tribune/model';
+import { DEFAULT_TENANT, isInTenant, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import {
   changesEntry,
   connectTarget,
   connectWatch,
   instanceHealth,
+  inTenant,
   isDefaultsOf,
   isPlainInstance,
   linkedGateways,
@@ -71,14 +72,18 @@ function changesGateways(service: string, tables: ReadTables, revisions: readonl
   return false;
 }
 
-/** All instances of a kind, such as `mesh-gateway`. It looks at every instance of the catalog. */
-export function kindProjection(kind: string, rules: Authorizer): Projection<CheckServiceNode, InstanceKey> {
-  const isOfKind = (one: ServiceInstance): boolean => one.kind === kind;
+/** All instances of a kind, such as `mesh-gateway`. It looks at every instance of the tenant. */
+export function kindProjection(
+  kind: string,
+  rules: Authorizer,
+  tenant = DEFAULT_TENANT,
+): Projection<CheckServiceNode, InstanceKey> {
+  const isOfKind = (one: ServiceInstance): boolean => one.kind === kind && isInTenant(tenant, one.service);
   return {
     topics: [{ kind: 'catalog' }],
     watch: ['nodes', 'services', 'checks'],
     items(given) {
-      const tables = visibleTo(rules, given);
+      const tables = visibleTo(rules, inTenant(given, tenant));
       return [...tables.services.rows()].filter(isOfKind).flatMap((one) => instanceHealth(tables, one) ?? []);
     },
     ...instanceChanges(rules, () => isOfKind),

@@ -1,18 +1,22 @@
 import type { Authorizer } from '@tribune/acl';
-import type { Node } from '@tribune/model';
-import { listNodes, rowAfter } from '@tribune/state-store';
+import { DEFAULT_TENANT, tenantOf, type Node } from '@tribune/model';
+import { inTenant, listNodes, rowAfter } from '@tribune/state-store';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
-/** All nodes, or the one with this name. */
-export function nodeProjection(rules: Authorizer, only?: string): Projection<Node, string> {
+/** All nodes of a partition, or the one with this name. */
+export function nodeProjection(rules: Authorizer, only?: string, tenant = DEFAULT_TENANT): Projection<Node, string> {
   const wanted = only?.toLowerCase();
   const isWanted = (name: string): boolean =>
-    (wanted === undefined || name.toLowerCase() === wanted) && rules.allows('node', 'read', name);
+    (wanted === undefined ? tenantOf(name).partition === tenant.partition : name.toLowerCase() === wanted) &&
+    rules.allows('node', 'read', name);
   return {
     topics: only === undefined ? [{ kind: 'catalog' }] : [{ kind: 'node', node: only }],
     watch: [wanted === undefined ? 'nodes' : `node/${wanted}`],
     bytesOf: () => ROW_BYTES,
-    items: (tables) => listNodes(visibleTo(rules, tables)).value.filter(({ node }) => isWanted(node)),
+    items: (tables) =>
+      listNodes(visibleTo(rules, inTenant(tables, only === undefined ? tenant : tenantOf(only)))).value.filter(
+        ({ node }) => isWanted(node),
+      ),
     changes: (_tables, revisions) =>
       rowChanges<Node>(revisions, (delta, changed) => {
         if (delta.table !== 'nodes') return;

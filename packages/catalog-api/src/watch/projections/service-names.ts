@@ -1,21 +1,24 @@
 import type { Authorizer } from '@tribune/acl';
-import { listServices, type Delta } from '@tribune/state-store';
+import { inTenant, listServices, type Delta } from '@tribune/state-store';
+import { DEFAULT_TENANT, isInTenant } from '@tribune/model';
 import { PastRows } from '../past-rows';
 import { visibleTo, type Projection } from './projection';
 
-/** The names of services that have instances. */
-export const serviceNameProjection = (rules: Authorizer): Projection<string, string> => ({
+/** The names of a tenant's services that have instances. */
+export const serviceNameProjection = (rules: Authorizer, tenant = DEFAULT_TENANT): Projection<string, string> => ({
   topics: [{ kind: 'catalog' }],
   watch: ['services'],
   bytesOf: (name) => name.length,
-  items: (tables) => [...listServices(visibleTo(rules, tables)).value.keys()],
+  items: (tables) => [...listServices(visibleTo(rules, inTenant(tables, tenant))).value.keys()],
   *changes(tables, revisions) {
     const rows = new PastRows(tables, revisions);
     // The name can have another letter case than that of other instances.
     const exists = (name: string): boolean =>
       rows.someInstance(name, ({ service, node }) => service === name && rules.allows('node', 'read', node));
     for (const { revision, deltas } of revisions) {
-      const names = [...new Set(deltas.flatMap(comingOrGoing))].filter((name) => rules.allows('service', 'read', name));
+      const names = [...new Set(deltas.flatMap(comingOrGoing))].filter(
+        (name) => isInTenant(tenant, name) && rules.allows('service', 'read', name),
+      );
       const before = names.map(exists);
       rows.apply(deltas);
       const after = names.map(exists);

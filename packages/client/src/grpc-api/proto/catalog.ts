@@ -40,6 +40,8 @@ export interface Node {
   readonly createIndex: string;
   readonly modifyIndex: string;
   readonly locality: Locality | null;
+  /** In a registration it takes precedence over the metadata. */
+  readonly partition: string;
 }
 
 export interface Locality {
@@ -88,6 +90,9 @@ export interface Service {
   readonly locality: Locality | null;
   /** Unhealthy, as are too many of the service: use it all the same. Ignored when registering. */
   readonly protected: boolean;
+  /** In a registration they take precedence over the metadata. */
+  readonly namespace: string;
+  readonly partition: string;
 }
 
 export interface Check {
@@ -196,6 +201,13 @@ export interface InstancesRequest {
   readonly apiGateway: boolean;
   /** Instances of this zone come first, then those of its region, then the others. */
   readonly locality: Locality | null;
+  /**
+   * Returns the instances of the first member of this sameness group that has healthy ones. NOT_FOUND if the group is missing, or is not the
+   * default for failover.
+   */
+  readonly samenessGroup: string;
+  /** Returns no instances unless the service is exported to this partition, or belongs to it. */
+  readonly exportedTo: string;
 }
 
 export interface InstancesResponse {
@@ -249,6 +261,8 @@ export interface ListDatacentersRequest {}
 
 export interface ListDatacentersResponse {
   readonly datacenters: readonly string[];
+  /** True if the call has named a tenant. Earlier versions ignore that metadata, and would answer every call from `default`. */
+  readonly hasTenants: boolean;
 }
 
 export interface WatchRequest {
@@ -294,6 +308,8 @@ export interface WatchEventDelta {
 export interface InstanceKey {
   readonly node: string;
   readonly serviceId: string;
+  readonly namespace: string;
+  readonly partition: string;
 }
 
 export interface WatchServicesRequest {

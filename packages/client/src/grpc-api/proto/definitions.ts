@@ -43,6 +43,7 @@ export const DEFINITIONS: object = {
                     createIndex: { type: 'uint64', id: 7 },
                     modifyIndex: { type: 'uint64', id: 8 },
                     locality: { type: 'Locality', id: 9 },
+                    partition: { type: 'string', id: 10 },
                   },
                 },
                 Locality: { fields: { region: { type: 'string', id: 1 }, zone: { type: 'string', id: 2 } } },
@@ -75,6 +76,8 @@ export const DEFINITIONS: object = {
                     socketPath: { type: 'string', id: 16 },
                     locality: { type: 'Locality', id: 17 },
                     protected: { type: 'bool', id: 18 },
+                    namespace: { type: 'string', id: 19 },
+                    partition: { type: 'string', id: 20 },
                   },
                 },
                 Check: {
@@ -156,6 +159,8 @@ export const DEFINITIONS: object = {
                     peer: { type: 'string', id: 9 },
                     apiGateway: { type: 'bool', id: 10 },
                     locality: { type: 'Locality', id: 11 },
+                    samenessGroup: { type: 'string', id: 12 },
+                    exportedTo: { type: 'string', id: 13 },
                   },
                 },
                 InstancesResponse: {
@@ -191,7 +196,12 @@ export const DEFINITIONS: object = {
                 },
                 VirtualAddressResponse: { fields: { address: { type: 'string', id: 1 } } },
                 ListDatacentersRequest: { fields: {} },
-                ListDatacentersResponse: { fields: { datacenters: { rule: 'repeated', type: 'string', id: 1 } } },
+                ListDatacentersResponse: {
+                  fields: {
+                    datacenters: { rule: 'repeated', type: 'string', id: 1 },
+                    hasTenants: { type: 'bool', id: 2 },
+                  },
+                },
                 WatchRequest: {
                   fields: {
                     service: { type: 'string', id: 1 },
@@ -227,7 +237,14 @@ export const DEFINITIONS: object = {
                     },
                   },
                 },
-                InstanceKey: { fields: { node: { type: 'string', id: 1 }, serviceId: { type: 'string', id: 2 } } },
+                InstanceKey: {
+                  fields: {
+                    node: { type: 'string', id: 1 },
+                    serviceId: { type: 'string', id: 2 },
+                    namespace: { type: 'string', id: 3 },
+                    partition: { type: 'string', id: 4 },
+                  },
+                },
                 WatchServicesRequest: {
                   fields: {
                     fromRevision: { type: 'uint64', id: 1 },

@@ -4,6 +4,7 @@ import { labelsOf, type Name } from '../../wire/name';
 import { nameInDomain, nodeName, soaRecord, type ResolverContext } from '../context';
 import type { Question } from '../question';
 import { found, nameError, noData, type Resolution } from '../resolution';
+import { serviceLabels } from '../tenants';
 
 /**
  * Names below `in-addr.arpa` and `ip6.arpa`: the node with this address, otherwise the service with it.
@@ -53,6 +54,6 @@ function targetOf(reverse: Name, context: ResolverContext): Target {
 
   const service = context.serviceWithAddress(address);
   if (service.kind !== 'known') return service;
-  const name = service.value && nameInDomain([service.value, 'service', context.datacenter], domain);
+  const name = service.value && nameInDomain(serviceLabels(service.value, context), domain);
   return name ? { kind: 'known', name } : { kind: 'unknown' };
 }

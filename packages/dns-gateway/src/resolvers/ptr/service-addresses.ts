@@ -1,5 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import type { CatalogApi } from '@tribune/protocol';
+import { ANY_NAMESPACE, isInTenant, type Tenant } from '@tribune/model';
 import { CatalogFetch } from '../../cache/catalog-fetch';
 import type { ResolverContext } from '../context';
 
@@ -12,11 +13,16 @@ const LIMITS = { keepMs: 2000, entriesMax: 256 };
  */
 export function serviceAddresses(
   catalog: CatalogApi,
+  /** Returns undefined while tenants are off. Otherwise all namespaces of its partition are searched, and its own comes first. */
+  ownTenant: () => Tenant | undefined,
   collaborators: { readonly clock: Clock; readonly logger: Logger },
 ): ResolverContext['serviceWithAddress'] {
   const ask = async (address: string): Promise<{ readonly value: string | undefined }> => {
-    const { value } = await catalog.instances({ service: '', address, consistency: 'stale' });
-    return { value: value[0]?.service.service };
+    const own = ownTenant();
+    const tenant = own && { partition: own.partition, namespace: ANY_NAMESPACE };
+    const { value } = await catalog.instances({ service: '', address, tenant, consistency: 'stale' });
+    const names = value.map(({ service }) => service.service);
+    return { value: names.find((name) => own && isInTenant(own, name)) ?? names[0] };
   };
   const services = new CatalogFetch(ask, collaborators, LIMITS);
   return (address) => services.lookup(textOfAddress(address));

@@ -1,8 +1,8 @@
-import { healthy, isAnswered, withTag, type CheckServiceNode } from '@tribune/model';
+import { healthy, isAnswered, qualify, withTag, type CheckServiceNode } from '@tribune/model';
 import type { Lookup, Source } from '../../catalog/catalog-reader';
 import { serviceTtl } from '../../options';
 import { TYPE } from '../../wire/codes';
-import { soaRecord, type ResolveName, type ResolverContext } from '../context';
+import { soaRecord, type ResolveName, type ResolverContext, type SharedQuery } from '../context';
 import type { DomainQuestion, ServiceLookup } from '../question';
 import { onlyNamesBelow } from '../places';
 import { nameError, type Resolution } from '../resolution';
@@ -22,7 +22,11 @@ export function resolveService(
   resolveName: ResolveName,
   depth: number,
 ): Resolution {
-  return answerWith(context.catalog.instances(service), service, tag, { question, port, context, resolveName, depth });
+  const name = qualify(context.tenant, service);
+  const asked = { question, port, context, resolveName, depth };
+  return isShared(context)
+    ? resolveShared({ service: name }, tag, asked)
+    : answerWith(context.catalog.instances(name), service, tag, asked);
 }
 
 /** `<service>.connect`: the proxies, Connect-native instances and terminating gateways of the service. */
@@ -33,12 +37,27 @@ export function resolveConnect(
   resolveName: ResolveName,
   depth: number,
 ): Resolution {
-  return answerWith(context.catalog.connectInstances(service), service, '', {
-    question,
-    port: '',
-    context,
-    resolveName,
-    depth,
+  const name = qualify(context.tenant, service);
+  const asked = { question, port: '', context, resolveName, depth };
+  if (isShared(context)) return resolveShared({ service: name, connect: true }, '', asked);
+  return answerWith(context.catalog.connectInstances(name), service, '', asked);
+}
+
+/** Whether exports decide about the answer. */
+const isShared = ({ tenant, ownTenant, samenessGroup, datacenter, ownDatacenter }: ResolverContext): boolean =>
+  samenessGroup !== undefined || (tenant.partition !== ownTenant.partition && datacenter === ownDatacenter);
+
+/** Answers with what another partition exports to the own one, or with the first member of a sameness group that has healthy instances. */
+function resolveShared(wanted: SharedQuery, tag: string, asked: Omit<InstanceQuestion, 'ttl'>): Resolution {
+  const { samenessGroup, ownTenant, settings, sharedInstances } = asked.context;
+  const ofGroup = samenessGroup && { samenessGroup, tags: tag === '' ? [] : [tag], passingOnly: settings.onlyPassing };
+  const query: SharedQuery = { ...wanted, ...ofGroup, exportedTo: ownTenant.partition };
+  const lookup = sharedInstances(JSON.stringify(query));
+  if (lookup.kind !== 'known') return lookup;
+  // An export does not include the names of the nodes.
+  return answerFrom(lookup.value, wanted.service, tag, {
+    ...asked,
+    context: { ...asked.context, hasNodeNames: false },
   });
 }
 
@@ -50,7 +69,7 @@ export function resolveImported(
   resolveName: ResolveName,
   depth: number,
 ): Resolution {
-  const lookup = context.importedInstances(`${peer}/${service}`);
+  const lookup = context.importedInstances(`${peer}/${qualify(context.tenant, service)}`);
   if (lookup.kind !== 'known') return lookup;
   // Its nodes have no names in this cluster.
   const there = { ...context, hasNodeNames: false };

@@ -1,4 +1,4 @@
-import { portNameOf, VIRTUAL_ADDRESS_TAG } from '@tribune/model';
+import { portNameOf, qualify, VIRTUAL_ADDRESS_TAG } from '@tribune/model';
 import type { Source } from '../../catalog/catalog-reader';
 import { TYPE } from '../../wire/codes';
 import { addressBytes } from '../../wire/ip-address';
@@ -12,9 +12,10 @@ import { found, noData, type Resolution } from '../resolution';
  */
 export function resolveVirtual(
   question: DomainQuestion,
-  { service, port, peer }: { readonly service: string; readonly port: string; readonly peer: string },
+  { service: given, port, peer }: { readonly service: string; readonly port: string; readonly peer: string },
   context: ResolverContext,
 ): Resolution {
+  const service = qualify(context.tenant, given);
   if (port !== '') {
     const assigned = context.virtualAddress(`${peer}/${portNameOf(service, port)}`);
     if (assigned.kind !== 'known') return assigned;

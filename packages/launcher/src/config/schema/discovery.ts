@@ -1,6 +1,5 @@
 import { bool, choice, duration, int, object, objects, text, textMap, texts } from './kinds';
 import { group, ignored } from './field';
-import { ENTERPRISE } from './unsupported-fields';
 
 const LOCAL_COPY = 'DNS always answers from the local copy of the catalog';
 const UINT32_MAX = 4294967295;
@@ -51,6 +50,6 @@ export const discoveryFields = {
     }),
     use_cache: ignored(bool(false), LOCAL_COPY),
     cache_max_age: ignored(duration('0s'), LOCAL_COPY),
-    prefer_namespace: ignored(bool(false), ENTERPRISE),
+    prefer_namespace: bool(false),
   }),
 };

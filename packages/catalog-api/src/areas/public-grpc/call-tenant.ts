@@ -1,0 +1,49 @@
+import {
+  ANY_NAMESPACE,
+  DEFAULT_TENANT,
+  isDefaultTenant,
+  isQualified,
+  qualify,
+  tenant,
+  tenantNameProblem,
+  type Tenant,
+} from '@tribune/model';
+import { ApiError, invalidArgument } from '@tribune/protocol';
+import type { Caller } from '../../http/caller';
+import { withApiErrors } from './public-state';
+
+/** Resolves the tenant of an application's call. Few calls allow the namespace `*`. */
+export type CallTenant = (allowsAny?: boolean) => Promise<Tenant>;
+
+/** Returns undefined if the call needs no translation: while tenants are off, the names of an application are the stored ones. */
+export function callTenant(named: Partial<Tenant>, hasTenants: boolean, caller: () => Caller): CallTenant | undefined {
+  if (!hasTenants) return isDefaultTenant(tenant(named.partition, named.namespace)) ? undefined : refuse;
+  return async (allowsAny = false) => {
+    const isComplete = named.partition && named.namespace;
+    const own = (isComplete ? undefined : (await withApiErrors(() => caller().grant())).tenant) ?? DEFAULT_TENANT;
+    const chosen = tenant(named.partition || own.partition, named.namespace || own.namespace);
+    checkName('partition', chosen.partition);
+    if (!allowsAny || chosen.namespace !== ANY_NAMESPACE) checkName('namespace', chosen.namespace);
+    return chosen;
+  };
+}
+
+const refuse = (): Promise<never> =>
+  Promise.reject(
+    new ApiError({ code: 'FAILED_PRECONDITION' }, 'namespaces and admin partitions are not enabled in this datacenter'),
+  );
+
+function checkName(part: keyof Tenant, name: string): void {
+  const problem = tenantNameProblem(name);
+  if (problem !== undefined) throw invalidArgument(part, problem);
+}
+
+/** Throws for a name that would pose as a name of another tenant. */
+export function unmarked(field: string, name = ''): string {
+  if (isQualified(name)) throw invalidArgument(field, 'must not begin with the control character U+001F');
+  return name;
+}
+
+/** Returns the stored form of a name. An empty one stays empty, so that the API reports it as missing. */
+export const storedName = (of: Tenant, field: string, name: string): string =>
+  name && qualify(of, unmarked(field, name));

@@ -1,0 +1,64 @@
+import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf, type Tenant } from '@tribune/model';
+import type { CatalogApi, CatalogRegistration, Watch, WatchEvent } from '../api/catalog';
+import { localCheckNames } from '../grpc/tenant-wire';
+
+/**
+ * Returns a catalog with stored names, for the other components. On the wire a request has local names, and its tenant is in the metadata.
+ * `catalogIn` makes such requests. Its records have stored names already, because they carry their tenants.
+ */
+export function withStoredNames(catalogIn: (tenant: Tenant) => CatalogApi): CatalogApi {
+  const of = (name: string, tenant = DEFAULT_TENANT): CatalogApi => catalogIn(name === '' ? tenant : tenantOf(name));
+  return {
+    register(registration) {
+      const { node, service, checks = [] } = registration;
+      const name = service?.service || checks.find(({ serviceId }) => serviceId !== '')?.serviceId || node.node;
+      return of(name).register(localRegistration(registration));
+    },
+    deregister({ node, serviceId, checkId, ...rest }) {
+      const tenant = { ...tenantOf(serviceId ?? checkId ?? ''), partition: tenantOf(node).partition };
+      const ids = { serviceId: serviceId && localName(serviceId), checkId: checkId && localName(checkId) };
+      return catalogIn(tenant).deregister({ ...rest, ...ids, node: localName(node) });
+    },
+    async listServices({ tenant = DEFAULT_TENANT, ...options } = {}) {
+      const { revision, value } = await catalogIn(tenant).listServices(options);
+      return { revision, value: value.map(({ service, tags }) => ({ service: qualify(tenant, service), tags })) };
+    },
+    listNodes: (options) => of('', options?.tenant).listNodes(options),
+    instances: (query) => of(query.service, query.tenant).instances({ ...query, service: localName(query.service) }),
+    executeQuery: (execution) => of('', execution.tenant).executeQuery(execution),
+    virtualAddress: (service, peer) => of(service).virtualAddress(localName(service), peer),
+    listDatacenters: () => of('').listDatacenters(),
+    watch: (service, options, signal) => of(service, options.tenant).watch(localName(service), options, signal),
+    watchServices({ tenant = DEFAULT_TENANT, ...options }, signal) {
+      const stored = (name: string): string => qualify(tenant, name);
+      return renamed(catalogIn(tenant).watchServices(options, signal), stored, stored);
+    },
+    watchNodes({ node, tenant = DEFAULT_TENANT, ...options }, signal) {
+      const own = node ? tenantOf(node) : tenant;
+      const events = catalogIn(own).watchNodes({ ...options, node: node && localName(node) }, signal);
+      return renamed(
+        events,
+        (row) => row,
+        (name) => inPartition(own.partition, name),
+      );
+    },
+  };
+}
+
+const localRegistration = ({ node, service, checks = [], ...rest }: CatalogRegistration): CatalogRegistration => ({
+  ...rest,
+  node: { ...node, node: localName(node.node) },
+  service: service && { ...service, id: localName(service.id), service: localName(service.service) },
+  checks: checks.map((check) => ({ ...check, ...localCheckNames(check) })),
+});
+
+async function* renamed<Item>(
+  events: Watch<WatchEvent<Item, string>>,
+  item: (given: Item) => Item,
+  key: (given: string) => string,
+): Watch<WatchEvent<Item, string>> {
+  for await (const event of events) {
+    if (event.kind === 'snapshot') yield { ...event, items: event.items.map(item) };
+    else yield { ...event, upserts: event.upserts.map(item), removals: event.removals.map(key) };
+  }
+}
