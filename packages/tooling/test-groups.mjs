@@ -1,11 +1,19 @@
 // Jest loads all modules again for each test file, which takes longer than most tests. So the files of a package are joined to groups:
 // a group is a file in which each test file is a `describe` of its own.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
 /** What changes a whole file's modules, clock or limits has to stay alone. */
 const NEEDS_OWN_FILE =
   /\bjest\.(mock|doMock|useFakeTimers|resetModules|isolateModules\w*|setTimeout)\b|@jest-environment/;
+
+/** Returns the test files of a package, as paths from its directory. */
+export const testsOf = (directory) =>
+  ['src', 'test']
+    .filter((part) => existsSync(join(directory, part)))
+    .flatMap((part) => readdirSync(join(directory, part), { recursive: true }).map((path) => join(part, path)))
+    .filter((path) => path.endsWith('.test.ts'))
+    .sort();
 
 /**
  * Writes groups of at most `size` of these test files of a package (paths from its folder), and returns all files that Jest has

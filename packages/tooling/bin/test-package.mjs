@@ -3,10 +3,10 @@
 // the integration tests of packages that start clusters in them. Words choose files:
 // `node ../tooling/bin/test-package.mjs metrics`, `node ../tooling/bin/test-package.mjs cluster leases`.
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join, resolve } from 'node:path';
-import { groupTests } from '../test-groups.mjs';
+import { groupTests, testsOf } from '../test-groups.mjs';
 import { root } from './installation.mjs';
 
 /** Time for Jest to exit after its report; a longer one means that a test left a handle open. */
@@ -14,11 +14,7 @@ const ENDING_MS = 60_000;
 /** Tests that take longer hang. */
 const RUN_MS = 30 * 60_000;
 const LOOK_MS = 1_000;
-const testsIn = (folder) =>
-  (existsSync(folder) ? readdirSync(folder, { recursive: true }) : [])
-    .filter((path) => path.endsWith('.test.ts'))
-    .map((path) => join(folder, path));
-const tests = [...testsIn('src'), ...testsIn('test')].sort();
+const tests = testsOf(process.cwd());
 /** With one worker, such a package would run alone at the end. */
 const isLarge = tests.length > 50;
 /** turbo runs several packages at a time. A worker that has grown is replaced. */

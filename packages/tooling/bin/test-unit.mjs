@@ -1,0 +1,34 @@
+#!/usr/bin/env node
+// `npm run test:unit` runs the quick tests of all packages from the sources, without compiling or bundling.
+// Words select files by their path: `npm run test:unit -- acl kv`.
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { groupTests, testsOf } from '../test-groups.mjs';
+import { isQuick } from '../quick-tests.mjs';
+import { install, root } from './installation.mjs';
+import { runTasks } from './turbo.mjs';
+
+const GROUP_SIZE = 80;
+const words = process.argv.slice(2);
+const isWanted = (path) => isQuick(path) && (words.length === 0 || words.some((word) => path.includes(word)));
+
+const packages = readdirSync(join(root, 'packages'))
+  .map((name) => {
+    const directory = join(root, 'packages', name);
+    return { directory, files: testsOf(directory).filter((file) => isWanted(`${name}/${file}`)) };
+  })
+  .filter(({ files }) => files.length > 0);
+if (packages.length === 0) {
+  console.error(`No quick test has ${words.join(' or ')} in its path.`);
+  process.exit(1);
+}
+
+install('all');
+// One source file of the client library is generated from proto/.
+if (runTasks(['messages'], ['--filter=@tribune/client']) !== 0) process.exit(1);
+const projects = packages.map(({ directory }) => directory);
+const groups = packages.flatMap(({ directory, files }) => groupTests(directory, files, GROUP_SIZE));
+const options = ['--maxWorkers=100%', '--testMatch', '**/*.test.ts', '--runTestsByPath', ...groups];
+const jest = [join(root, 'node_modules/jest/bin/jest.js'), '--projects', ...projects, ...options];
+process.exit(spawnSync(process.execPath, jest, { cwd: root, stdio: 'inherit' }).status ?? 1);
