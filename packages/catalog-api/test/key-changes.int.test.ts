@@ -59,11 +59,7 @@ test('a write is for everybody, and ends the value of some', async () => {
 
 test.each([
   ['PUT /v1/key-change/propose/app/color', 400, 'No rule asks for an approval of "app/color": write it'],
-  [
-    `PUT /v1/key-change/propose/app/new?${here}`,
-    400,
-    'Only a new value of an existing key can be for some clients first',
-  ],
+  [`PUT /v1/key-change/propose/app/new?${here}`, 400, 'Only a new value of an existing key can have a canary rollout'],
   ['PUT /v1/key-change/propose/app/color?first=x', 400, /^Invalid first "x": /],
   [`PUT /v1/key-change/propose/app/color?${here}&for=x`, 400, /^Invalid for "x": /],
   ['PUT /v1/key-change/approve/app/color', 404, 'Nothing waits for an approval: "app/color"'],

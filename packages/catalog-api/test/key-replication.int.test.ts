@@ -1,4 +1,4 @@
-import type { KeyRule } from '@tribune/federation';
+import type { ReplicationRule } from '@tribune/federation';
 import { changeTimes, keyRule as rule } from '@tribune/federation/testing';
 import { eventually } from '@tribune/testkit';
 import { jsonOf, textOf } from './harness/ask';
@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 /** dc1, and dc2 with rules for keys of dc1. */
-async function datacenters(rules: readonly KeyRule[], there: readonly KeyRule[] = []) {
+async function datacenters(rules: readonly ReplicationRule[], there: readonly ReplicationRule[] = []) {
   const source = await new FederatedDatacenter('dc1', { api: { keyRules: there } }).start();
   const here = await new FederatedDatacenter('dc2', { api: { keyRules: rules } }).start();
   opened.push(source, here);

@@ -57,4 +57,4 @@ export { TokenLookup } from './replication/primary/token-lookup';
 export { FROM_PRIMARY, type PrimaryStatus } from './replication/primary/status';
 export { statusNamed, type ReplicationStatus } from './replication/status-record';
 export { SinglePass } from './replication/kv/single-pass';
-export { nameIn, ruleId, type KeyRule } from './replication/kv/rule';
+export { nameIn, ruleId, type ReplicationRule } from './replication/kv/rule';

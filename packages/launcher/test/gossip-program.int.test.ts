@@ -5,7 +5,7 @@ import { connectMembership } from '@tribune/protocol';
 import { GossipProcess, until } from './gossip-process';
 
 const warning = (name: string): string =>
-  `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=FOLDER' instead, which reads the configuration of the agent.\n`;
+  `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=DIRECTORY' instead, which reads the configuration of the agent.\n`;
 
 const isIn = (name: string, status: string) => (members: readonly Member[]) =>
   members.some((member) => member.name === name && member.status === status);

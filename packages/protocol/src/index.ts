@@ -153,7 +153,7 @@ export { rateLimited, rateLimitReason, RETRY_ELSEWHERE, RETRY_LATER } from './gr
 export { permissionDenied, permissionDeniedReason, tokenOf } from './grpc/permission';
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
-export { ServerOrder } from './client/server-order';
+export { ServerRotation } from './client/server-rotation';
 export { Coalesced } from './client/coalesced';
 export { connectState, type StateClient } from './client/state-client';
 export { statsOfServer } from './client/server-stats';

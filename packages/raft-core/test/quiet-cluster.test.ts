@@ -114,7 +114,7 @@ describe('servers without work (R25)', () => {
     expect(outcome).toMatchObject({ kind: 'applied' });
   });
 
-  it('do not rest while there are writes', async () => {
+  it('do not quiesce while there are writes', async () => {
     const { leader, pass, count } = await cluster();
     let ms = 0;
     const write = () => ms++ % 50 === 0 && leader.propose(Buffer.from('x'));
@@ -123,14 +123,14 @@ describe('servers without work (R25)', () => {
   });
 
   it.each<[string, Partial<RaftNodeOptions>]>([
-    ['knows no rest', { restTicks: 0 }],
+    ['cannot quiesce', { restTicks: 0 }],
     ['uses read leases', { readLeases: true }],
-  ])('do not rest with a server that %s', async (_, ofLast) => {
+  ])('do not quiesce with a server that %s', async (_, ofLast) => {
     const { pass, count } = await cluster({ ofLast });
     expect(count(await pass(2_000), 'heartbeat')).toBe(20);
   });
 
-  it('do not rest while a server is silent', async () => {
+  it('do not quiesce while a server is silent', async () => {
     const { follower, silent, pass, count } = await cluster();
     silent.add(follower);
     await pass(1_000);
@@ -138,7 +138,7 @@ describe('servers without work (R25)', () => {
     expect(count(heartbeats, 'heartbeat')).toBe(20);
   });
 
-  it('replace a leader that hangs, later by the rest at most', async () => {
+  it('replace a leader that hangs, later by the quiescence at most', async () => {
     expect(await (await cluster()).failOver()).toBeLessThanOrEqual(300 + 800 + 20);
   });
 

@@ -1,4 +1,4 @@
-import type { KeyRule } from '@tribune/federation';
+import type { ReplicationRule } from '@tribune/federation';
 import {
   CONSUL_VERSION,
   TELEMETRY_DEFAULTS,
@@ -149,7 +149,7 @@ export interface CatalogApiOptions {
   /** `acl.enable_token_replication`. @default false */
   readonly replicatesTokens?: boolean;
   /** `kv_replication`. @default none */
-  readonly keyRules?: readonly KeyRule[];
+  readonly keyRules?: readonly ReplicationRule[];
   /** Profiles at `/debug/pprof/`. */
   readonly enableDebug: boolean;
   /** The resolved configuration, as `/v1/agent/self` shows it under `DebugConfig`. */

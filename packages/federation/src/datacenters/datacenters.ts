@@ -98,7 +98,7 @@ export class Datacenters implements Startable, RemoteCatalogs {
   /** A copy of the state of another datacenter, for who starts and stops it. */
   stateOf(datacenter: string, token: string): RemoteState {
     if (this.servers.isOfConsul(datacenter))
-      throw new Error(`the datacenter ${datacenter} is run by Consul: Tribune copies no keys from there`);
+      throw new Error(`the datacenter ${datacenter} is run by Consul: Tribune replicates no keys from there`);
     return new RemoteState(
       connectState({ ...this.collaborators, ...this.reached(datacenter) }),
       token,

@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
 import { isFollower, isOfConsul, type Member } from '@tribune/model';
-import { ServerOrder, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
+import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
 
 /** Pause before the membership is watched again after it went away. */
 const RETRY_MS = 500;
@@ -49,7 +49,7 @@ export class WanServers implements Startable {
     this.stopping.abort();
   }
 
-  private of(datacenter: string): ServerOrder | undefined {
+  private of(datacenter: string): ServerRotation | undefined {
     return this.own.of(datacenter) ?? this.ofConsul.of(datacenter);
   }
 
@@ -96,18 +96,18 @@ export class WanServers implements Startable {
 }
 
 class DatacenterServers {
-  private readonly byDatacenter = new Map<string, ServerOrder>();
+  private readonly byDatacenter = new Map<string, ServerRotation>();
 
   get names(): readonly string[] {
     return [...this.byDatacenter.keys()];
   }
 
-  of(datacenter: string): ServerOrder | undefined {
+  of(datacenter: string): ServerRotation | undefined {
     return this.byDatacenter.get(datacenter);
   }
 
   put({ name, address, status, tags: { dc = '', port } }: Member, random: Random): void {
-    const servers = this.byDatacenter.get(dc) ?? new ServerOrder(random);
+    const servers = this.byDatacenter.get(dc) ?? new ServerRotation(random);
     this.byDatacenter.set(dc, servers);
     // Not the tag `rpc_addr`, which is for the LAN.
     const host = address.includes(':') ? `[${address}]` : address;

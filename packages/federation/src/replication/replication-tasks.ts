@@ -4,7 +4,7 @@ import { FormerDatacenters } from './mesh-gateways/former-datacenters';
 import { ChangeTimesTask } from './kv/change-times-task';
 import { CopiedKeysRecord } from './kv/copied-keys-record';
 import { KeyReplication, type KeyReplicationCollaborators, type KeyStatus } from './kv/key-replication';
-import { ruleId, ruleName, type KeyRule } from './kv/rule';
+import { ruleId, ruleName, type ReplicationRule } from './kv/rule';
 import { IntermediateAuthority } from './primary/intermediate-authority';
 import { PrimaryReplication, type PrimaryReplicationCollaborators } from './primary/primary-replication';
 import { FROM_PRIMARY, nothingFrom } from './primary/status';
@@ -18,7 +18,7 @@ export interface ReplicationOptions {
   /** `acl.enable_token_replication`. @default false */
   readonly replicatesTokens?: boolean;
   /** `kv_replication`. @default none */
-  readonly keyRules?: readonly KeyRule[];
+  readonly keyRules?: readonly ReplicationRule[];
   /** `connect.enabled` */
   readonly connect: boolean;
 }
@@ -39,7 +39,7 @@ export function replicationTasks(
     const status = new StatusRecord(FROM_PRIMARY, nothingFrom(primaryDatacenter), ports);
     return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status });
   };
-  const ofKeys = (rule: KeyRule): SingleTask => {
+  const ofKeys = (rule: ReplicationRule): SingleTask => {
     const initial = { source: ruleName(rule), index: 0, isDryRun: rule.dryRun };
     const status = new StatusRecord<KeyStatus>(`kv/${ruleId(rule)}`, initial, ports);
     return new KeyReplication(datacenter, rule, { ...ports, status, copied });

@@ -1,7 +1,7 @@
 import { seededRandom, silentLogger } from '@tribune/platform';
 import { LeaderHold, Writes } from '@tribune/replica';
 import { LocalState, SimClock } from '@tribune/testkit';
-import { keyRule } from '../testing/key-rule';
+import { keyRule } from '../testing/replication-rule';
 import { copiedKeys, CopiedKeysRecord } from './kv/copied-keys-record';
 import { ServerWrites } from './server-writes';
 import { statusNamed, StatusRecord, type ReplicationStatus } from './status-record';

@@ -28,24 +28,20 @@ const texts = schema.list(schema.string);
 
 /** Parameters that mean the same in every operation that has them. */
 const SHARED = {
-  cached: parameter('cached', 'Accepts an answer from the cache of the agent', flag),
+  cached: parameter('cached', "Accepts a response from the agent's cache", flag),
   cas: parameter('cas', 'Writes only if the row still has this index; 0: only if it does not exist', schema.uint64),
-  consistent: parameter(
-    'consistent',
-    'The leader confirms with a majority that it still leads before it answers',
-    flag,
-  ),
+  consistent: parameter('consistent', 'The leader confirms its leadership with a quorum before it responds', flag),
   dc: parameter('dc', 'The datacenter. Default: that of the agent'),
   filter: parameter('filter', 'An expression that rows must match, such as `ServiceMeta.version == "2"`'),
   index: parameter('index', 'Waits until the result has a higher index than this', schema.uint64),
   leader: parameter(
     'leader',
-    'The default consistency: the answer contains every write that was acknowledged before',
+    'The default consistency: the response includes every write that was acknowledged before',
     flag,
   ),
   locality: parameter(
     'locality',
-    'Instances of this zone come first, then those of its region: `<region>/<zone>` or `<region>`. `_agent`: the place of the agent that is asked',
+    'Instances of this zone come first, then those of its region: `<region>/<zone>` or `<region>`. `_agent`: the locality of the queried agent',
   ),
   max_stale: parameter('max_stale', 'As `stale`, unless the state of the server is older than this, such as `10s`'),
   'merge-central-config': parameter(
@@ -54,11 +50,11 @@ const SHARED = {
     flag,
   ),
   message: parameter('message', 'The reason for the change, for its history. At most 512 bytes'),
-  near: parameter('near', 'Sorts by distance from this node. `_agent`: from the agent that answers'),
+  near: parameter('near', 'Sorts by distance from this node. `_agent`: from the responding agent'),
   'node-meta': parameter('node-meta', 'Only nodes with this metadata, as `key:value`. Can be repeated', texts),
   passing: parameter('passing', 'Only instances whose checks all pass', schema.boolean),
   pretty: parameter('pretty', 'Indents the JSON', flag),
-  stale: parameter('stale', 'Any server answers, even without a leader', flag),
+  stale: parameter('stale', 'Any server responds, even without a leader', flag),
   tag: parameter('tag', 'Only instances with this tag. Can be repeated', texts),
   wait: parameter('wait', 'The longest wait for a change, such as `5m`'),
 } as const;

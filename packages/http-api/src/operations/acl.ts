@@ -62,17 +62,17 @@ const COMMON = { limitedAs: 'ACL' } as const;
 export const acl = operations(COMMON, {
   'GET /v1/acl/bootstrap': {
     shared: 'access',
-    summary: 'Whether the first token can be created',
+    summary: 'Whether ACLs can be bootstrapped',
     answer: json(schema.object({ Allowed: schema.boolean })),
   },
   'PUT /v1/acl/bootstrap': {
     shared: 'access',
-    summary: 'Creates the first token, which may do everything. Needs no token, and works once',
+    summary: 'Creates the bootstrap token, which may do everything. It needs no token, and works once',
     body: json(bootstrapRequest.schema()),
     answer: json(firstTokenRecord.printedSchema()),
   },
   'GET /v1/acl/replication': {
-    summary: 'Whether tokens are copied from another datacenter',
+    summary: 'Whether tokens are replicated from another datacenter',
     query: ['dc'],
     answer: json(
       schema.object({

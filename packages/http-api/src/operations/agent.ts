@@ -180,7 +180,7 @@ const process = operations(PROCESS, {
     ),
   },
   'GET /v1/agent/host': {
-    summary: 'Memory, processors, disk and operating system',
+    summary: 'Memory, CPU cores, disk and operating system',
     needs: ['operator:read'],
     answer: json(
       object({

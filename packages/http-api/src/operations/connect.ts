@@ -80,13 +80,13 @@ export const connect = operations({
   'GET /v1/connect/ca/configuration': {
     limitedAs: 'ConnectCA',
     tenancy: 'none',
-    summary: 'How certificates are made',
+    summary: 'The configuration of the certificate authority (CA)',
     needs: ['operator:write'],
     answer: json(configuration),
   },
   'PUT /v1/connect/ca/configuration': {
     tenancy: 'none',
-    summary: 'Sets how certificates are made',
+    summary: 'Sets the configuration of the certificate authority (CA)',
     needs: ['operator:write'],
     body: json(configuration),
   },
@@ -98,7 +98,7 @@ export const connect = operations({
     answer: json(schema.object({ ClusterID: schema.string, Certificate: schema.string })),
   },
   'PUT /v1/internal/service-virtual-ip': {
-    summary: 'Gives a service virtual addresses of your choice, beside its own',
+    summary: 'Gives a service virtual addresses of your choice, in addition to its own',
     needs: ['mesh:write'],
     body: json(chosenAddressesRequest.schema()),
     answer: json(

@@ -11,7 +11,7 @@ const COMMON = { answeredBy: 'servers', hasAnyNamespace: true } as const;
 
 export const events = operations(COMMON, {
   'GET /v1/events': {
-    summary: 'What has changed and who did it, the newest first. With `index`, waits for a change that fits',
+    summary: 'What has changed and who did it, the newest first. With `index`, it waits for a matching change',
     needs: 'varies',
     query: [
       ...(['dc', 'stale', 'index', 'wait'] as const),

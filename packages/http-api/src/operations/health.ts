@@ -26,7 +26,7 @@ const explanation = schema.titled(
   object({
     Service: string,
     DNS: described(
-      'How the agent that answers gives them out in DNS; null if it has no DNS server',
+      'How the responding agent serves them in DNS; null if it has no DNS server',
       schema.nullable(object({ Agent: string, Name: string, Limits: list(string) })),
     ),
     Instances: list(
@@ -36,7 +36,7 @@ const explanation = schema.titled(
         Address: string,
         Port: integer,
         Included: described(
-          'Whether it is in the answers of HTTP (`HTTPPassing`: with `?passing`), gRPC and DNS',
+          'Whether it is in the responses of HTTP (`HTTPPassing`: with `?passing`), gRPC and DNS',
           object({ HTTP: boolean, HTTPPassing: boolean, GRPC: boolean, DNS: boolean } satisfies Record<
             AnswerName,
             unknown
@@ -47,7 +47,7 @@ const explanation = schema.titled(
             {
               Kind: schema.oneOf(...REASON_KINDS),
               Text: string,
-              Excludes: described('The answers that lack it for this reason', answerNames),
+              Excludes: described('The responses that lack it for this reason', answerNames),
             },
             { CheckID: string, Output: string },
           ),

@@ -12,7 +12,7 @@ const change = schema.titled(
       ID: schema.described('Names this change, for `approve` and `release`', schema.string),
       Key: schema.string,
       State: schema.described(
-        '`waiting` for a second person, `staged` for some clients, `ended` if it has gone back, or `outdated` since somebody has written the key',
+        '`waiting` for approval, `staged` for the canaries, `ended` if it was rolled back, or `outdated` since somebody has written the key',
         schema.oneOf('waiting', 'staged', 'ended', 'outdated'),
       ),
       Value: schema.described('Null: the key is deleted', bytes),
@@ -26,9 +26,9 @@ const change = schema.titled(
         'The clients that get the value first; null: all get it at once',
         schema.nullable(schema.list(schema.string)),
       ),
-      Service: schema.described('The value goes back when more instances of this service fail', schema.string),
-      ApprovedBy: schema.described('The accessor of the second person', schema.string),
-      Until: schema.described('When a staged value goes back', schema.nullable(schema.time)),
+      Service: schema.described('The value is rolled back when more instances of this service fail', schema.string),
+      ApprovedBy: schema.described("The approver's accessor", schema.string),
+      Until: schema.described('When a canary value is rolled back', schema.nullable(schema.time)),
     },
     { Ended: schema.described('Why it has gone back', schema.string), ...tenantMembers },
   ),
@@ -36,7 +36,7 @@ const change = schema.titled(
 const state = json(
   schema.object(
     {
-      State: schema.described('`done`: it holds for everybody', schema.oneOf('waiting', 'staged', 'done')),
+      State: schema.described('`done`: all clients have the value', schema.oneOf('waiting', 'staged', 'done')),
     },
     {
       Nodes: schema.described('With `first`: how many of the nodes that the token may read match', schema.integer),
@@ -62,12 +62,12 @@ export const keyChange = operations({
     answer: json(schema.list(schema.string)),
   },
   'GET /v1/key-rules/{key}': {
-    summary: 'What must hold for a key',
+    summary: 'The rules that apply to a key',
     needs: ['key:read'],
     query: READ,
     answer: json(
       schema.object({
-        NeedsApproval: schema.described('Whether a second person has to approve changes', schema.boolean),
+        NeedsApproval: schema.described('Whether changes need approval', schema.boolean),
         Rules: schema.list(
           schema.object({ Name: schema.string, Keys: schema.string, Schema: schema.nullable(schema.any) }),
         ),
@@ -75,7 +75,7 @@ export const keyChange = operations({
     ),
   },
   'PUT /v1/key-change/propose/{key}': {
-    summary: 'Proposes a value. Without a rule that asks for approval, it is for the first clients at once',
+    summary: 'Proposes a value. Unless a rule requires approval, the canaries get it immediately',
     needs: ['key:write'],
     query: [
       'dc',
@@ -109,7 +109,7 @@ export const keyChange = operations({
     answer: state,
   },
   'PUT /v1/key-change/withdraw/{key}': {
-    summary: 'Ends a proposal, or gives the clients that have another value the one of everybody back',
+    summary: 'Withdraws a proposal, or rolls back a canary value',
     needs: ['key:write'],
     query: ['dc'],
     answer: json(schema.boolean),

@@ -27,7 +27,7 @@ export const watchersSchema = titled(
           titled(
             'KeyWatcher',
             object({
-              Node: described('The agent that they ask', string),
+              Node: described('The agent that they query', string),
               Address: string,
               Description: described('Of their token', string),
               Watches: described('The key, or the beginning of those that they watch', string),

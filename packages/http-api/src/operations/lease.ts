@@ -45,7 +45,7 @@ export const lease = operations(COMMON, {
   },
   'PUT /v1/lease/renew/{id}': {
     hasHistory: false,
-    summary: 'Renews a lease. 404: it has ended, register again. 409: another process has taken the instance over',
+    summary: 'Renews a lease. 404: it has expired, register again. 409: another process has taken the instance over',
     query: ['dc', LEASE],
     answer,
   },

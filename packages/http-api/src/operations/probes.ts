@@ -5,7 +5,7 @@ const COMMON = { limitedAs: 'none', answeredBy: 'agent', tenancy: 'none' } as co
 export const probes = operations(COMMON, {
   'GET /healthz': { summary: 'Whether the process is alive', answer: text },
   'GET /readyz': {
-    summary: 'Whether the agent can answer requests',
+    summary: 'Whether the agent can serve requests',
     answer: text,
     others: { 503: { description: 'Not ready; the text has the reason', content: text } },
   },

@@ -16,7 +16,7 @@ const COMMON = { limitedAs: 'Internal' } as const;
 
 export const replication = operations(COMMON, {
   'GET /v1/internal/replication': {
-    summary: 'How far this datacenter is behind each datacenter from which it copies something',
+    summary: 'The replication lag behind each source datacenter',
     needs: ['operator:read'],
     query: ['dc'],
     answer: json(
@@ -50,7 +50,7 @@ export const replication = operations(COMMON, {
     answer: json(schema.map(schema.list(serviceHealthRecord.printedSchema()))),
   },
   'PUT /v1/internal/replication/kv': {
-    summary: 'Copies keys from another datacenter once, or lists what would be written',
+    summary: 'Replicates keys from another datacenter once, or lists what would be written',
     needs: 'varies',
     query: ['dc'],
     body: json(keyRuleRequest.schema()),

@@ -33,7 +33,7 @@ const COMMON = { answeredBy: 'servers', hasAnyNamespace: true } as const;
 export const search = operations(COMMON, {
   'GET /v1/search': {
     summary:
-      'Finds a text in keys, values, services, tags, nodes, addresses, metadata and check outputs, in any letter case',
+      'Searches keys, values, services, tags, nodes, addresses, metadata and check outputs for a case-insensitive string',
     needs: 'varies',
     query: [
       required(parameter('q', `The text: one line of at most ${SEARCH_LENGTH_MAX} characters`)),

@@ -23,7 +23,7 @@ export const session = operations(COMMON, {
     answer: json(schema.object({ ID: schema.string })),
   },
   'PUT /v1/session/destroy/{id}': {
-    summary: 'Ends a session',
+    summary: 'Destroys a session',
     needs: ['session:write'],
     query: ['dc'],
     answer: json(schema.boolean),

@@ -7,7 +7,7 @@ const { string, boolean, integer, object, list, nullable } = schema;
 
 const instanceHealthMembers = {
   Instances: object({ Passing: integer, Maintenance: integer, Warning: integer, Critical: integer }),
-  Protected: schema.described('Unhealthy instances that answers keep, because too few others are healthy', integer),
+  Protected: schema.described('Unhealthy instances that responses keep, because too few others are healthy', integer),
   Reason: schema.titled(
     'HealthReason',
     object(
@@ -128,7 +128,7 @@ export const ui = operations(COMMON, {
             ),
           }),
         ),
-        IsCut: schema.described('There are more than the 20,000 calls of this answer', boolean),
+        IsCut: schema.described('There are more than the 20,000 calls of this response', boolean),
       }),
     ),
   },
@@ -153,7 +153,7 @@ export const ui = operations(COMMON, {
   'GET /v1/internal/ui/metrics-proxy/{path}': {
     answeredBy: 'agent',
     tenancy: 'none',
-    summary: 'Answer of the metrics server in `ui_config.metrics_proxy`',
+    summary: 'The response of the metrics server in `ui_config.metrics_proxy`',
     needs: ['node:read', 'service:read'],
   },
 });

@@ -3,21 +3,21 @@ import type { Change } from '@tribune/state-store';
 import type { ByteReader, ByteWriter } from './bytes';
 
 /** Changes of keys are by far the most frequent, so they have a short form. The key itself is in the key of the record. */
-export type KeyChange = Extract<Change, { readonly table: 'kv' }>;
+export type KvChange = Extract<Change, { readonly table: 'kv' }>;
 
 const DELETED = 0;
 const CREATED = 1;
 const UPDATED = 2;
 const UINT32 = 2n ** 32n;
 
-export function writeKeyChange(writer: ByteWriter, change: KeyChange): void {
+export function writeKeyChange(writer: ByteWriter, change: KvChange): void {
   const before = change.op === 'put' ? change.before : undefined;
   writer.number(change.op === 'delete' ? DELETED : before ? UPDATED : CREATED);
   writeEntry(writer, change.row);
   if (before) writeEntry(writer, before);
 }
 
-export function readKeyChange(reader: ByteReader, key: string): KeyChange {
+export function readKeyChange(reader: ByteReader, key: string): KvChange {
   const what = reader.number();
   const row = readEntry(reader, key);
   if (what === DELETED) return { table: 'kv', op: 'delete', row };

@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import { isOfConsul, serverOf, type Member } from '@tribune/model';
-import { ServerOrder, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
+import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
 
 /** Pause before the membership is watched again after it went away. */
 const RETRY_MS = 500;
@@ -13,7 +13,7 @@ const ONLY_CONSUL =
 
 /** The server RPC addresses of this datacenter, as gossip knows them; a client agent dials them in this order. */
 export class ServerList {
-  private readonly order: ServerOrder;
+  private readonly order: ServerRotation;
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
   private readonly agents = new Set<string>();
@@ -31,7 +31,7 @@ export class ServerList {
       readonly logger: Logger;
     },
   ) {
-    this.order = new ServerOrder(collaborators.random);
+    this.order = new ServerRotation(collaborators.random);
   }
 
   /** Empty while none is known. */

@@ -15,7 +15,7 @@ import { composeAgent } from './compose-agent';
 import { keepHeapSmall } from '../host/heap-size';
 import type { AgentConfig } from '../config/agent-config';
 import { OwningAgent } from '../channel/owning-agent';
-import type { AgentCalls, PieceCalls, PieceOrder } from '../channel/process-calls';
+import type { AgentCalls, PieceCalls, WorkerAssignment } from '../channel/process-calls';
 import { ProcessChannel } from '../channel/process-channel';
 import { CountedConnections } from '../channel/shared-connections';
 
@@ -87,7 +87,7 @@ class PieceRun {
     endProcess(0);
   }
 
-  private agentFor({ config, identity }: PieceOrder, logger: LogSource): Agent {
+  private agentFor({ config, identity }: WorkerAssignment, logger: LogSource): Agent {
     const { metrics } = this;
     this.owner = new OwningAgent(this.channel, config.audit.length > 0, this.otherConnections);
     const { theirs } = this.channel;

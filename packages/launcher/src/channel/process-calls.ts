@@ -5,7 +5,7 @@ import type { AgentIdentity } from '../options/identity';
 import type { AgentConfig } from '../config/agent-config';
 
 /** What a process is to run: some pieces of its agent, with the configuration that is in force. */
-export interface PieceOrder {
+export interface WorkerAssignment {
   readonly config: AgentConfig;
   readonly identity: AgentIdentity;
   /** That of the agent, if servers issue it. */
@@ -19,7 +19,7 @@ export type ConnectionCounts = readonly (readonly [address: string, count: numbe
 
 /** What an agent does for the processes that it has started. */
 export interface AgentCalls extends ControlApi {
-  order(): PieceOrder;
+  order(): WorkerAssignment;
   started(): void;
   /** The same only for this agent, without pieces that other programs have started. */
   reloadHere(): Promise<readonly string[]>;

@@ -57,7 +57,7 @@ test('secrets are in no message and not in DebugConfig', () => {
   expect(wrong('acl { tokens { agent = 4711 } }')).toThrow(/^-hcl: acl.tokens.agent: expected a string$/);
   expect(wrong('auto_config { intro_token = 4711 }')).toThrow(/^-hcl: auto_config.intro_token: expected a string$/);
   expect(wrong('encrypt = "not-a-key"')).toThrow(/^(?!.*not-a-key)/);
-  expect(wrong('acl { tokens { agent = s3cret } }')).toThrow(/^(?!.*s3cret).*texts need quotation marks$/);
+  expect(wrong('acl { tokens { agent = s3cret } }')).toThrow(/^(?!.*s3cret).*strings need quotation marks$/);
   expect(wrong('{"acl": {"tokens": {"agent": s3cret}}}')).toThrow(/^(?!.*s3cret)/);
   const config = load(
     'acl { enabled = true tokens { initial_management = "s3cret" agent = "s3cret" dns = "s3cret" } }',

@@ -37,7 +37,7 @@ describe('configuration that Consul accepts', () => {
     [
       'telemetry { disable_compat_1_9 = true } acl { disabled_ttl = "2m" }',
       [
-        'telemetry.disable_compat_1_9, acl.disabled_ttl: ignored, later versions of Consul do not have it and refuse it',
+        'telemetry.disable_compat_1_9, acl.disabled_ttl: ignored, later versions of Consul do not have it and reject it',
       ],
     ],
     [

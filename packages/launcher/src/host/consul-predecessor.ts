@@ -60,7 +60,7 @@ export function refuseConsulState(dataPath: string): void {
   if (found === undefined) return;
   const moved = `${raft}.consul`;
   throw refused(
-    `data_dir ${JSON.stringify(dataPath)} holds the state of a Consul server. To bring it along, rename ${found} to ${moved}, ` +
+    `data_dir ${JSON.stringify(dataPath)} holds the state of a Consul server. To import it, rename ${found} to ${moved}, ` +
       `start the agent again, and run: tribune import ${moved}`,
   );
 }

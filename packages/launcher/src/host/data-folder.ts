@@ -44,7 +44,7 @@ function folderOfOthers({ keys, nodeId: given, pieces }: AgentConfig): DataFolde
   if (nodeId === '' && pieces.here.includes('catalog-api'))
     throw new DataFolderError(
       { code: 'DATA_FOLDER_UNUSABLE' },
-      'node_id is not known: give all pieces the same one, or the same data_dir',
+      'node_id is not known: give all components the same one, or the same data_dir',
     );
   return { path, nodeId, release: () => undefined };
 }

@@ -1,7 +1,7 @@
 /** Share of the time in which the event loop works. A single writer reaches it, a mesh with ten changes a second does not. */
 const BUSY = 0.25;
-/** After so many calls without load an agent is calm. Requests that come in bursts need the young generation that they had before. */
-const CALM_CHECKS = 10;
+/** After so many calls without load an agent is idle. Requests that come in bursts need the young generation that they had before. */
+const IDLE_CHECKS = 10;
 /** How much the heap grows between two collections. */
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
@@ -9,16 +9,16 @@ const COLLECTED_BYTES_MAX = 96 << 20;
 
 /** When the heap may grow, and when unused objects are collected earlier than V8 would. It is asked in regular intervals. */
 export class HeapPolicy {
-  private calmChecks = 0;
+  private idleChecks = 0;
   private collectedBytes = 0;
 
   /** @param utilization of the event loop since the last call */
   next(utilization: number, heapBytes: number): { readonly growsYoungGeneration: boolean; readonly collects: boolean } {
-    this.calmChecks = utilization > BUSY ? 0 : this.calmChecks + 1;
-    const isCalm = this.calmChecks >= CALM_CHECKS;
+    this.idleChecks = utilization > BUSY ? 0 : this.idleChecks + 1;
+    const isIdle = this.idleChecks >= IDLE_CHECKS;
     return {
-      growsYoungGeneration: !isCalm,
-      collects: isCalm && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
+      growsYoungGeneration: !isIdle,
+      collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }
 

@@ -8,7 +8,7 @@ const CHECK_MS = 1_000;
 
 /**
  * V8 doubles its young generation whenever much of it survives, up to 32 MiB, and while modules are loaded nearly
- * everything does. It stays small until the returned function is called, and then grows until the agent is calm. Small for
+ * everything does. It stays small until the returned function is called, and then grows until the agent is idle. Small for
  * good would halve the rate of writes that come in bursts.
  */
 export function keepHeapSmall(): () => void {

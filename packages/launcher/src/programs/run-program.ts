@@ -17,7 +17,7 @@ const PROGRAMS: Readonly<Record<PieceName, () => unknown>> = {
 export function runProgram(name: PieceName): void {
   runService(async (onShutdown) => {
     process.stderr.write(
-      `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=FOLDER' instead, which reads the configuration of the agent.\n`,
+      `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=DIRECTORY' instead, which reads the configuration of the agent.\n`,
     );
     useHostResolver();
     const startedUp = keepHeapSmall();

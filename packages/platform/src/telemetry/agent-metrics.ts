@@ -173,7 +173,7 @@ const HOST: readonly ConsulMetric[] = [
     gauge(
       `host.cpu.${state}`,
       'tribune_host_cpu_percent',
-      'What each processor does',
+      'What each CPU core does',
       of({ state }, { labels: { cpu: 'cpu' } }),
     ),
   ),

@@ -47,14 +47,14 @@ function reportForeign(state: RaftState, id: ServerId, follower: Progress, commi
 }
 
 export function onHeartbeatResponse(state: RaftState, response: HeartbeatResponse): void {
-  const { from, readToken, recoveryId, canRest = false } = response;
+  const { from, readToken, recoveryId, canQuiesce = false } = response;
   const leadership = state.leadership;
   const follower = leadership?.progress.get(from);
   if (!leadership || !follower) return;
   onRecoveryId(state, follower, recoveryId);
   follower.heard();
   follower.resume();
-  follower.canRest = canRest;
+  follower.canQuiesce = canQuiesce;
   if (!follower.isFullMember) return;
   probeIfLagging(state, from, follower);
   countForRecoveries(state, from, readToken);

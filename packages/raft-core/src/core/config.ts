@@ -7,7 +7,7 @@ export interface RaftConfig {
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
   /** How long the clocks of servers without work stand still between two heartbeats (R25). 0 or absent: they never do. */
-  readonly restTicks?: number;
+  readonly quiesceTicks?: number;
   /** Size limit of one append message, which carries at least one entry. */
   readonly appendBytesMax: number;
   readonly inflightAppendsMax: number;

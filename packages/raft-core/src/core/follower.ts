@@ -1,7 +1,7 @@
 import { assert } from '@tribune/platform';
 import { awaitsLeader, logMatches, recoveryAnswered } from './log-recovery';
 import type { Append, Entry, Heartbeat, InstallSnapshot, LogIndex, ServerId } from './message';
-import { joinRest } from './rest';
+import { joinQuiescence } from './quiescence';
 import type { RaftState } from './state';
 
 /** Only the leader of a term sends these messages, and there is only one (election safety). */
@@ -36,11 +36,11 @@ export function onHeartbeat(state: RaftState, message: Heartbeat): void {
   // Until the log is restored, entries below this index may be missing.
   if (!state.recovery) state.commitTo(Math.min(message.commitIndex, state.log.lastIndex));
   else if (message.recovery) recoveryAnswered(state, message.from, message.recovery.id, message.recovery.upTo);
-  joinRest(state, message.restTicks);
+  joinQuiescence(state, message.quiesceTicks);
   state.answeringTerm = message.answersReads ? message.term : undefined;
   const recoveryId = state.recovery?.id ?? 0;
-  const canRest = Boolean(state.config.restTicks);
-  state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId, canRest });
+  const canQuiesce = Boolean(state.config.quiesceTicks);
+  state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId, canQuiesce });
 }
 
 /** The snapshot was received, verified and made durable. */

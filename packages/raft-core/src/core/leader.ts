@@ -5,7 +5,7 @@ import type { Entry, EntryKind } from './message';
 import { Progress } from './progress';
 import { hasQuorum } from './quorum';
 import { broadcastHeartbeat } from './replication';
-import { beginRest } from './rest';
+import { beginQuiescence } from './quiescence';
 import type { RaftState } from './state';
 import { tickTransfer } from './transfer';
 
@@ -67,7 +67,7 @@ function sendRegularHeartbeat(state: RaftState): void {
   leadership.heartbeatElapsed = 0;
   leadership.quickest.regularHeartbeat();
   for (const follower of leadership.progress.values()) follower.isProbeDue = true;
-  broadcastHeartbeat(state, beginRest(state));
+  broadcastHeartbeat(state, beginQuiescence(state));
 }
 
 /** R5: a leader that gets no responses from a quorum steps down, since it could not commit anything. */

@@ -88,8 +88,8 @@ export interface Heartbeat extends Envelope {
   readonly readToken: number;
   /** Answers the recovery request with this id: the log must be restored up to this index. */
   readonly recovery?: { readonly id: number; readonly upTo: LogIndex };
-  /** The leader's clock stands still for this time, see `rest.ts`. */
-  readonly restTicks?: number;
+  /** The leader's clock stands still for this time, see `quiescence.ts`. */
+  readonly quiesceTicks?: number;
   /** The receiver may send a {@link ReadRequest}. */
   readonly answersReads?: boolean;
 }
@@ -99,8 +99,8 @@ export interface HeartbeatResponse extends Envelope {
   readonly readToken: number;
   /** Not 0 while the sender recovers its log, see `log-recovery.ts`. */
   readonly recoveryId: number;
-  /** Absent from servers that know no rest. */
-  readonly canRest?: boolean;
+  /** Servers that cannot quiesce omit it. */
+  readonly canQuiesce?: boolean;
 }
 
 /** A follower asks for a read index, see `follower-reads.ts`. */

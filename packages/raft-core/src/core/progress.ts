@@ -30,8 +30,8 @@ export class Progress {
   silentTicks = 0;
   /** A regular heartbeat was sent, and no heartbeat has been answered since (R16). */
   isProbeDue = false;
-  /** It has said that it understands a rest (R25). */
-  canRest = false;
+  /** It has said that it can quiesce (R25). */
+  canQuiesce = false;
   /** Entries that are no longer in memory are being read from disk for this follower. */
   loading = false;
   /** `followerRegressed` was reported. */

@@ -14,7 +14,7 @@ export const LATE_TICKS = 2;
 export class QuickestFollowers {
   /** Undefined: all are to be asked. */
   ids: ReadonlySet<ServerId> | undefined;
-  /** There were many rounds before the last regular heartbeat. Such a leader does not rest, so its ticks go on (R25). */
+  /** There were many rounds before the last regular heartbeat. Such a leader does not quiesce, so its ticks go on (R25). */
   isBusy = false;
   private rounds = 0;
   /** Of the open round, if it was not sent to all. */

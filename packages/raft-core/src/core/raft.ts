@@ -97,11 +97,11 @@ export class Raft {
     return (electionElapsed < electionTicks ? electionTicks : electionTimeout + graceTicks) - electionElapsed;
   }
 
-  /** Ticks that are to be left out from now on (R25). Each rest is told once. */
-  takeRest(): number {
-    const { restTicks } = this.state;
-    this.state.restTicks = 0;
-    return restTicks;
+  /** Ticks that are to be left out from now on (R25). Each quiescence is reported once. */
+  takeQuiescence(): number {
+    const { quiesceTicks } = this.state;
+    this.state.quiesceTicks = 0;
+    return quiesceTicks;
   }
 
   get appliedIndex(): LogIndex {

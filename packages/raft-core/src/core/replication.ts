@@ -104,14 +104,14 @@ export function probeIfLagging(state: RaftState, id: ServerId, follower: Progres
   else send(state, id, follower, []);
 }
 
-export function broadcastHeartbeat(state: RaftState, restTicks = 0): void {
+export function broadcastHeartbeat(state: RaftState, quiesceTicks = 0): void {
   const { progress, reads } = state.leadership!;
   if ((state.leaseMs > 0 || hasOpenRecovery(state)) && hasCommittedInTerm(state))
     reads.beginRound(state.log.commitIndex, state.nowMs);
-  for (const to of progress.keys()) sendHeartbeat(state, to, restTicks);
+  for (const to of progress.keys()) sendHeartbeat(state, to, quiesceTicks);
 }
 
-export function sendHeartbeat(state: RaftState, to: ServerId, restTicks = 0): void {
+export function sendHeartbeat(state: RaftState, to: ServerId, quiesceTicks = 0): void {
   const { progress, reads } = state.leadership!;
   const follower = progress.get(to)!;
   const { id, upTo } = follower.recovery ?? {};
@@ -121,7 +121,7 @@ export function sendHeartbeat(state: RaftState, to: ServerId, restTicks = 0): vo
     commitIndex: Math.min(follower.matchIndex, state.log.commitIndex),
     readToken: reads.token,
     recovery: id !== undefined && upTo !== undefined ? { id, upTo } : undefined,
-    restTicks,
+    quiesceTicks,
     answersReads: answersReads(state, follower),
   });
 }

@@ -40,8 +40,8 @@ export class RaftState {
   private readonly backoff: ElectionBackoff;
   /** Ticks since a message of a leader or the start of this server, which may have confirmed a lease before (R8). */
   leaderSilentTicks = 0;
-  /** A rest that has begun, until the clock is told (R25). */
-  restTicks = 0;
+  /** A quiescence that has begun, until the clock is told (R25). */
+  quiesceTicks = 0;
   /** Reads that wait for an answer of the leader (R26). */
   readonly readRequests = new ReadRequests(() => this.random.integer(2 ** 32 - 1) * 2 ** 20);
   /** The term whose leader has said that it answers them. */

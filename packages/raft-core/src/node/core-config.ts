@@ -27,7 +27,7 @@ export function raftConfigOf(options: RaftNodeOptions): RaftConfig {
     // Not multiplied: rarer ones would make healthy servers look unhealthy (`last_contact_threshold`).
     heartbeatTicks: options.heartbeatTicks,
     // A lease needs every heartbeat.
-    restTicks: options.readLeases ? 0 : options.restTicks,
+    quiesceTicks: options.readLeases ? 0 : options.restTicks,
     appendBytesMax,
     inflightAppendsMax,
     nearMs: 5,

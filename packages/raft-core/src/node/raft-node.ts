@@ -199,7 +199,7 @@ export class RaftNode implements Startable {
 
   /** The same with a callback, for callers that have their own promise. It is called once, possibly before this returns. */
   proposeWithCallback(command: Uint8Array, answer: Answer): void {
-    this.endRest();
+    this.endQuiescence();
     this.intake.propose(command, answer);
   }
 
@@ -219,7 +219,7 @@ export class RaftNode implements Startable {
     const context = reads.nextContext();
     const result = loop.ask((raft) => raft.readIndexOfLeader(context)) ?? NOT_LEADER;
     if (result.kind !== 'pending') return result;
-    this.endRest();
+    this.endQuiescence();
     loop.wake();
     return reads.wait(context);
   }
@@ -372,18 +372,18 @@ export class RaftNode implements Startable {
     this.input((raft) => raft.tick());
   }
 
-  /** An input that can begin or end a rest (R25). Without a leader every tick counts. */
+  /** An input that can begin or end quiescence (R25). Without a leader every tick counts. */
   private input(give: (raft: Raft) => void): void {
     const { loop, ticker } = this;
     if (!loop.isRunning) return;
     loop.input(give);
-    ticker.rest(loop.core.takeRest());
+    ticker.quiesce(loop.core.takeQuiescence());
     if (loop.core.leaderId === undefined) ticker.resume();
   }
 
-  /** A leader with work notices lost messages at the usual time. A follower must rest for as long as its leader may. */
-  private endRest(): void {
-    if (this.isLeader) this.ticker.endRest();
+  /** A leader with work notices lost messages at the usual time. A follower must quiesce for as long as its leader may. */
+  private endQuiescence(): void {
+    if (this.isLeader) this.ticker.endQuiescence();
   }
 
   /** Log and events first, then the requests that depend on them. */

@@ -66,7 +66,7 @@ export function refuseInvalidTerm({ hardState: { term } }: PersistentState): voi
   throw new StorageError(
     { code: 'RAFT_TERM_INVALID', term },
     `the stored term ${term} is invalid, so no leader can be elected. ` +
-      'Stop all servers, write peers.json with all of them into the raft folder of each, and start them again',
+      'Stop all servers, write peers.json with all of them into the raft directory of each, and start them again',
   );
 }
 
@@ -101,7 +101,7 @@ function refuseUnrecoverableStart(id: ServerId, state: PersistentState, log: Res
   throw new StorageError(
     { code: 'RAFT_LOG_LOST', lastIndex: state.lastIndex, missingUpTo: state.missingUpTo },
     `log entries ${state.lastIndex + 1} to ${state.missingUpTo} are missing, and this is the only server that had them. ` +
-      'If its volume is not mounted, mount it and start again; otherwise start with an empty data folder and restore a backup',
+      'If its volume is not mounted, mount it and start again; otherwise start with an empty data directory and restore a backup',
     { cause: log.damage },
   );
 }

@@ -13,16 +13,16 @@ const POSTPONED_TICKS_MIN = 5;
 const EARLY_MS = 1;
 
 /**
- * Converts time to ticks. It sleeps until a tick is due that matters, and delivers those before it together: a server at
- * rest hardly wakes. A stall counts as one tick, and only after the event loop had two turns to read incoming messages.
+ * Converts time to ticks. It sleeps until a tick is due that matters, and delivers those before it together: an idle server
+ * hardly wakes. A stall counts as one tick, and only after the event loop had two turns to read incoming messages.
  * Otherwise a server that was blocked would start an election before reading the heartbeats in its sockets (R22).
  */
 export class Ticker {
   private timer: Timer | undefined;
-  /** The time of the last tick that was delivered; during a rest, its end. */
+  /** The time of the last tick that was delivered; during quiescence, its end. */
   private lastMs = 0;
   private dueMs = 0;
-  private mayRest = false;
+  private mayQuiesce = false;
 
   constructor(
     private readonly tickMs: number,
@@ -56,21 +56,21 @@ export class Ticker {
   }
 
   /** Leaves out so many ticks from now on (R25). For a tick or an input. */
-  rest(ticks: number): void {
+  quiesce(ticks: number): void {
     if (ticks <= 0) return;
     this.lastMs = this.clock.monotonicMs() + ticks * this.tickMs;
-    this.mayRest = true;
+    this.mayQuiesce = true;
   }
 
-  /** Ends a rest early, outside of a tick or an input. It costs nothing while there is none. */
-  endRest(): void {
-    if (!this.mayRest || !this.timer) return;
-    this.mayRest = false;
+  /** Ends quiescence early, outside of a tick or an input. It costs nothing while there is none. */
+  endQuiescence(): void {
+    if (!this.mayQuiesce || !this.timer) return;
+    this.mayQuiesce = false;
     this.resume();
     this.arm();
   }
 
-  /** Ends a rest early. For a tick or an input. */
+  /** Ends quiescence early. For a tick or an input. */
   resume(): void {
     this.lastMs = Math.min(this.lastMs, this.clock.monotonicMs());
   }

@@ -35,7 +35,7 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   );
   gauge(
     'protected_services',
-    'Services with too few healthy instances, so that answers keep unhealthy ones (ProtectionThreshold)',
+    'Services with too few healthy instances, so that responses keep unhealthy ones (ProtectionThreshold)',
     () => protectedServices(replicated.machine.view.tables).length,
   );
   gauge(

@@ -319,7 +319,7 @@ export class LevelLogStore implements LogStore {
     const { directory } = this.options;
     return new StorageError(
       { code: 'RAFT_LOG_UNUSABLE', directory },
-      `term and vote in ${directory} cannot be read: remove the folder and let this server join under a new id`,
+      `term and vote in ${directory} cannot be read: remove the directory and let this server join under a new id`,
       { cause },
     );
   }
@@ -328,7 +328,7 @@ export class LevelLogStore implements LogStore {
     const { directory } = this.options;
     return new StorageError(
       { code: 'RAFT_FOLDER_IN_USE', directory },
-      `another process is using ${directory}: each server needs a data folder of its own`,
+      `another process is using ${directory}: each server needs its own data directory`,
       { cause },
     );
   }

@@ -30,12 +30,12 @@ export function messageToWire(message: Message, form: EntriesForm = 'messages'):
     case 'appendRejected':
       return { from, to, term, appendRejected: message };
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, restTicks, answersReads } = message;
-      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks, answersReads } };
+      const { commitIndex, readToken, recovery, quiesceTicks, answersReads } = message;
+      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks: quiesceTicks, answersReads } };
     }
     case 'heartbeatResponse': {
-      const { readToken, recoveryId, canRest } = message;
-      return { from, to, term, heartbeatResponse: { readToken, recoveryId, canRest } };
+      const { readToken, recoveryId, canQuiesce } = message;
+      return { from, to, term, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce } };
     }
     case 'readRequest':
       return { from, to, term, readRequest: message };
@@ -108,7 +108,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
       };
     }
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, restTicks, answersReads } = wire.heartbeat!;
+      const { commitIndex, readToken, recovery, restTicks: quiesceTicks, answersReads } = wire.heartbeat!;
       return {
         from,
         to,
@@ -117,7 +117,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         commitIndex: logIndex(commitIndex, 'commitIndex'),
         readToken: integer(readToken, 'readToken'),
         recovery: recovery ? { id: recovery.id, upTo: logIndex(recovery.upTo, 'recovery.upTo') } : undefined,
-        restTicks,
+        quiesceTicks,
         answersReads: answersReads || undefined,
       };
     }
@@ -129,7 +129,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         type: 'heartbeatResponse',
         readToken: integer(wire.heartbeatResponse!.readToken, 'readToken'),
         recoveryId: wire.heartbeatResponse!.recoveryId,
-        canRest: wire.heartbeatResponse!.canRest,
+        canQuiesce: wire.heartbeatResponse!.canRest,
       };
     case 'readRequest':
       return { from, to, term, type: 'readRequest', token: integer(wire.readRequest!.token, 'token') };

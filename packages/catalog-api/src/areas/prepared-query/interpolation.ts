@@ -63,5 +63,5 @@ function parseExpression(expression: string): Part {
       return value;
     };
   }
-  throw new InterpolationError(`expected a variable, match(n), a text or a number but found ${quoteGo(expression)}`);
+  throw new InterpolationError(`expected a variable, match(n), a string or a number but found ${quoteGo(expression)}`);
 }

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { FROM_PRIMARY, ruleId, SinglePass, type KeyRule, type ReplicationStatus } from '@tribune/federation';
+import { FROM_PRIMARY, ruleId, SinglePass, type ReplicationRule, type ReplicationStatus } from '@tribune/federation';
 import { keyRuleRequest } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { isDefaultTenant, isQualified, REPLICATION_STATUS } from '@tribune/model';
@@ -59,7 +59,7 @@ export class KeyReplicationController {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeBytes(body, keyRuleRequest, true, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    if (!this.options.server) throw serverError('only servers copy keys: this is a client agent');
+    if (!this.options.server) throw serverError('only servers replicate keys: this is a client agent');
     const isElsewhere =
       call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));
     if (isElsewhere) throw badRequest('Only keys of the default namespace and partition can be replicated');
@@ -70,7 +70,7 @@ export class KeyReplicationController {
     });
   }
 
-  private ruleOf(given: typeof keyRuleRequest.zero): KeyRule {
+  private ruleOf(given: typeof keyRuleRequest.zero): ReplicationRule {
     const { Source: source, Prefix: prefix, Conflict } = given;
     if (source === '' || source === this.options.datacenter)
       throw badRequest('Source must be the name of another datacenter');
@@ -84,7 +84,7 @@ export class KeyReplicationController {
       destination: given.Destination || prefix,
       exclude,
       bothWays: given.BothWays,
-      conflict: Conflict as KeyRule['conflict'],
+      conflict: Conflict as ReplicationRule['conflict'],
       dryRun: given.DryRun,
       token: '',
     };

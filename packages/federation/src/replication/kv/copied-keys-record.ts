@@ -2,7 +2,7 @@ import { COPIED_KEYS } from '@tribune/model';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { ServerWrites } from '../server-writes';
 import type { CopiedKeys, KeyRange } from './loops';
-import { ruleId, type KeyRule } from './rule';
+import { ruleId, type ReplicationRule } from './rule';
 
 export function copiedKeys({ entries }: ReadTables): readonly CopiedKeys[] {
   const row = entries.get(COPIED_KEYS.kind, COPIED_KEYS.name);
@@ -15,7 +15,7 @@ export class CopiedKeysRecord {
 
   constructor(private readonly collaborators: { readonly view: Pick<View, 'tables'>; readonly writes: ServerWrites }) {}
 
-  async put(rule: KeyRule, origins: readonly KeyRange[]): Promise<void> {
+  async put(rule: ReplicationRule, origins: readonly KeyRange[]): Promise<void> {
     this.byRule.set(ruleId(rule), { prefix: rule.destination, origins });
     await this.save();
   }

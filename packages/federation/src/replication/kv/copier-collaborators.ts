@@ -3,7 +3,7 @@ import type { KeyStore, RemoteState } from '../../datacenters/remote-state';
 import type { ServerWrites } from '../server-writes';
 import type { KeyCopierCollaborators } from './key-copier';
 import { ReadableKeys } from './readable-keys';
-import { ruleId, type KeyRule } from './rule';
+import { ruleId, type ReplicationRule } from './rule';
 import { lastRestores, SyncedKeys } from './synced-keys';
 
 /** The reason for a change that was made in another datacenter first. */
@@ -11,7 +11,7 @@ export const copiedFrom = (datacenter: string): string => `copied from the datac
 
 /** For copies between a remote datacenter and this one, the destination. */
 export const copierCollaborators = (
-  rule: KeyRule,
+  rule: ReplicationRule,
   remote: RemoteState,
   destination: KeyStore,
   { datacenters, writes }: { readonly datacenters: Pick<Datacenters, 'agentFor'>; readonly writes: ServerWrites },

@@ -2,7 +2,7 @@ import { seededRandom } from '@tribune/platform';
 import { ownChange } from '@tribune/protocol';
 import { LeaderHold, Writes } from '@tribune/replica';
 import { LocalState, SimClock } from '@tribune/testkit';
-import { keyRule } from '../../testing/key-rule';
+import { keyRule } from '../../testing/replication-rule';
 import type { KeyStore } from '../../datacenters/remote-state';
 import { KeyCopier } from './key-copier';
 

@@ -5,10 +5,10 @@ import { timeOf } from './change-times';
 import { changeTimes } from './change-times-task';
 import { fingerprint, winnerOf, type Side } from './merge';
 import type { ReadableKeys } from './readable-keys';
-import type { KeyRule } from './rule';
+import type { ReplicationRule } from './rule';
 import type { SyncedKeys } from './synced-keys';
 
-export interface KeyChange {
+export interface ReplicatedChange {
   readonly datacenter: string;
   readonly key: string;
   readonly action: 'set' | 'delete';
@@ -27,12 +27,12 @@ export class KeyCopier {
   private showsAll: Promise<boolean> | undefined;
 
   constructor(
-    private readonly rule: KeyRule,
+    private readonly rule: ReplicationRule,
     private readonly collaborators: KeyCopierCollaborators,
   ) {}
 
   /** `name` is the part behind the prefixes. Returns the change, which is not made in a dry run; undefined for none. */
-  async copy(name: string): Promise<KeyChange | undefined> {
+  async copy(name: string): Promise<ReplicatedChange | undefined> {
     const { stores, synced } = this.collaborators;
     const entries = { source: this.entry('source', name), destination: this.entry('destination', name) };
     const prints = { source: fingerprint(entries.source), destination: fingerprint(entries.destination) };
@@ -46,7 +46,7 @@ export class KeyCopier {
     const loser = winner === 'source' ? 'destination' : 'source';
     const { datacenter, write } = stores[loser];
     const key = this.keyIn(loser, name);
-    const change: KeyChange = { datacenter, key, action: entries[winner] ? 'set' : 'delete' };
+    const change: ReplicatedChange = { datacenter, key, action: entries[winner] ? 'set' : 'delete' };
     if (this.rule.dryRun) return change;
     // If the key changes meanwhile, it is compared again.
     if (!(await write(replacing(key, entries[loser], entries[winner])))) return undefined;

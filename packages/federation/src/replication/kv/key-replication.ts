@@ -12,7 +12,7 @@ import { copiedKeys, type CopiedKeysRecord } from './copied-keys-record';
 import { copiedFrom, copierCollaborators } from './copier-collaborators';
 import { KeyCopier } from './key-copier';
 import { isLoop, originsOf } from './loops';
-import { ruleName, type KeyRule } from './rule';
+import { ruleName, type ReplicationRule } from './rule';
 import { lastRestores } from './synced-keys';
 
 export interface KeyStatus extends ReplicationStatus {
@@ -34,7 +34,7 @@ export interface KeyReplicationCollaborators extends ReplicationPorts<KeyStatus>
 const GATHER_MS = 20;
 const INTERVAL_MS = 1_000;
 
-export const topicsOf = ({ prefix }: KeyRule): readonly Topic[] => [
+export const topicsOf = ({ prefix }: ReplicationRule): readonly Topic[] => [
   { kind: 'kvPrefix', prefix },
   { kind: 'entries', of: CHANGE_TIMES.kind },
   { kind: 'entries', of: COPIED_KEYS.kind },
@@ -44,7 +44,7 @@ export const topicsOf = ({ prefix }: KeyRule): readonly Topic[] => [
 export class KeyReplication extends ReplicationTask<KeyStatus> {
   constructor(
     private readonly own: string,
-    private readonly rule: KeyRule,
+    private readonly rule: ReplicationRule,
     private readonly collaborators: KeyReplicationCollaborators,
   ) {
     super(ruleName(rule), collaborators);

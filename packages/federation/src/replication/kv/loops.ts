@@ -1,4 +1,4 @@
-import { overlaps, type KeyRule } from './rule';
+import { overlaps, type ReplicationRule } from './rule';
 
 export interface KeyRange {
   readonly datacenter: string;
@@ -14,7 +14,10 @@ export interface CopiedKeys {
 const ORIGINS_MAX = 64;
 
 /** Where the keys of a rule come from: its source, and the places from which the source itself copies them. */
-export function originsOf({ source, prefix }: KeyRule, copiedThere: readonly CopiedKeys[]): readonly KeyRange[] {
+export function originsOf(
+  { source, prefix }: ReplicationRule,
+  copiedThere: readonly CopiedKeys[],
+): readonly KeyRange[] {
   const further = copiedThere.filter((copied) => overlaps(copied.prefix, prefix)).flatMap(({ origins }) => origins);
   const all = [{ datacenter: source, prefix }, ...further].map(({ datacenter, prefix: at }) =>
     JSON.stringify([datacenter, at]),
@@ -26,5 +29,5 @@ export function originsOf({ source, prefix }: KeyRule, copiedThere: readonly Cop
 }
 
 /** Whether a rule would copy to this datacenter what has come from the same keys here. Two such rules undo each other's changes. */
-export const isLoop = (origins: readonly KeyRange[], own: string, { destination }: KeyRule): boolean =>
+export const isLoop = (origins: readonly KeyRange[], own: string, { destination }: ReplicationRule): boolean =>
   origins.some(({ datacenter, prefix }) => datacenter === own && overlaps(prefix, destination));

@@ -1,11 +1,12 @@
 import { seededRandom } from '@tribune/platform';
 import { timeOf, withTime, type ChangeTimes } from './change-times';
-import { keyRule } from '../../testing/key-rule';
+import { keyRule } from '../../testing/replication-rule';
 import { isLoop, originsOf, type CopiedKeys } from './loops';
 import { winnerOf, type Side } from './merge';
-import type { KeyRule } from './rule';
+import type { ReplicationRule } from './rule';
 
-const rule = (given: Partial<KeyRule> = {}): KeyRule => keyRule({ prefix: 'app/', bothWays: true, ...given });
+const rule = (given: Partial<ReplicationRule> = {}): ReplicationRule =>
+  keyRule({ prefix: 'app/', bothWays: true, ...given });
 
 test.each<[string, string, string | undefined, Side | undefined]>([
   ['x', 'x', undefined, undefined],
@@ -95,7 +96,7 @@ test('loops are found, also over further datacenters, but only for the same keys
     prefix,
     origins: origins.map(([datacenter, at]) => ({ datacenter, prefix: at })),
   });
-  const loops = (given: Partial<KeyRule>, ...there: CopiedKeys[]) =>
+  const loops = (given: Partial<ReplicationRule>, ...there: CopiedKeys[]) =>
     isLoop(originsOf(rule(given), there), 'dc2', rule(given));
   expect(loops({})).toBe(false);
   expect(loops({}, copied('app/', ['dc2', 'app/']))).toBe(true);

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { KvEntry } from '@tribune/model';
-import type { KeyRule } from './rule';
+import type { ReplicationRule } from './rule';
 
 export type Side = 'source' | 'destination';
 
@@ -21,7 +21,7 @@ export interface KeyState {
 /** Whose value both sides get; undefined if they are the same. `newest` is only asked if both have changed. */
 export function winnerOf(
   { source, destination, last }: KeyState,
-  { bothWays, conflict }: Pick<KeyRule, 'bothWays' | 'conflict'>,
+  { bothWays, conflict }: Pick<ReplicationRule, 'bothWays' | 'conflict'>,
   newest: () => Side,
 ): Side | undefined {
   if (source === destination) return undefined;

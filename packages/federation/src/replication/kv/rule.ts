@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { isQualified } from '@tribune/model';
 
 /** Keys that are copied from another datacenter (`kv_replication`). */
-export interface KeyRule {
+export interface ReplicationRule {
   /** The other datacenter. */
   readonly source: string;
   /** Of the keys there. */
@@ -22,18 +22,18 @@ export interface KeyRule {
 }
 
 /** Rules with the same keys have the same id, whoever runs them. */
-export const ruleId = ({ source, prefix, destination, exclude }: KeyRule): string =>
+export const ruleId = ({ source, prefix, destination, exclude }: ReplicationRule): string =>
   hash('sha256', JSON.stringify([source, prefix, destination, [...exclude].sort()]), 'base64url').slice(0, 16);
 
 /** As metrics, logs and the status name it. */
-export const ruleName = ({ source, prefix, destination }: KeyRule): string =>
+export const ruleName = ({ source, prefix, destination }: ReplicationRule): string =>
   `${source}/${prefix}${destination === prefix ? '' : ` to ${destination}`}`;
 
 /** One of the prefixes contains the other. */
 export const overlaps = (one: string, other: string): boolean => one.startsWith(other) || other.startsWith(one);
 
 /** The part of a key behind the prefix; undefined if the rule does not concern it. */
-export function nameIn(key: string, prefix: string, rule: KeyRule): string | undefined {
+export function nameIn(key: string, prefix: string, rule: ReplicationRule): string | undefined {
   if (!key.startsWith(prefix)) return undefined;
   const name = key.slice(prefix.length);
   // Rules are for the default tenant. After an empty prefix, such a name would be that of another tenant's key.

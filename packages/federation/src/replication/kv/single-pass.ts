@@ -9,11 +9,11 @@ import { Datacenters } from '../../datacenters/datacenters';
 import { ServerWrites } from '../server-writes';
 import { ChangedKeys } from './changed-keys';
 import { copierCollaborators } from './copier-collaborators';
-import { KeyCopier, type KeyChange } from './key-copier';
+import { KeyCopier, type ReplicatedChange } from './key-copier';
 import type { KeyStore } from '../../datacenters/remote-state';
 import { topicsOf } from './key-replication';
 import { ReadableKeys } from './readable-keys';
-import type { KeyRule } from './rule';
+import type { ReplicationRule } from './rule';
 
 /** At the same time: each has the keys of the other datacenter in memory. */
 const PASSES_MAX = 4;
@@ -25,7 +25,7 @@ const LISTED_MAX = 10_000;
 export interface PassResult {
   readonly count: number;
   /** The first of them. */
-  readonly changes: readonly KeyChange[];
+  readonly changes: readonly ReplicatedChange[];
 }
 
 /** Applies a rule once, with the rights of who asks for it. */
@@ -41,7 +41,7 @@ export class SinglePass {
     private readonly datacenters: Datacenters,
   ) {}
 
-  async run(rule: KeyRule, caller: Asker, signal: AbortSignal): Promise<PassResult> {
+  async run(rule: ReplicationRule, caller: Asker, signal: AbortSignal): Promise<PassResult> {
     const grant = await caller.grant();
     if (!grant.authorizer.allowsKeyTree(rule.destination))
       throw denied(grant, { resource: 'key', permission: 'write', name: rule.destination });
@@ -55,7 +55,7 @@ export class SinglePass {
     }
   }
 
-  private async copy(rule: KeyRule, caller: Asker, signal: AbortSignal): Promise<PassResult> {
+  private async copy(rule: ReplicationRule, caller: Asker, signal: AbortSignal): Promise<PassResult> {
     const { view, fence, writes, serverWrites, datacenters } = this;
     const token = tokenAbroad(caller);
     // Before the connection, which tries for longer.
@@ -67,7 +67,7 @@ export class SinglePass {
       view,
       write: (command) => writes.ask(command, caller),
     };
-    const result = { count: 0, changes: [] as KeyChange[] };
+    const result = { count: 0, changes: [] as ReplicatedChange[] };
     await remote.follow(topicsOf(rule), signal, async (connected) => {
       const changed = new ChangedKeys(rule, remote.view, view);
       changed.close();

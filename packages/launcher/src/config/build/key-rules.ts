@@ -3,13 +3,13 @@ import type { PlainObject } from '@tribune/platform';
 import type { DecodedAgent } from '../schema/agent-fields';
 import type { Report } from './addresses';
 
-type KeyRule = NonNullable<CatalogApiSettings['keyRules']>[number];
+type ReplicationRule = NonNullable<CatalogApiSettings['keyRules']>[number];
 
 const KNOWN = ['source', 'prefix', 'destination', 'exclude', 'both_ways', 'conflict', 'dry_run', 'token'];
 const CONFLICTS = ['newest', 'source', 'destination'] as const;
 
 /** `kv_replication`: which keys are copied from other datacenters. */
-export function buildKeyRules(given: DecodedAgent, report: Report): readonly KeyRule[] {
+export function buildKeyRules(given: DecodedAgent, report: Report): readonly ReplicationRule[] {
   const own = given.datacenter.toLowerCase();
   const rules = given.kv_replication.map((block, at) =>
     ruleOf(block, own, (key, text) => report(`kv_replication[${at}].${key}`, text)),
@@ -27,18 +27,18 @@ export function buildKeyRules(given: DecodedAgent, report: Report): readonly Key
 
 const overlaps = (one: string, other: string): boolean => one.startsWith(other) || other.startsWith(one);
 
-function ruleOf(given: PlainObject, own: string, report: Report): KeyRule {
+function ruleOf(given: PlainObject, own: string, report: Report): ReplicationRule {
   for (const key of Object.keys(given)) if (!KNOWN.includes(key)) report(key, 'unknown key');
   const read = <T extends string | boolean>(key: string, missing: T): T => {
     const value = given[key] ?? missing;
     if (typeof value === typeof missing) return value as T;
-    report(key, `must be ${typeof missing === 'string' ? 'a text' : 'true or false'}`);
+    report(key, `must be ${typeof missing === 'string' ? 'a string' : 'true or false'}`);
     return missing;
   };
   const source = read('source', '').toLowerCase();
   if (source === '' || source === own) report('source', 'must be the name of another datacenter');
   const prefix = read('prefix', '');
-  const conflict = read('conflict', 'newest') as KeyRule['conflict'];
+  const conflict = read('conflict', 'newest') as ReplicationRule['conflict'];
   if (!CONFLICTS.includes(conflict)) report('conflict', `must be one of ${CONFLICTS.join(', ')}`);
   const exclude = [given.exclude ?? []].flat();
   const isBelow = (one: unknown): one is string => typeof one === 'string' && one.startsWith(prefix) && one !== prefix;

@@ -17,7 +17,7 @@ test.each(['[]', '1', '{'])('%s is no configuration', (text) => {
 
 test.each([
   ['{\n  "a": 1\n  "b": 2\n}', 'line 3, column 3: '],
-  ['{"a": secret}', 'line 1, column 7: expected a value; texts need quotation marks'],
+  ['{"a": secret}', 'line 1, column 7: expected a value; strings need quotation marks'],
   ['{"a": 1,\n}', 'line 2, column 1: '],
 ])('%j is refused with the place', (text, problem) => {
   expect(read('json', text)).toEqual({ problem: expect.stringContaining(`invalid JSON: ${problem}`) });

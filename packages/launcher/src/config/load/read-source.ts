@@ -70,8 +70,8 @@ function parse(text: string, format: SourceFormat): SourceReading {
 /** What parsers quote can be a secret that lacks its quotation marks. */
 const withoutText = (message: string): string =>
   message
-    .replace(/expected a value, found ".*"$/s, 'expected a value; texts need quotation marks')
-    .replace(/unexpected ".*"$/s, 'expected a value; texts need quotation marks')
+    .replace(/expected a value, found ".*"$/s, 'expected a value; strings need quotation marks')
+    .replace(/unexpected ".*"$/s, 'expected a value; strings need quotation marks')
     .replace(/, found ".*"$/s, '')
     .replace(/, (\.\.\.)?".*"(\.\.\.)? is not valid JSON$/s, '');
 

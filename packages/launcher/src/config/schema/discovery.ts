@@ -1,7 +1,7 @@
 import { bool, choice, duration, int, object, objects, text, textMap, texts } from './kinds';
 import { group, ignored } from './field';
 
-const LOCAL_COPY = 'DNS always answers from the local copy of the catalog';
+const LOCAL_COPY = 'DNS always responds from the local replica of the catalog';
 const UINT32_MAX = 4294967295;
 
 /** What is registered, how it is checked, and how DNS answers. */

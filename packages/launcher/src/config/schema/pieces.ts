@@ -14,7 +14,7 @@ export const piecesFields = {
   pieces: group({
     run: chosen({
       flag: 'pieces',
-      help: `Runs only these services of the agent, and reaches the others at their addresses in the configuration: ${PIECES.join(', ')}. Defaults to all.`,
+      help: `Runs only these components of the agent, and reaches the others at their addresses in the configuration: ${PIECES.join(', ')}. Defaults to all.`,
     }),
     token: secret(),
     gossip: group({ address: address(8311) }),

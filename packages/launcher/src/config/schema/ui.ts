@@ -27,7 +27,7 @@ export const uiFields = {
   ui_content_path: retired(text('', {}, contentPath), 'ui_config.content_path'),
   ui_config: group({
     enabled: bool(false, { flag: 'ui', help: 'Enables the built-in web UI.' }),
-    dir: text('', { flag: 'ui-dir', help: 'Folder with the files of another web UI.' }),
+    dir: text('', { flag: 'ui-dir', help: 'Directory with the files of another web UI.' }),
     content_path: text('', { flag: 'ui-content-path', help: 'Path of the web UI. @default /ui/' }, contentPath),
     metrics_provider: text('', {}, (given) =>
       /^[a-z0-9_-]*$/.test(given) ? undefined : 'can only contain lower-case alphanumeric, - or _',

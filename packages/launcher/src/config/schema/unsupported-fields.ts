@@ -2,7 +2,7 @@ import { bool, choice, duration, float, objects, opaque, optionalBool, text, tex
 import { group, ignored, inert } from './field';
 
 export const ENTERPRISE = 'this is a feature of Consul Enterprise';
-export const GONE = 'later versions of Consul do not have it and refuse it';
+export const GONE = 'later versions of Consul do not have it and reject it';
 
 /** The service mesh and Consul Enterprise. */
 export const unsupportedFields = {

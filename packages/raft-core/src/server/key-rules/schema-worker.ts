@@ -46,7 +46,7 @@ function problemIn(schema: string, bytes: Uint8Array): string | undefined {
   try {
     given = read(bytes);
   } catch {
-    return 'it is not a text in UTF-8';
+    return 'it is not valid UTF-8';
   }
   if (validate(given.value)) return undefined;
   const problem = reasonOf(validate.errors![0]!);

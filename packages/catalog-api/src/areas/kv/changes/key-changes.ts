@@ -50,7 +50,7 @@ export class KeyChanges {
     const isFirst = proposed.first.length > 0;
     if (!needsApproval && !isFirst) throw badRequest(`No rule asks for an approval of ${quoteGo(key)}: write it`);
     if (isFirst && (!entry || !proposed.value))
-      throw badRequest('Only a new value of an existing key can be for some clients first');
+      throw badRequest('Only a new value of an existing key can have a canary rollout');
     const other = [proposal, staged].find((one) => one?.state === 'waiting' || one?.state === 'staged');
     if (other) throw conflict(`Another change of ${quoteGo(key)} is ${other.state}: end it first`);
     const { accessor } = await caller.grant();

@@ -12,7 +12,7 @@ import { QUERY_RESOURCES } from '../../../http/tokens';
 import { KeyChanges } from '../changes/key-changes';
 import { KeyHistory } from '../history/key-history';
 import { restoreCommand } from './restore-command';
-import { RestorePlan, type KeptKey, type KeyChange } from './restore-plan';
+import { RestorePlan, type KeptKey, type RestoreStep } from './restore-plan';
 
 export interface RestoreRequest extends RowSubject {
   readonly aim: RestoreAim;
@@ -28,7 +28,7 @@ export interface RestoreRequest extends RowSubject {
 }
 
 export interface Restored {
-  readonly changes: readonly KeyChange[];
+  readonly changes: readonly RestoreStep[];
   readonly kept: readonly KeptKey[];
   /** Of the transaction; if nothing was written, of the state that was read. */
   readonly revision: number;
@@ -100,7 +100,7 @@ export class KeyRestore {
   }
 
   /** The request fails nevertheless: nothing is restored until the proposals are approved. */
-  private async propose(changes: readonly KeyChange[], caller: Caller): Promise<never> {
+  private async propose(changes: readonly RestoreStep[], caller: Caller): Promise<never> {
     if (changes.length > PROPOSALS_MAX)
       throw badRequest(`${changes.length} keys need a second person: restore at most ${PROPOSALS_MAX} of them at once`);
     for (const { key, now, then } of changes) {

@@ -2,7 +2,7 @@ import type { KvEntry } from '@tribune/model';
 import type { ReadTables, TxnOperation } from '@tribune/state-store';
 import type { PastRow } from '../../history/restore-target';
 
-export interface KeyChange {
+export interface RestoreStep {
   readonly key: string;
   readonly now: KvEntry | undefined;
   readonly then: KvEntry | undefined;
@@ -22,7 +22,7 @@ export interface KeptKey {
 
 /** What must be written so that the keys are what they were. Values and flags count, locks are not restored. */
 export class RestorePlan {
-  readonly changes: KeyChange[] = [];
+  readonly changes: RestoreStep[] = [];
   readonly kept: KeptKey[] = [];
 
   constructor(

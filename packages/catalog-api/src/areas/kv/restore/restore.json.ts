@@ -1,8 +1,8 @@
 import { localName } from '@tribune/model';
 import type { Restored } from './key-restore';
-import type { KeptKey, KeyChange } from './restore-plan';
+import type { KeptKey, RestoreStep } from './restore-plan';
 
-const changeJson = ({ key, now, then }: KeyChange): object => ({
+const changeJson = ({ key, now, then }: RestoreStep): object => ({
   Key: localName(key),
   Action: !then ? 'delete' : now ? 'update' : 'create',
 });

@@ -4,7 +4,7 @@ import { shuffle, type Random } from '@tribune/platform';
  * The addresses of servers in the order in which they are tried: live ones, or the failed ones when there are no others, since they
  * may be back before gossip notices. The order is random for each agent, so that the servers share the load.
  */
-export class ServerOrder {
+export class ServerRotation {
   private readonly byName = new Map<string, { readonly address: string; readonly isAlive: boolean }>();
   private order: readonly string[] = [];
 

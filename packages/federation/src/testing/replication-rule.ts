@@ -1,7 +1,7 @@
-import type { KeyRule } from '../replication/kv/rule';
+import type { ReplicationRule } from '../replication/kv/rule';
 
 /** One way, from dc1, to the same prefix. */
-export const keyRule = (given: Partial<KeyRule>): KeyRule => ({
+export const keyRule = (given: Partial<ReplicationRule>): ReplicationRule => ({
   source: 'dc1',
   prefix: '',
   destination: given.prefix ?? '',
