@@ -10,6 +10,7 @@ import {
   PEER_ADDRESS,
   peerAddressName,
   qualify,
+  tenantOf,
   VIRTUAL_ADDRESS,
   type CheckServiceNode,
   type Node,
@@ -166,7 +167,12 @@ export class PublicCatalog implements CatalogApi {
     if (service !== '' && kind) throw invalidArgument('kind', 'and service exclude one another');
     const project = (rules: Authorizer): Projection<CheckServiceNode, InstanceKey> =>
       kind ? kindProjection(kind, rules, tenant) : instanceProjection(service, connect, rules);
-    yield* this.collaborators.state.watch(watchName(service, { connect, kind, tenant }), project, options, signal);
+    yield* this.collaborators.state.watch(
+      watchName(service, { connect, kind, tenant }),
+      project,
+      { ...options, tenant: kind ? tenant : tenantOf(service) },
+      signal,
+    );
   }
 
   async *watchServices(
@@ -176,7 +182,7 @@ export class PublicCatalog implements CatalogApi {
     yield* this.collaborators.state.watch(
       qualify(tenant, 'service-names'),
       (rules) => serviceNameProjection(rules, tenant),
-      options,
+      { ...options, tenant },
       signal,
     );
   }

@@ -20,9 +20,9 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
-import { tenantOf, type KvEntry } from '@tribune/model';
+import { DEFAULT_TENANT, tenantOf, type KvEntry } from '@tribune/model';
 import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
-import { hasStaged, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
+import { hasStaged, historyStart, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
 import { Caller } from '../../http/caller';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
 import { HistoryError } from '../../http/history-error';
@@ -148,7 +148,7 @@ export class PublicState {
   watch<Item, Key>(
     name: string,
     project: (rules: Authorizer) => Projection<Item, Key>,
-    options: WatchOptions,
+    options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches } = this.collaborators;
@@ -165,12 +165,12 @@ export class PublicState {
     const { watches } = this.collaborators;
     const open = ({ accessor, authorizer }: Grant) =>
       watchedKeys(watches, prefix, authorizer, { ...this.sender, accessor });
-    return this.follow({ open, keys: prefix, requires }, options, signal);
+    return this.follow({ open, keys: prefix, requires }, { ...options, tenant: tenantOf(prefix) }, signal);
   }
 
   private async *follow<Item, Key>(
     { open, keys, requires }: Followed<Item, Key>,
-    options: WatchOptions,
+    { tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches, waits, leader } = this.collaborators;
@@ -197,8 +197,10 @@ export class PublicState {
       const common = staged > 1 ? `${watches.history}.${staged}` : watches.history;
       const history = authorizer.isUnlimited ? common : `${common}@${authorizer.id}`;
       const isKnown = (options.history ?? history) === history;
-      const fromRevision = isKnown ? (options.fromRevision ?? 0) : 0;
-      await watches.catchUp(fromRevision, either);
+      const asked = isKnown ? (options.fromRevision ?? 0) : 0;
+      await watches.catchUp(asked, either);
+      // Earlier changes are those of a deleted namespace of the same name.
+      const fromRevision = asked < historyStart(watches.view.tables, tenant) ? 0 : asked;
       const { subject, release } = await withApiErrors(() => open(grant));
       try {
         if (fromRevision > 0) await subject.recall(fromRevision);

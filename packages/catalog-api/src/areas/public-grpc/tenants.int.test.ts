@@ -1,6 +1,6 @@
 import { UNLIMITED } from '@tribune/acl';
 import { showTenants } from '@tribune/http-api';
-import { inPartition, qualify, tenant, TENANCY } from '@tribune/model';
+import { inPartition, NAMESPACE, qualify, tenant, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { catalogService, connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
 import { encodeCommand } from '@tribune/state-store';
@@ -115,6 +115,21 @@ test('keys belong to the namespace of the metadata, or else of the token', async
   await named.delete({ key: '', prefix: true });
   expect(await next()).toMatchObject({ removals: ['k'] });
   expect((await plain.get('k')).value).toBeDefined();
+});
+
+test('a watch cannot resume in a deleted namespace of the same name', async () => {
+  await enable();
+  const entry = { kind: NAMESPACE, name: 'a' };
+  const kv = connect(connectKv, A);
+  await state.propose(encodeCommand({ type: 'entry-set', ...entry, value: '{}' }));
+  const { revision: fromRevision } = await kv.put({ key: 'first', value: Buffer.from('') });
+  await kv.put({ key: 'secret', value: Buffer.from('old') });
+  await kv.delete({ key: '', prefix: true });
+  const resumed = () => follow((signal) => kv.watch('', { fromRevision }, signal))();
+  expect(await resumed()).toMatchObject({ upserts: [{ key: 'secret' }] });
+  await state.propose(encodeCommand({ type: 'entry-delete', ...entry }));
+  await state.propose(encodeCommand({ type: 'entry-set', ...entry, value: '{}' }));
+  expect(await resumed()).toMatchObject({ kind: 'snapshot', items: [] });
 });
 
 test('an application gets local names and the fields of the tenant', async () => {
