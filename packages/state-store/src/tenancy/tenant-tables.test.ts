@@ -1,5 +1,6 @@
 import { DEFAULT_TENANT, inPartition, localName, partitionPrefix, qualify, TENANCY, tenant } from '@tribune/model';
 import { kvKeys, kvList } from '../queries/kv';
+import { StateMachine } from '../state-machine';
 import { frozenTables } from '../tables/tables';
 import { harness } from '../testing';
 import { topicSnapshot } from '../view/topic-snapshot';
@@ -95,6 +96,20 @@ test('the checks that a session names are those of its tenant, or of the node it
   expect(state.tables.sessions.get(id).nodeChecks.map(localName)).toEqual(['serfHealth', 'alive']);
   state.deregister('n1', { checkId: qualify(a, 'alive') });
   expect(state.tables.sessions.get(id)).toBeUndefined();
+});
+
+test('a restored snapshot has the same tenants, also of its sessions', () => {
+  const { machine } = populated();
+  const restored = new StateMachine();
+  const builder = restored.restore(machine.revision);
+  for (const chunk of machine.snapshot().chunks()) builder.push(chunk);
+  builder.finish();
+  const listed = ({ view }) =>
+    ALL.map((own) => inTenant(view.tables, own)).map(({ sessions, services, checks }) => [
+      [...sessions.rows()].map(({ id, tenant }) => [id, tenant]),
+      [...services.rows(), ...checks.rows()],
+    ]);
+  expect([restored.hash(), listed(restored)]).toEqual([machine.hash(), listed(machine)]);
 });
 
 test('while tenants are off, the marker is a character like any other', () => {

@@ -1,5 +1,5 @@
 import { UNLIMITED_GRANT } from '@tribune/acl';
-import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
+import { KEY_PROPOSAL, KEY_RULES, qualify, STAGED_KEY, tenant } from '@tribune/model';
 import { decodeOutcome, encodeCommand, StateMachine, type Command, type KvOperation } from '@tribune/state-store';
 import { ORIGIN } from '../../testing/test-server';
 import { Write } from '../admission/write';
@@ -65,6 +65,17 @@ test('a transaction tells which operation breaks a rule', async () => {
     kind: 'txn',
     errors: [{ opIndex: 1, what: expect.stringContaining('must be object') }],
   });
+});
+
+test('a rule holds for the keys of its own tenant only', async () => {
+  const inTeam = (name: string): string => qualify(tenant('', 'team'), name);
+  const value = JSON.stringify({ Name: 'own', Keys: 'own/', NeedsApproval: true });
+  apply({ type: 'entry-set', kind: KEY_RULES, name: inTeam('own'), value });
+  for (const key of [inTeam('own/db'), 'other']) apply({ type: 'kv', operation: setTo(key, 'old') });
+  const isRefused = async (operation: KvOperation) => (await refusalOf({ type: 'kv', operation })) !== undefined;
+  const writes = [inTeam('own/db'), 'own/db', inTeam('shop/db')].map((key) => setTo(key, 'new'));
+  const deletions = [inTeam(''), ''].map((key) => ({ verb: 'delete-tree', key }) as const);
+  expect(await Promise.all([...writes, ...deletions].map(isRefused))).toEqual([true, false, false, true, false]);
 });
 
 test('a schema that cannot be used is refused', async () => {
