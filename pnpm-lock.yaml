@@ -373,6 +373,9 @@ importers:
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform

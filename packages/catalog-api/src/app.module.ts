@@ -17,6 +17,7 @@ import { replicationArea } from './areas/replication/replication.module';
 import { sessionArea } from './areas/session/session.module';
 import { snapshotArea } from './areas/snapshot/snapshot.module';
 import { streamArea } from './areas/stream/stream.module';
+import { tenancyArea } from './areas/tenancy/tenancy.module';
 import { timelineArea } from './areas/timeline/timeline.module';
 import { txnArea } from './areas/txn/txn.module';
 import { DebugController } from './areas/debug/debug.controller';
@@ -52,6 +53,7 @@ const AREAS = [
   sessionArea,
   snapshotArea,
   streamArea,
+  tenancyArea,
   timelineArea,
   txnArea,
 ];

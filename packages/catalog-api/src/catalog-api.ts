@@ -17,7 +17,7 @@ import {
   TokenLookup,
 } from '@tribune/federation';
 import { ClientLimits } from '@tribune/client-limits';
-import { askedState, Fence, serverRequests } from '@tribune/replica';
+import { askedState, Fence, serverRequests, TenancySwitch } from '@tribune/replica';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import type { Caller } from './http/caller';
 import { RequestTokens } from './http/request-tokens';
@@ -33,11 +33,10 @@ import { ConnectionCap } from './http/connection-cap';
 import { configuredHeaders, endpointHeaders } from './http/agent-headers';
 import { Dispatcher, type DispatcherCollaborators } from './http/dispatcher';
 import { HttpServer } from './http/http-server';
-import { limitedShortcut, withLimitedReads } from './http/limited-reads';
+import { hasRateIn, limitedShortcut, withLimitedReads } from './http/limited-reads';
 import { CatalogApiMetrics, RequestTally } from './http/request-metrics';
 import { OutageCache } from './http/outage-cache';
 import { StandIn } from './http/stand-in';
-import { ViewTenancy } from './http/tenancy';
 import { routerOf } from './http/route-table';
 import type { Router } from './http/router';
 import { EventWait } from './areas/journal/event-wait';
@@ -120,7 +119,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         logger: false,
         abortOnError: false,
       });
-      context.get(ViewTenancy).start();
+      if (!collaborators.tenancy) await context.get(TenancySwitch).start();
       ({ server, relayed, guests } = serversOf(context, options, collaborators));
       if (!collaborators.telemetry) await context.get<Telemetry>(TELEMETRY).start();
       await context.get(Parking).start();
@@ -153,7 +152,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       await context?.get<QueryResources>(QUERY_RESOURCES).filters.stop();
       if (!collaborators.watches) context?.get(Watches).close();
       if (!collaborators.telemetry) await context?.get<Telemetry>(TELEMETRY).stop();
-      context?.get(ViewTenancy).stop();
+      if (!collaborators.tenancy) await context?.get(TenancySwitch).stop();
       await context?.close();
       server = undefined;
       relayed = undefined;
@@ -189,7 +188,7 @@ function serversOf(
   metrics.observe(parking);
   const counted = (route: string, status: number): void => tally.counted(route, 'GET', status);
   const tokens = context.get(RequestTokens);
-  const tenancy = context.get(ViewTenancy);
+  const tenancy = context.get(TenancySwitch);
   const limits = collaborators.clientLimits;
   limits?.follow(collaborators.view, (token) => accessorOf(token, tokens));
   const served = routerOf(context.get(DiscoveryService));
@@ -203,7 +202,16 @@ function serversOf(
     const stalledMs = own.limits.stalledReaderMs ?? STALLED_READER_MS;
     const headers = endpointHeaders(own, tokens);
     const [fence, status] = [context.get(Fence), context.get(SharedStatus)];
-    const shortcut = readShortcut(parking.answers, fence, status, tokens, headers, stalledMs, counted);
+    const shortcut = readShortcut(
+      parking.answers,
+      fence,
+      status,
+      tokens,
+      headers,
+      stalledMs,
+      counted,
+      limits && hasRateIn(limits),
+    );
     const quick = limits ? limitedShortcut(shortcut, limits) : shortcut;
     return new Dispatcher(routes, own, { metrics: tally, logger, shortcut: quick, tokens, tenancy, ...parts });
   };

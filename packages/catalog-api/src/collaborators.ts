@@ -14,7 +14,7 @@ import type {
   TransportSecurity,
 } from '@tribune/platform';
 import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi } from '@tribune/protocol';
-import type { Permits } from '@tribune/replica';
+import type { Permits, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { AuditSink } from './http/audit-log';
 import type { AgentControl, DnsRules, HttpAddress } from './http/options';
@@ -38,6 +38,8 @@ export interface CatalogApiCollaborators {
   /** The same metrics under Consul's names. @default started and stopped with the HTTP API */
   readonly telemetry?: Telemetry;
   readonly control: AgentControl;
+  /** It is started and stopped elsewhere. @default one that follows `view` */
+  readonly tenancy?: TenancySwitch | undefined;
   /** @default no access control */
   readonly access?: AccessControl;
   /** On a server, shared with the other interfaces. They follow `view` while the HTTP API runs. @default its own */

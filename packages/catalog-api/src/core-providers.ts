@@ -3,7 +3,7 @@ import type { Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PeerReads, Peers, PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
 import { messageOf, Telemetry, type Clock, type Logger } from '@tribune/platform';
-import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes } from '@tribune/replica';
+import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { RequestTokens } from './http/request-tokens';
 import { constructed } from './http/constructed';
@@ -14,7 +14,6 @@ import { SingleReads } from './http/answers/single-reads';
 import { CatalogApiMetrics } from './http/request-metrics';
 import type { CatalogApiCollaborators } from './collaborators';
 import type { CatalogApiOptions } from './http/options';
-import { ViewTenancy } from './http/tenancy';
 import { Watches } from './watch/watches';
 import { createQueryResources, type QueryResources } from './http/queries/query-run';
 import {
@@ -74,6 +73,7 @@ function collaboratorProviders(options: CatalogApiOptions, collaborators: Catalo
     { provide: SERVER_SECURITY, useValue: collaborators.serverSecurity ?? 'plain' },
     ...datacenterProviders(options, collaborators),
     ...accessProviders(collaborators),
+    { provide: TenancySwitch, useValue: collaborators.tenancy ?? new TenancySwitch(collaborators) },
     { provide: Watches, useValue: collaborators.watches ?? new Watches(collaborators) },
     { provide: Peers, useValue: collaborators.peers ?? new Peers(collaborators.view, collaborators) },
   ];
@@ -111,8 +111,7 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
-  constructed(ViewTenancy, VIEW),
-  { provide: TENANCY, useExisting: ViewTenancy },
+  { provide: TENANCY, useExisting: TenancySwitch },
   CatalogApiMetrics,
   {
     provide: QUERY_RESOURCES,

@@ -1,8 +1,10 @@
 import { limitRules, LIMIT_KINDS, type LimitRule } from '@tribune/config-entry';
 import { isLocalClient, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
-import type { RequestCategory } from '@tribune/http-api';
+import { quoteGo, type RequestCategory } from '@tribune/http-api';
+import { QUOTA_RATE_EXCEEDED, tenantOf, type Tenant } from '@tribune/model';
 import { LimitedClients } from './limited-clients';
+import { NamespaceRates } from './namespace-rates';
 import { Spending, type Spent } from './spending';
 
 /** A request of a client. */
@@ -47,6 +49,7 @@ export class ClientLimits {
   private readonly budgets = new Map<string, Budget>();
   private readonly exceeded: Counter<'limit' | 'op' | 'mode'>;
   private readonly clients: LimitedClients;
+  private readonly namespaces = new NamespaceRates();
   private spending: Spending | undefined;
   private unfollow = (): void => undefined;
   private accessorOf: AccessorOf | undefined;
@@ -74,11 +77,18 @@ export class ClientLimits {
     this.accessorOf = accessorOf;
     this.unfollow = view.follow(
       (_revision, deltas) => {
-        if (deltas.some((delta) => delta.table === 'entries' && LIMIT_KINDS.includes(delta.row.kind))) this.read(view);
+        let haveRulesChanged = false;
+        for (const delta of deltas) {
+          if (delta.table !== 'entries') continue;
+          haveRulesChanged ||= LIMIT_KINDS.includes(delta.row.kind);
+          this.namespaces.take(delta);
+        }
+        if (haveRulesChanged) this.read(view);
       },
       ['entries'],
     );
     this.read(view);
+    this.namespaces.read(view.tables);
   }
 
   /** Nothing has to be asked while there are no limits. */
@@ -90,6 +100,26 @@ export class ClientLimits {
   refuses(request: LimitedRequest): boolean {
     if (request.address === '') return false;
     return this.rules.filter((rule) => this.isAbove(rule, request)).some(({ isEnforced }) => isEnforced);
+  }
+
+  /** Whether the quota of any namespace limits its request rate. */
+  get hasNamespaceRates(): boolean {
+    return !this.namespaces.isEmpty;
+  }
+
+  /** The same for one namespace, which can be given by any stored name in it. */
+  hasRateFor(namespace: Tenant | string): boolean {
+    if (this.namespaces.isEmpty) return false;
+    return this.namespaces.rateOf(typeof namespace === 'string' ? tenantOf(namespace) : namespace) !== undefined;
+  }
+
+  /** Counts a request for the quota of a namespace, and says why it must be refused. Reads and writes have separate budgets. */
+  refusalIn(tenant: Tenant, op: LimitedRequest['op']): string | undefined {
+    const rate = this.namespaces.rateOf(tenant);
+    if (rate === undefined || this.spend(`namespace ${tenant.partition}/${tenant.namespace} ${op} ${rate}`, rate))
+      return undefined;
+    this.exceeded.inc({ limit: 'namespace-quota', op, mode: 'enforcing' });
+    return `${QUOTA_RATE_EXCEEDED} ${quoteGo(tenant.namespace)}: its quota allows ${rate} ${op}s per second`;
   }
 
   stop(): void {
@@ -107,14 +137,17 @@ export class ClientLimits {
     const who = rule.source === 'all' ? '' : rule.source === 'token' ? request.token : machineOf(request);
     // The rate is part of the key, because another process can still have the previous version of the entry.
     const key = `${rule.id} ${request.op} ${rate} ${who}`;
-    const budget = this.budgetOf(key, rate);
-    if (budget.bucket.take()) {
-      this.spending?.add(key, rate);
-      return false;
-    }
+    if (this.spend(key, rate)) return false;
     this.exceeded.inc({ limit: rule.name, op: request.op, mode: rule.isEnforced ? 'enforcing' : 'permissive' });
-    this.report(rule, request, budget);
+    this.report(rule, request, this.budgetOf(key, rate));
     return true;
+  }
+
+  /** Returns false if the budget is used up. */
+  private spend(key: string, perSecond: number): boolean {
+    const isAllowed = this.budgetOf(key, perSecond).bucket.take();
+    if (isAllowed) this.spending?.add(key, perSecond);
+    return isAllowed;
   }
 
   private budgetOf(key: string, perSecond: number): Budget {

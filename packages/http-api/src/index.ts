@@ -94,6 +94,7 @@ export {
   tenancyRequest,
   keyringRequest,
 } from './requests/operator';
+export { namespaceRecord, partitionRecord, quotaRecord, type GivenNamespace } from './records/tenancy';
 export { overrideRequest, type OverrideRequest } from './requests/override';
 export { tokenRequest, establishRequest, introduction } from './requests/peering';
 export { serviceQuery, preparedQuery, type PreparedQuery, type ServiceQuery } from './requests/query';

@@ -121,7 +121,9 @@ const rank = (name: string): number =>
 const UNTRIED = /acl\/(bootstrap|login|logout|oidc)|internal\/peering|connect\/rejections/;
 
 const operations = (Object.entries(httpApi) as [OperationName, Operation][])
-  .flatMap(([name, { needs = [] }]) => (needs === 'varies' || UNTRIED.test(name) ? [] : [[name, needs] as const]))
+  .flatMap(([name, { needs = [], needsTenants }]) =>
+    needs === 'varies' || needsTenants || UNTRIED.test(name) ? [] : [[name, needs] as const],
+  )
   .sort(([a], [b]) => rank(a) - rank(b));
 
 /** Without numbers, some of which are times, and without the names of authors, which need `acl:read`. */

@@ -93,6 +93,7 @@ export {
 export {
   DELETED_PEERING,
   PEER_EXPORTS,
+  PEER_INSTANCES,
   PEER_MESH,
   PEER_STREAMS,
   PEERING,
@@ -251,6 +252,13 @@ export {
 export {
   NAMESPACE,
   namespaceEntryName,
+  namespaceOfEntry,
+  isTenantRefusal,
+  NAMESPACE_METRICS,
+  PARTITION_POOLS_MAX,
+  QUOTA_EXCEEDED,
+  QUOTA_RATE_EXCEEDED,
+  TENANT_DELETED,
   PARTITION,
   TENANCY,
   TENANCY_LEVEL,
@@ -258,3 +266,4 @@ export {
   type Partition,
   type Quota,
 } from './tenancy';
+export { nodeOfMember, PARTITION_TAG, partitionOfMember, partitionOfPool, partitionPool } from './partition-pool';

@@ -1,4 +1,4 @@
-import { inPartition, type Tenant } from '@tribune/http-api';
+import { inPartition, localName, tenantOf, type Tenant } from '@tribune/http-api';
 
 /** Namespaces and admin partitions are on while this entry exists. */
 export const TENANCY = { kind: 'tenancy', name: 'enabled' } as const;
@@ -12,7 +12,32 @@ export const PARTITION = 'partition';
 
 export const namespaceEntryName = ({ partition, namespace }: Tenant): string => inPartition(partition, namespace);
 
+export const namespaceOfEntry = (name: string): Tenant => ({
+  partition: tenantOf(name).partition,
+  namespace: localName(name),
+});
+
+/** The history gives this reason for the rows that are removed with their tenant. */
+export const TENANT_DELETED = 'its namespace or partition was deleted';
+
+/** Every server is in the gossip pool of each partition that has one. */
+export const PARTITION_POOLS_MAX = 128;
+
+/** The names of the metrics that tell about single namespaces begin with this. */
+export const NAMESPACE_METRICS = 'tribune_raft_core_namespace_';
+
+export const QUOTA_EXCEEDED = 'quota exceeded';
+export const QUOTA_RATE_EXCEEDED = 'rate limit exceeded for namespace';
+const TENANT_REFUSALS = ['Namespace "', 'Partition "', QUOTA_EXCEEDED, QUOTA_RATE_EXCEEDED];
+
+/** Whether a write was refused because of its tenant, so that writes in other tenants can still succeed. */
+export const isTenantRefusal = (reason: string): boolean => TENANT_REFUSALS.some((start) => reason.startsWith(start));
+
 export interface Namespace {
+  /** This UUID tells a namespace from an earlier one with the same name. A namespace `default` has none. */
+  readonly ID?: string;
+  /** A restored namespace has the history after this revision, instead of the history since its entry was created. */
+  readonly HistoryAfter?: number;
   readonly Description?: string;
   /** The ids of policies and roles that apply to all tokens of the namespace. They belong to the namespace `default`. */
   readonly ACLs?: { readonly PolicyDefaults?: readonly string[]; readonly RoleDefaults?: readonly string[] };

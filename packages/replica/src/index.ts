@@ -17,6 +17,7 @@ export { askedState, serverRequests } from './state/asked-state';
 export { EntryWrites, type EntryWrite } from './state/entry-writes';
 export { LeaderHold } from './state/leader-hold';
 export { LeaderWatch } from './state/leader-watch';
-export { Writes, type Requester, succeeded, type Committed } from './state/writes';
+export { Writes, type AppliedOutcome, type Requester, succeeded, type Committed } from './state/writes';
 export { noLeader, StateError } from './state/state-error';
 export { TokenUseReport } from './state/token-use-report';
+export { TenancySwitch, type SwitchMemory } from './state/tenancy-switch';

@@ -12,6 +12,7 @@ export type {
   Command,
   DeregisterCommand,
   EntryCondition,
+  EntryDeleteCommand,
   EntrySetCommand,
   KvOperation,
   LeaseEndCommand,
@@ -44,7 +45,7 @@ export { commandKind } from './encoding/command-kind';
 export { failingInstances } from './staging/failing-instances';
 export { firstProblem, isFirst, type KeyReader } from './staging/first-clients';
 export { hasStaged, StagedTables } from './staging/staged-tables';
-export { usageOf, type Usage } from './queries/usage';
+export { usageOf, usageOfInstances, type Usage } from './queries/usage';
 export { decodeDeltas, encodeDeltas } from './encoding/delta-codec';
 export { appliedResult, outcomeOf } from './encoding/applied-result';
 export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
@@ -116,4 +117,12 @@ export { isReadOnlyTxn, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
 export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch } from './view/row-watches';
-export { hasTenants, namespaceOf, partitionOf } from './queries/tenancy';
+export {
+  gossipPartitions,
+  hasTenants,
+  namespaceOf,
+  namespacesIn,
+  partitionNames,
+  partitionOf,
+} from './queries/tenancy';
+export { bytesOfKey, noAmounts, RESOURCES, usageIn, type Amounts } from './tenancy/tenant-usage';

@@ -4,6 +4,7 @@ import { encodeJson, formatGoDuration, readable, withLocalNames, type JsonLayout
 import { messageOf, Networks, type Logger } from '@tribune/platform';
 import { announcesBody, percentDecode, Query, STALLED_READER_MS } from '@tribune/platform/http';
 import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
+import type { TenancySwitch } from '@tribune/replica';
 import type { RequestTokens } from './request-tokens';
 import { auditedParameters, type AuditedRequest, type AuditLog } from './audit-log';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
@@ -22,7 +23,7 @@ import type { RequestMetrics } from './request-metrics';
 import { redirect, splitTarget } from './request-target';
 import type { Endpoint, Match, Router } from './router';
 import type { StandIn } from './stand-in';
-import type { Tenancy } from './tenancy';
+import { needsConfirmation } from './tenancy';
 import { writeReply, type WriteStyle } from './writer';
 
 export interface DispatcherOptions extends RelayOptions {
@@ -47,7 +48,7 @@ export interface DispatcherCollaborators extends Relays {
   readonly logger: Logger;
   readonly shortcut: Shortcut;
   readonly tokens: RequestTokens;
-  readonly tenancy: Tenancy;
+  readonly tenancy: Pick<TenancySwitch, 'isEnabled' | 'isKnown' | 'confirm'>;
   readonly audit?: AuditLog;
   /** Waits for a token that is unknown here and may be found elsewhere. Never rejects. */
   readonly findToken?: (caller: Caller) => Promise<void> | undefined;
@@ -82,6 +83,7 @@ const isRead = (method: string): boolean => method === 'GET' || method === 'HEAD
 
 /** Handles requests like Go's ServeMux and the handler that Consul puts around each endpoint; answers errors. */
 export class Dispatcher {
+  private readonly withoutTenants: Router;
   private readonly plainHeaders: readonly string[];
   private readonly endpointHeaders: readonly string[];
   private readonly stalledMs: number;
@@ -96,6 +98,7 @@ export class Dispatcher {
     private readonly options: DispatcherOptions,
     private readonly collaborators: DispatcherCollaborators,
   ) {
+    this.withoutTenants = router.only(({ needsTenants }) => !needsTenants);
     this.metrics = collaborators.metrics;
     this.logger = collaborators.logger;
     this.plainHeaders = configuredHeaders(options);
@@ -134,11 +137,22 @@ export class Dispatcher {
 
   /** The `Allow` header of a request target, for methods that Node's parser does not support. */
   allowOf(target: string): string | undefined {
-    const match = this.router.find(splitTarget(target).path);
+    const match = this.routes.find(splitTarget(target).path);
     return match.kind === 'found' ? match.endpoint.allow : undefined;
   }
 
+  private get routes(): Router {
+    return this.collaborators.tenancy.isEnabled ? this.router : this.withoutTenants;
+  }
+
   private route(request: IncomingMessage, response: ServerResponse): void {
+    const { tenancy, tokens } = this.collaborators;
+    if (tenancy.isEnabled || !needsConfirmation(request, tenancy, tokens.access.isEnabled))
+      return this.find(request, response);
+    void tenancy.confirm().then(() => this.guarded(request, response, () => this.find(request, response)));
+  }
+
+  private find(request: IncomingMessage, response: ServerResponse): void {
     const hosts = hostHeaders(request);
     if (hosts > 1) return this.close(response, text(400, '400 Bad Request: too many Host headers'));
     if (hosts === 0 && request.httpVersion === '1.1') {
@@ -154,7 +168,7 @@ export class Dispatcher {
     if (isRefused) return this.plain(request, response, empty(400));
     // Only unencoded slashes and dots are normalized: an id may contain encoded ones.
     const cleaned = cleanPath(escapedPath);
-    const match = this.router.find(cleaned);
+    const match = this.routes.find(cleaned);
     const target = match.kind === 'slash' ? `${cleaned}/` : cleaned;
     if (target !== escapedPath) return this.plain(request, response, redirect(request, target, rawQuery));
     const page = match.kind === 'found' ? undefined : this.collaborators.site?.answer(request, path);
@@ -230,11 +244,19 @@ export class Dispatcher {
       if (relay && !this.collaborators.standIn?.accepts(call)) return this.pass(exchange, call, relay);
       const handler = exchange.endpoint.handler(call.method)!;
       const reply = call.hasTenants ? chain(call.findTenant(), () => handler(call)) : handler(call);
-      if (reply instanceof Promise) reply.then((answering) => this.settle(exchange, call, answering)).catch(fail);
+      if (reply instanceof Promise) reply.then((answering) => this.conclude(exchange, call, answering)).catch(fail);
       else this.settle(exchange, call, reply);
     } catch (error) {
       fail(error);
     }
+  }
+
+  /** A read that began before this agent learned of tenants is repeated, because its token may belong to one. */
+  private conclude(exchange: Exchange, call: Call, reply: Answering): void {
+    const isEarly = !call.hasTenants && this.collaborators.tenancy.isEnabled && call.method === 'GET';
+    if (isEarly && (reply instanceof ParkedReply || reply.body.kind !== 'stream'))
+      return this.find(exchange.request, exchange.response);
+    this.settle(exchange, call, reply);
   }
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {

@@ -1,4 +1,5 @@
 import { AccessError, ObjectError, RulesError } from '@tribune/acl';
+import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
@@ -10,6 +11,8 @@ const HISTORY_STATUS = { NOT_KEPT: 410, NO_SUCH_REVISION: 400, TOO_MANY_CHANGES:
 
 export const tooManyQueries = (): HttpError =>
   new HttpError(429, 'Too many blocking queries on this agent', { retryAfterS: 1 });
+
+const isAboveRate = (reason: string): boolean => reason === RETRY_ELSEWHERE || reason.startsWith(QUOTA_RATE_EXCEEDED);
 
 /** The answer to a failed request; undefined for an internal error, which must be logged. */
 export function httpErrorOf(thrown: unknown): HttpError | undefined {
@@ -23,7 +26,7 @@ export function httpErrorOf(thrown: unknown): HttpError | undefined {
   if (thrown.code === 'INVALID') return badRequest(thrown.message);
   if (thrown.code === 'DENIED') return new HttpError(403, thrown.message);
   if (thrown.code === 'OVERLOADED')
-    return new HttpError(thrown.message === RETRY_ELSEWHERE ? 429 : 503, thrown.message, {
+    return new HttpError(isAboveRate(thrown.message) ? 429 : 503, thrown.message, {
       retryAfterS: 1,
       cause: thrown,
     });

@@ -1,7 +1,11 @@
+import { canReadNamespace, type Grant } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
+import { DEFAULT_NAME, type Tenant } from '@tribune/model';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
+import type { Call } from './call';
 import type { Caller } from './caller';
+import { chain } from './chain';
 import type { Shortcut } from './dispatcher';
 import type { ServedRoute } from './route';
 import { Router } from './router';
@@ -19,15 +23,23 @@ export const limitedShortcut =
   (...given) =>
     !limits.isOn && shortcut(...given);
 
+/** Only the cached answers that can count for the request rate of a namespace leave the shortcut. */
+export const hasRateIn =
+  (limits: ClientLimits) =>
+  ({ grant, tenant }: { readonly grant: Pick<Grant, 'tenant'>; readonly tenant: Tenant }): boolean =>
+    limits.hasNamespaceRates && (limits.hasRateFor(tenant) || limits.hasRateFor(grant.tenant ?? tenant));
+
 function limited(route: ServedRoute, limits: ClientLimits): ServedRoute {
   const { method, handler } = route;
   const category = route.reach.limitedAs;
   if (method !== 'GET' || category === 'none') return route;
+  const isInNamespace = route.reach.tenancy === 'namespace' && route.reach.answeredBy !== 'agent';
   return {
     ...route,
     handler: (call) => {
       if (limits.isOn) countRead(call.caller, category, limits);
-      return handler(call);
+      if (!limits.hasNamespaceRates || !isInNamespace) return handler(call);
+      return chain(countInNamespace(call, limits), () => handler(call));
     },
   };
 }
@@ -40,4 +52,19 @@ export function countRead(
 ): void {
   const { node, address } = origin;
   if (limits.refuses({ op: 'read', category, token, node, address })) throw rateLimited(RETRY_ELSEWHERE);
+}
+
+/** Throws if the namespace of a read is above the request rate in its quota. */
+export function countInNamespace(call: Call, limits: ClientLimits): void | Promise<void> {
+  return chain(call.caller.grant(), (grant) => {
+    const payer = payerOf(grant, call.tenant);
+    const reason = payer && limits.refusalIn(payer, 'read');
+    if (reason !== undefined) throw rateLimited(reason);
+  });
+}
+
+/** A team's token uses its own budget wherever it reads, and a token without access uses none, so that nobody spends another team's. */
+function payerOf({ tenant, authorizer }: Grant, target: Tenant): Tenant | undefined {
+  if (tenant && tenant.namespace !== DEFAULT_NAME) return tenant;
+  return canReadNamespace(authorizer, target) ? target : undefined;
 }

@@ -1,39 +1,22 @@
-import { showTenants } from '@tribune/http-api';
-import { TENANCY } from '@tribune/model';
-import { hasTenants, type Delta, type View } from '@tribune/state-store';
+import type { IncomingMessage } from 'node:http';
+import type { TenancySwitch } from '@tribune/replica';
 
 /** The switch for namespaces and admin partitions, as this process knows it. */
 export interface Tenancy {
   readonly isEnabled: boolean;
 }
 
-/** Follows the switch in a view, and has records printed with their tenants while it is on. */
-export class ViewTenancy implements Tenancy {
-  private hide: (() => void) | undefined;
-  private unfollow: (() => void) | undefined;
+const NAMES_TENANT = /^\/v1\/(?:namespace|partition)|[?&](?:ns|namespace|partition|ap|sg|sameness-group)=[^&]/;
 
-  constructor(private readonly view: View) {}
-
-  get isEnabled(): boolean {
-    return this.hide !== undefined;
-  }
-
-  start(): void {
-    const update = (): void => this.set(hasTenants(this.view.tables));
-    this.unfollow = this.view.follow((_, deltas) => deltas.some(isOfSwitch) && update(), ['entries']);
-    update();
-  }
-
-  stop(): void {
-    this.unfollow?.();
-    this.set(false);
-  }
-
-  private set(isEnabled: boolean): void {
-    if (isEnabled === this.isEnabled) return;
-    this.hide?.();
-    this.hide = isEnabled ? showTenants() : undefined;
-  }
+/**
+ * Whether a request must wait for the servers to confirm that the switch is off, because this agent may be behind. That holds if
+ * the request names a tenant, and for a write whose token may belong to one.
+ */
+export function needsConfirmation(
+  { url = '', method, headers }: IncomingMessage,
+  { isKnown }: Pick<TenancySwitch, 'isKnown'>,
+  hasTokens: boolean,
+): boolean {
+  if (headers['x-consul-namespace'] || headers['x-consul-partition'] || NAMES_TENANT.test(url)) return true;
+  return !isKnown && hasTokens && method !== 'GET';
 }
-
-const isOfSwitch = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;

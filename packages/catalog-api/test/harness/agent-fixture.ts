@@ -125,6 +125,7 @@ function membership(): MembershipApi {
     forceLeave: async () => 'unknown',
     fireEvent: async () => ({ ok: false, reason: 'not supported' }),
     announceLeader: async () => undefined,
+    servePartitions: async () => undefined,
     events: async () => [],
     detections: async () => [],
     setTags: async () => undefined,

@@ -73,6 +73,8 @@ export class StubMembership implements MembershipApi {
 
   async announceLeader(): Promise<void> {}
 
+  async servePartitions(): Promise<void> {}
+
   async events(): Promise<readonly UserEvent[]> {
     return [...this.fired];
   }

@@ -1,16 +1,8 @@
+import { rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { join as joinPath } from 'node:path';
-import {
-  messageOf,
-  Networks,
-  untilBeat,
-  type Clock,
-  type Logger,
-  type Metrics,
-  type Random,
-  type Startable,
-} from '@tribune/platform';
-import type { Member } from '@tribune/model';
+import { untilBeat, type Clock, type Logger, type Metrics, type Random, type Startable } from '@tribune/platform';
+import { DEFAULT_NAME, localName, tenantNameProblem, tenantOf, type Member } from '@tribune/model';
 import type {
   AnswerOutcome,
   Coordinate,
@@ -33,17 +25,18 @@ import type { Tags } from '../serf/tags-codec';
 import type { FarConnection, FarMembers } from '../transport/far-members';
 import type { Keyring } from '../transport/keyring/keyring';
 import { DetectionLog } from './detection-log';
-import { refusal } from './merge-check';
-import { nameInWan, planPools, type JoinedPool, type PoolPlan } from './joined-pool';
+import { nameInWan, planPartitionPool, planPools, type JoinedPool, type PoolPlan } from './joined-pool';
 import { keyStore, loadKeyring } from './keyring-file';
 import { requestKeyring } from './keyring-request';
 import { askMembers } from './member-query';
-import { knobsOf } from './pool-node-options';
+import { isClient, PartitionPools, type PartitionPool } from './partition-pools';
+import { passOn } from './pass-on';
+import { admissionTo, poolNodeOptions } from './pool-plan-options';
 import { PoolNode } from './pool-node';
 import { QueryInbox } from './query-inbox';
 import { retryJoin } from './join';
 import { SegmentIndex } from './segment-index';
-import { segmentPool, ServerFlood, wanPool } from './server-flood';
+import { segmentPool, ServerFlood, sharedPortPool, wanPool } from './server-flood';
 import {
   UserEventLog,
   decodeUserEvent,
@@ -81,7 +74,7 @@ interface Keys {
 }
 
 /**
- * The LAN pool that every agent is in, those of other network segments and the WAN pool, where only servers are, and the
+ * The LAN pool that every agent is in, those of other network segments and admin partitions and the WAN pool, where only servers are, and the
  * membership API over all of them.
  */
 export class Gossip implements MembershipApi, Startable {
@@ -96,6 +89,12 @@ export class Gossip implements MembershipApi, Startable {
   private readonly metrics: GossipMetrics;
   private readonly stopping = new AbortController();
   private readonly floods: readonly ServerFlood[];
+  private readonly partitions = new PartitionPools({
+    create: (partition) => this.createPartitionPool(partition),
+    removed: (pool) => this.partitionPoolRemoved(pool),
+  });
+  private readonly keys = new Map<Pool, Keys>();
+  private tags: Tags;
   private isStarted = false;
 
   constructor(
@@ -107,10 +106,8 @@ export class Gossip implements MembershipApi, Startable {
     this.metrics = gossipMetrics(collaborators.metrics);
     this.inbox = new QueryInbox(collaborators.clock);
     this.noticed = new DetectionLog(collaborators.clock);
-    const keys = new Map<Pool, Keys>();
-    const keysOf = (pool: Pool): Keys => keys.get(pool) ?? keys.set(pool, this.loadKeys(pool)).get(pool)!;
-    const plans = planPools(options);
-    this.pools = plans.map((plan) => ({ ...plan, node: this.createPool(plan, keysOf(plan.pool)) }));
+    this.tags = options.tags;
+    this.pools = planPools(options).map((plan) => ({ ...plan, node: this.createPool(plan) }));
     // With one pool, there is nothing to choose from.
     if (options.segments?.length) this.index = new SegmentIndex(this.own.segment);
     this.floods = this.pools.slice(1).map((pool) => this.createFlood(pool));
@@ -133,7 +130,8 @@ export class Gossip implements MembershipApi, Startable {
   async stop(): Promise<void> {
     this.stopping.abort();
     for (const flood of this.floods) flood.stop();
-    await Promise.all(this.pools.map(({ node }) => node.stop()));
+    await this.partitions.close();
+    await Promise.all(this.everyPool.map(({ node }) => node.stop()));
     this.hub.close();
     this.inbox.close();
   }
@@ -169,14 +167,27 @@ export class Gossip implements MembershipApi, Startable {
   async leave(): Promise<void> {
     this.stopping.abort();
     for (const flood of this.floods) flood.stop();
-    await Promise.all(this.pools.map(({ node }) => node.leave()));
+    await this.partitions.close();
+    await Promise.all(this.everyPool.map(({ node }) => node.leave()));
+  }
+
+  servePartitions(partitions: readonly string[]): Promise<void> {
+    // The names become parts of file names.
+    return this.partitions.set(partitions.filter((name) => !tenantNameProblem(name)));
   }
 
   /** A server that is removed from the LAN pool is removed from the WAN pool, too. */
   async forceLeave(pool: Pool, name: string, prune: boolean): Promise<'done' | 'unknown'> {
     const { datacenter } = this.options;
+    const { partition: wanted } = tenantOf(name);
+    const hasIt = ({ partition = DEFAULT_NAME, node }: JoinedPool): boolean =>
+      partition === wanted || node.member(name)?.tags.role === 'consul';
     const [outcomes] = await Promise.all([
-      Promise.all(this.allOf(pool).map(({ node }) => node.forceLeave(name, prune))),
+      Promise.all(
+        this.allOf(pool)
+          .filter(hasIt)
+          .map(({ node }) => node.forceLeave(localName(name), prune)),
+      ),
       pool === 'lan' ? this.pool('wan')?.forceLeave(nameInWan(name, datacenter), prune) : undefined,
     ]);
     return outcomes.includes('done') ? 'done' : 'unknown';
@@ -206,14 +217,15 @@ export class Gossip implements MembershipApi, Startable {
 
   async setTags(tags: Tags): Promise<void> {
     const plans = planPools({ ...this.options, tags });
-    await Promise.all(this.pools.map(({ node }, at) => node.setTags(plans[at]!.tags)));
+    await Promise.all(this.everyPool.map(({ node }, at) => node.setTags(plans[at]?.tags ?? tags)));
+    this.tags = tags;
     for (const flood of this.floods) flood.compare();
   }
 
   async coordinate(pool: Pool, name: string, segment?: string): Promise<Coordinate | undefined> {
     if (segment !== undefined) return this.pool(pool, segment)?.coordinate(name);
     return this.allOf(pool)
-      .map(({ node }) => node.coordinate(name))
+      .map(({ node, isGuest }) => (isGuest ? undefined : node.coordinate(name)))
       .find((known) => known !== undefined);
   }
 
@@ -231,7 +243,7 @@ export class Gossip implements MembershipApi, Startable {
 
   async keyring(operation: KeyOperation, key: string, relayFactor = 0): Promise<readonly KeyringResponse[]> {
     const request = { operation, key, relayFactor };
-    return Promise.all(this.pools.map((pool) => requestKeyring(pool, request)));
+    return Promise.all(this.everyPool.map((pool) => requestKeyring(pool, request)));
   }
 
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {
@@ -240,7 +252,7 @@ export class Gossip implements MembershipApi, Startable {
 
   /** The pool itself, for uses within this process. @default the agent's own network segment */
   pool(pool: Pool, segment?: string): PoolNode | undefined {
-    return this.pools.find((one) => one.pool === pool && one.segment === (segment ?? one.segment))?.node;
+    return this.everyPool.find((one) => one.pool === pool && one.segment === (segment ?? one.segment))?.node;
   }
 
   private get own(): JoinedPool {
@@ -248,22 +260,31 @@ export class Gossip implements MembershipApi, Startable {
   }
 
   private allOf(pool: Pool): readonly JoinedPool[] {
-    return this.pools.filter((one) => one.pool === pool);
+    return this.everyPool.filter((one) => one.pool === pool);
+  }
+
+  private get everyPool(): readonly JoinedPool[] {
+    return [...this.pools, ...this.partitions.all];
   }
 
   private allMembers(pool: Pool): readonly Member[] {
     const { index } = this;
-    if (!index || pool === 'wan') return this.pool(pool)?.members() ?? [];
-    return this.allOf(pool).flatMap(({ segment, node }) =>
-      node.members().filter((member) => index.counts(segment, member)),
+    const pools = this.allOf(pool);
+    if (pools.length === 1) return pools[0]!.node.members();
+    return pools.flatMap(({ segment, isGuest, node }) =>
+      node.members().filter((member) => (isGuest ? isClient(member) : (index?.counts(segment, member) ?? true))),
     );
   }
 
-  private loadKeys(pool: Pool): Keys {
+  private keysOf(pool: Pool): Keys {
+    const known = this.keys.get(pool);
+    if (known) return known;
     const { keyringFile = true, encryptKey } = this.options;
     const path = keyringFile ? this.pathOf(KEYRING_FILES[pool]) : undefined;
     const keyring = loadKeyring(path, encryptKey);
-    return { keyring, keys: keyring && keyStore(keyring, path) };
+    const keys = { keyring, keys: keyring && keyStore(keyring, path) };
+    this.keys.set(pool, keys);
+    return keys;
   }
 
   private pathOf(file: string): string | undefined {
@@ -271,8 +292,9 @@ export class Gossip implements MembershipApi, Startable {
     return dataDir ? joinPath(dataDir, file) : undefined;
   }
 
-  private createFlood({ pool, segment, node }: JoinedPool): ServerFlood {
-    return new ServerFlood(pool === 'wan' ? wanPool(this.options.datacenter) : segmentPool(segment), {
+  private createFlood({ pool, segment, isGuest, node }: JoinedPool): ServerFlood {
+    const lan = isGuest ? sharedPortPool : segmentPool(segment);
+    return new ServerFlood(pool === 'wan' ? wanPool(this.options.datacenter) : lan, {
       clock: this.collaborators.clock,
       logger: this.logger,
       // A server that waits for others brings nobody along.
@@ -282,59 +304,47 @@ export class Gossip implements MembershipApi, Startable {
     });
   }
 
-  private createPool(plan: PoolPlan, { keyring, keys }: Keys): PoolNode {
-    const { options } = this;
-    const { pool, segment, name, options: poolOptions } = plan;
-    const { allowedNetworks = [] } = poolOptions;
-    const networks = allowedNetworks.length > 0 ? new Networks(allowedNetworks) : undefined;
-    const { datacenter } = options;
-    return new PoolNode(
-      {
-        pool: plan.label,
-        name,
-        bindAddress: poolOptions.bindAddress ?? options.bindAddress,
-        advertiseAddress: poolOptions.advertiseAddress ?? options.advertiseAddress,
-        port: poolOptions.port,
-        advertisePort: poolOptions.advertisePort,
-        knobs: knobsOf(poolOptions),
-        serf: {
-          ...options.serf,
-          ...(poolOptions.reconnectTimeoutMs !== undefined && { reconnectTimeoutMs: poolOptions.reconnectTimeoutMs }),
-        },
-        tags: plan.tags,
-        security: {
-          label: options.label ?? '',
-          keyring,
-          verifyIncoming: options.encryptVerifyIncoming ?? true,
-          verifyOutgoing: options.encryptVerifyOutgoing ?? true,
-        },
-        snapshotPath: this.pathOf(plan.snapshotFile),
-        rejoinAfterLeave: options.rejoinAfterLeave ?? false,
-      },
-      {
-        ...this.collaborators,
-        far: pool === 'wan' ? this.collaborators.far : undefined,
-        logger: this.logger,
-        metrics: this.metrics,
-        keys,
-        memberChanged: (change) => this.memberChanged(plan, change),
-        noticed: (fact) => this.noticed.fact(pool, name, fact),
-        userEvent: (event) => this.userEventSeen(plan, event),
-        asked: (query) =>
-          this.inbox.receive(pool, query, (asked, payload) => this.pool(pool, segment)!.answer(asked, payload)),
-        nameLost: () => this.nameLost(plan),
-        admit: (alive) => refusal({ pool, name, datacenter, segment, id: options.tags.id ?? '', networks }, alive),
-      },
-    );
+  private createPool(plan: PoolPlan): PoolNode {
+    const { pool, segment, name, isGuest } = plan;
+    const { keyring, keys } = this.keysOf(pool);
+    return new PoolNode(poolNodeOptions(this.options, plan, keyring, this.pathOf(plan.snapshotFile)), {
+      ...this.collaborators,
+      far: pool === 'wan' ? this.collaborators.far : undefined,
+      host: isGuest ? this.own.node.transport : undefined,
+      logger: isGuest ? this.logger.child(segment) : this.logger,
+      metrics: this.metrics,
+      keys,
+      memberChanged: (change) => this.memberChanged(plan, change),
+      noticed: (fact) => isGuest || this.noticed.fact(pool, name, fact),
+      userEvent: (event) => this.userEventSeen(plan, event),
+      asked: (query) =>
+        this.inbox.receive(pool, query, (asked, payload) => this.pool(pool, segment)?.answer(asked, payload)),
+      nameLost: () => this.nameLost(plan),
+      admit: admissionTo(this.options, plan),
+    });
   }
 
-  private memberChanged({ pool, segment }: PoolPlan, change: MemberChange): void {
-    if (pool === 'lan' && this.index?.take(segment, change) === false) return;
+  private createPartitionPool(partition: string): PartitionPool {
+    const plan = planPartitionPool(this.options, this.tags, partition);
+    const pool = { ...plan, node: this.createPool(plan) };
+    return { ...pool, flood: this.createFlood(pool) };
+  }
+
+  private async partitionPoolRemoved({ node, snapshotFile }: PartitionPool): Promise<void> {
+    for (const member of node.members().filter(isClient)) this.hub.publish({ kind: 'reap', pool: 'lan', member });
+    const path = this.pathOf(snapshotFile);
+    if (path !== undefined) await rm(path, { force: true });
+  }
+
+  private memberChanged({ pool, segment, isGuest }: PoolPlan, change: MemberChange): void {
     const { kind, member } = change;
+    if (isGuest) return isClient(member) ? this.hub.publish({ kind, pool, member }) : undefined;
+    if (pool === 'lan' && this.index?.take(segment, change) === false) return;
     this.noticed.changed(pool, change);
     this.hub.publish({ kind, pool, member });
     const isNewServer = pool === 'lan' && kind === 'join' && member.tags.role === 'consul';
-    if (isNewServer && this.isStarted) for (const flood of this.floods) flood.compare();
+    if (!isNewServer || !this.isStarted) return;
+    for (const flood of [...this.floods, ...this.partitions.all.map((one) => one.flood)]) flood.compare();
   }
 
   private userEventSeen(from: PoolPlan, message: EventMessage): void {
@@ -344,29 +354,16 @@ export class Gossip implements MembershipApi, Startable {
       if (!event || this.log.has(event.id)) return;
       this.log.add(event);
       this.hub.publish({ kind: 'userEvent', event });
-      if (this.index && !isCopy(message)) this.passOn(event, from);
+      const others = this.allOf('lan').filter(({ segment }) => segment !== from.segment);
+      if (from.pool === 'lan' && !isCopy(message)) passOn(event, others, this.logger);
     } catch (error) {
       this.logger.warn('malformed user event', { name: message.name, error });
     }
   }
 
-  /** To the other network segments. */
-  private passOn(event: UserEvent, { segment: origin }: PoolPlan): void {
-    const payload = encodeUserEvent(event, true);
-    for (const { segment, label, node } of this.allOf('lan')) {
-      if (segment === origin) continue;
-      try {
-        const outcome = node.fireEvent(serfEventName(event.name), payload, false);
-        if ('problem' in outcome)
-          this.logger.warn('user event not passed on', { pool: label, reason: outcome.problem });
-      } catch (error) {
-        // While this server starts or stops; another one passes it on.
-        this.logger.debug('user event not passed on', { pool: label, reason: messageOf(error) });
-      }
-    }
-  }
-
-  private nameLost({ pool, segment }: PoolPlan): void {
+  /** The agents of one partition must not be able to stop a server by taking its name. */
+  private nameLost({ pool, segment, isGuest }: PoolPlan): void {
+    if (isGuest) return;
     void this.pool(pool, segment)?.stop();
     this.collaborators.nameLost?.(pool);
   }

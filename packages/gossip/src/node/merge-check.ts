@@ -1,3 +1,4 @@
+import { DEFAULT_NAME, partitionOfMember } from '@tribune/model';
 import type { Networks } from '@tribune/platform';
 import type { Pool } from '@tribune/protocol';
 import type { Alive } from '../core/messages';
@@ -9,6 +10,8 @@ export interface AdmissionRule {
   readonly datacenter: string;
   /** The network segment of a LAN pool; '' is the default one. */
   readonly segment: string;
+  /** The admin partition of a LAN pool. @default `default` */
+  readonly partition?: string | undefined;
   /** This agent's own node id tag; empty: none. */
   readonly id: string;
   /** Where members may be; undefined: anywhere. */
@@ -20,7 +23,7 @@ export interface AdmissionRule {
  * serf agents) are accepted.
  */
 export function refusal(
-  { pool, name, datacenter, segment, id, networks }: AdmissionRule,
+  { pool, name, datacenter, segment, partition = DEFAULT_NAME, id, networks }: AdmissionRule,
   { node, meta, host }: Alive,
 ): string | undefined {
   if (networks && node !== name && !networks.has(host))
@@ -30,6 +33,9 @@ export function refusal(
   if (tags.dc !== undefined && tags.dc !== datacenter) return `Member '${node}' part of wrong datacenter '${tags.dc}'`;
   if (tags.segment !== undefined && tags.segment !== segment)
     return `Member '${node}' part of wrong segment '${tags.segment}', this one is '${segment}'`;
+  // Servers are in the pools of all partitions, and belong to the default one.
+  if (partitionOfMember({ tags }) !== (tags.role === 'consul' ? DEFAULT_NAME : partition))
+    return `Member '${node}' part of wrong partition '${partitionOfMember({ tags })}', this one is '${partition}'`;
   if (id !== '' && tags.id === id && node !== name) {
     return `Member '${node}' has conflicting node ID '${id}' with this agent's ID`;
   }

@@ -11,6 +11,7 @@ import type { MemberChange } from '../serf/serf-members';
 import type { EventMessage, QueryMessage } from '../serf/serf-messages';
 import type { Tags } from '../serf/tags-codec';
 import type { FarMembers } from '../transport/far-members';
+import type { PoolTransport } from '../transport/pool-transport';
 import type { StreamSecurity } from '../transport/codec/stream-codec';
 
 /**
@@ -69,6 +70,8 @@ export interface PoolNodeCollaborators {
   readonly admit: (alive: Alive) => string | undefined;
   /** @default all members answer at their address */
   readonly far?: FarMembers | undefined;
+  /** The transport of the pool whose port this one shares. @default it has its own port */
+  readonly host?: PoolTransport | undefined;
   /** A user query addressed to this member; `PoolNode.answer` answers it. */
   readonly asked: (query: QueryMessage) => void;
 }

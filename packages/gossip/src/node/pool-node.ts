@@ -38,7 +38,7 @@ const CONNECTIONS_MAX = 128;
 export class PoolNode implements Startable {
   private swim: Swim | undefined;
   private readonly serf: Serf;
-  private readonly transport: PoolTransport;
+  readonly transport: PoolTransport;
   private readonly snapshot: SnapshotFile | undefined;
   private readonly exchanger: StateExchanger;
   private readonly logger: Logger;
@@ -329,10 +329,10 @@ export class PoolNode implements Startable {
 
   private createTransport(): PoolTransport {
     const { pool, name, bindAddress, port, knobs, security } = this.options;
-    const { streamTimeoutMs } = knobs;
-    const limits = { streamTimeoutMs, connectionsMax: CONNECTIONS_MAX };
+    const { far, host } = this.collaborators;
+    const limits = { streamTimeoutMs: knobs.streamTimeoutMs, connectionsMax: CONNECTIONS_MAX };
     return new PoolTransport(
-      { pool, name, bindAddress, port, ...limits, ...security, far: this.collaborators.far },
+      { pool, name, bindAddress, port, ...limits, ...security, far, host },
       {
         message: (message, from) => this.swim?.step(message, from, this.now()),
         packetEnd: () => this.pump(),

@@ -24,6 +24,12 @@ export const segmentPool = (segment: string): FloodTarget => ({
   addressOf: ({ tags }) => tags[segmentAddressTag(segment)],
 });
 
+/** The pool of a partition is at the port of the LAN pool. */
+export const sharedPortPool: FloodTarget = {
+  nameOf: (server) => server,
+  addressOf: ({ address, port }) => joinHostPort(address, port),
+};
+
 export interface FloodCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;

@@ -1,11 +1,12 @@
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { partitionOfPool } from '@tribune/model';
 import type { Count } from '@tribune/platform';
 import type { Endpoint, Message, Ping, StateExchange } from '../core/messages';
 import type { StreamPingOutcome } from '../core/prober';
 import type { Packet } from '../core/ready';
 import type { GossipMetrics } from '../metrics';
-import { labelHeader } from './codec/label';
+import { labelHeader, labelOf } from './codec/label';
 import { decodeMessage, encodeMessage } from './codec/message-codec';
 import { MessageType } from './codec/message-types';
 import { PacketCodec } from './codec/packet-codec';
@@ -37,6 +38,8 @@ export interface PoolTransportOptions extends StreamSecurity {
   readonly connectionsMax: number;
   /** @default all members answer at their address */
   readonly far?: FarMembers | undefined;
+  /** The pool whose port this one shares. Their labels tell their messages apart. @default it has its own port */
+  readonly host?: PoolTransport | undefined;
 }
 
 export interface TransportHandlers {
@@ -59,6 +62,8 @@ export class PoolTransport {
   private streams: StreamServer | undefined;
   private packets: PacketCodec;
   private readonly farPackets: PacketStreams | undefined;
+  /** The pools that share this port, by their labels. */
+  private readonly guests = new Map<string, PoolTransport>();
   private readonly sent: Traffic;
   private readonly received: Traffic;
   private boundPort = 0;
@@ -84,7 +89,7 @@ export class PoolTransport {
 
   /** Number of packets read so far. */
   get packetsRead(): number {
-    return this.read;
+    return this.options.host?.read ?? this.read;
   }
 
   /** Bytes of a packet that are not messages. */
@@ -93,6 +98,11 @@ export class PoolTransport {
   }
 
   async open(): Promise<void> {
+    const { host, label } = this.options;
+    if (host) {
+      Object.assign(this, { boundPort: host.port, packets: this.packetCodec(host.port) });
+      return void host.guests.set(label, this);
+    }
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.bind();
@@ -104,6 +114,7 @@ export class PoolTransport {
 
   async close(): Promise<void> {
     this.stopped.abort();
+    this.options.host?.guests.delete(this.options.label);
     this.farPackets?.close();
     await Promise.all([this.datagrams?.close(), this.streams?.close()]);
     this.datagrams = undefined;
@@ -114,7 +125,7 @@ export class PoolTransport {
     this.sent.packets.count++;
     this.sent.udpBytes.count += bytes.length;
     if (this.isFar(to)) this.farPackets!.send(to.name!, bytes);
-    else this.datagrams?.send(bytes, to);
+    else (this.options.host ?? this).datagrams?.send(bytes, to);
   }
 
   /** A connection of a member that this one cannot reach either. */
@@ -167,10 +178,14 @@ export class PoolTransport {
   private async bind(): Promise<void> {
     const { bindAddress: address, label, streamTimeoutMs: timeoutMs, connectionsMax, pool } = this.options;
     const streams = new StreamServer(
-      { address, label, timeoutMs, connectionsMax },
+      { address, label, timeoutMs, connectionsMax, isGuest: (other) => this.guests.has(other) },
       {
-        received: (body, from) => this.streamReceived(body, { host: plainHost(from.host), port: from.port }),
-        failed: (error, from) => this.streamFailed(error, from),
+        received: (body, { host, port }, of) => {
+          const from = { host: plainHost(host), port };
+          return this.guests.get(of)?.streamReceived(body, from) ?? this.streamReceived(body, from);
+        },
+        failed: (error, from, of) =>
+          this.guests.get(of)?.streamFailed(error, from, of) ?? this.streamFailed(error, from, of),
         refused: () => this.metrics.ignored.inc({ pool, reason: 'connectionLimit' }),
       },
     );
@@ -196,6 +211,8 @@ export class PoolTransport {
   private packetReceived(packet: Buffer, from: Endpoint): void {
     const { pool } = this.options;
     this.read += 1;
+    const guest = this.guests.size > 0 ? this.guests.get(labelOf(packet)) : undefined;
+    if (guest) return guest.packetReceived(packet, from);
     this.received.packets.count++;
     this.received.udpBytes.count += packet.length;
     const malformed = (error: unknown): void => {
@@ -234,9 +251,12 @@ export class PoolTransport {
     return this.wrap(encodeMessage({ kind: 'ack', seqNo: ping.seqNo, payload: new Uint8Array() }));
   }
 
-  private streamFailed(error: unknown, from: Endpoint): Buffer | undefined {
+  private streamFailed(error: unknown, from: Endpoint, label: string): Buffer | undefined {
     this.metrics.malformed.inc({ pool: this.options.pool, transport: 'tcp' });
     this.handlers.malformed(error, from);
+    const partition = label === this.options.label ? undefined : partitionOfPool(label);
+    // The agent can decrypt the reason only if it is sent with the agent's own label.
+    if (partition !== undefined) return encryptStream(encodeStreamError(noPool(partition)), { ...this.options, label });
     return this.wrap(encodeStreamError(error instanceof Error ? error.message : 'malformed'));
   }
 
@@ -260,6 +280,9 @@ export class PoolTransport {
     return inTurns(decodeExchange(body, this.boundPort));
   }
 }
+
+const noPool = (partition: string): string =>
+  `no gossip pool for partition ${JSON.stringify(partition)} here: join a server, and create the partition without DisableGossip`;
 
 const trafficOf = (
   pool: string,

@@ -13,7 +13,14 @@ export class StreamInbox {
   private bodyAt: number | undefined;
   private readonly framing = new StreamFraming();
 
-  constructor(private readonly label: string) {}
+  /** The label that the stream has begun with. */
+  label = '';
+
+  /** @param isGuest whether the label is that of another pool on the same port */
+  constructor(
+    private readonly ownLabel: string,
+    private readonly isGuest: (label: string) => boolean = () => false,
+  ) {}
 
   /** The complete message from its type byte on, without the label. Throws WireError. */
   push(chunk: Buffer): Buffer | undefined {
@@ -40,14 +47,15 @@ export class StreamInbox {
   private skipLabel(): number | undefined {
     if (this.length === 0) return undefined;
     if (this.buffer[0] !== MessageType.label) {
-      if (this.label !== '') throw malformed('stream has no label');
+      if (this.ownLabel !== '') throw malformed('stream has no label');
       return 0;
     }
     if (this.length < 2) return undefined;
     const end = 2 + this.buffer[1]!;
     if (this.length < end) return undefined;
-    const label = this.buffer.toString('utf8', 2, end);
-    if (end === 2 || label !== this.label) throw malformed('stream has the label of another pool');
+    const label = (this.label = this.buffer.toString('utf8', 2, end));
+    if (end === 2 || (label !== this.ownLabel && !this.isGuest(label)))
+      throw malformed('stream has the label of another pool');
     return end;
   }
 }

@@ -7,6 +7,8 @@ import { StreamInbox } from './stream-inbox';
 export interface StreamServerOptions {
   readonly address: string;
   readonly label: string;
+  /** Whether a label is that of another pool on the same port. @default none is */
+  readonly isGuest?: (label: string) => boolean;
   /** ms from connecting to the end of the answer. */
   readonly timeoutMs: number;
   /** Connections served at the same time; others are closed. */
@@ -15,9 +17,9 @@ export interface StreamServerOptions {
 
 export interface StreamHandlers {
   /** Handles a complete message; resolves with the answer. */
-  received(body: Buffer, from: Endpoint): Promise<Buffer | undefined>;
+  received(body: Buffer, from: Endpoint, label: string): Promise<Buffer | undefined>;
   /** Converts an error to an answer. */
-  failed(error: unknown, from: Endpoint): Buffer | undefined;
+  failed(error: unknown, from: Endpoint, label: string): Buffer | undefined;
   refused(): void;
 }
 
@@ -63,25 +65,19 @@ export class StreamServer {
 
   private read(socket: Socket): void {
     const from = { host: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 };
-    const inbox = new StreamInbox(this.options.label);
+    const inbox = new StreamInbox(this.options.label, this.options.isGuest);
+    const fail = (error: unknown): void => void socket.end(this.handlers.failed(error, from, inbox.label) ?? '');
     const onData = (chunk: Buffer): void => {
       try {
         const body = inbox.push(chunk);
         if (!body) return;
         socket.off('data', onData);
-        this.handlers.received(body, from).then(
-          (answer) => socket.end(answer ?? ''),
-          (error: unknown) => this.fail(socket, error, from),
-        );
+        this.handlers.received(body, from, inbox.label).then((answer) => socket.end(answer ?? ''), fail);
       } catch (error) {
         socket.off('data', onData);
-        this.fail(socket, error, from);
+        fail(error);
       }
     };
     socket.on('data', onData);
-  }
-
-  private fail(socket: Socket, error: unknown, from: Endpoint): void {
-    socket.end(this.handlers.failed(error, from) ?? '');
   }
 }

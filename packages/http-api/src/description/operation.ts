@@ -27,6 +27,8 @@ export interface Reach {
   readonly sharedPast?: 'configuration';
   /** Whether a request names a `namespace` and a partition, or a partition alone. While tenancy is off, it is refused if it does. @default 'namespace' */
   readonly tenancy?: 'namespace' | 'partition' | 'none';
+  /** Whether the operation exists only while namespaces and admin partitions are enabled. */
+  readonly needsTenants?: boolean;
   /** Whether `?ns=*` asks for all namespaces of the partition. */
   readonly hasAnyNamespace?: boolean;
   /** Whether `?peer=` asks for services of a peered cluster. */

@@ -18,6 +18,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     sharedPast: operation.sharedPast,
     limitedAs: operation.limitedAs,
     tenancy: operation.tenancy ?? 'namespace',
+    needsTenants: operation.needsTenants ?? false,
     hasAnyNamespace: operation.hasAnyNamespace ?? false,
     hasPeers: operation.hasPeers ?? false,
     hasSamenessGroups: operation.hasSamenessGroups ?? false,

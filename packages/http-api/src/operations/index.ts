@@ -23,6 +23,7 @@ import { search } from './search';
 import { session } from './session';
 import { snapshot } from './snapshot';
 import { status } from './status';
+import { tenancy } from './tenancy';
 import { timeline } from './timeline';
 import { txn } from './txn';
 import { ui } from './ui';
@@ -58,6 +59,7 @@ export const httpApi = {
   ...session,
   ...snapshot,
   ...status,
+  ...tenancy,
   ...timeline,
   ...txn,
   ...ui,

@@ -230,7 +230,7 @@ const keyring = operations(KEYRING, {
             PrimaryKeys: map(integer),
             NumNodes: integer,
           },
-          { Messages: map(string) },
+          { Messages: map(string), Partition: string },
         ),
       ),
     ),
@@ -283,13 +283,21 @@ const features = operations(COMMON, {
   },
 });
 
-const usage = object({
-  Services: integer,
-  ServiceInstances: integer,
-  ConnectServiceInstances: map(integer),
-  BillableServiceInstances: integer,
-  Nodes: integer,
-});
+const usage = object(
+  {
+    Services: integer,
+    ServiceInstances: integer,
+    ConnectServiceInstances: map(integer),
+    BillableServiceInstances: integer,
+    Nodes: integer,
+  },
+  {
+    PartitionNamespaceServices: map(map(integer)),
+    PartitionNamespaceServiceInstances: map(map(integer)),
+    PartitionNamespaceConnectServiceInstances: map(map(map(integer))),
+    PartitionNamespaceBillableServiceInstances: map(map(integer)),
+  },
+);
 
 const others = operations(COMMON, {
   'GET /v1/operator/gossip/log': {
@@ -317,9 +325,9 @@ const others = operations(COMMON, {
     answer: json(object({ Enabled: boolean })),
   },
   'PUT /v1/operator/tenancy': {
-    summary: 'Enables or disables namespaces and admin partitions',
+    shared: 'configuration',
+    summary: 'Enables or disables namespaces and admin partitions, in all datacenters',
     needs: ['operator:write'],
-    query: ['dc'],
     body: json(tenancyRequest.schema()),
     answer: json(object({ Enabled: boolean })),
   },

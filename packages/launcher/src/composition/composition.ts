@@ -17,7 +17,7 @@ import type {
   RelayOptions,
   StateApi,
 } from '@tribune/protocol';
-import type { Permits } from '@tribune/replica';
+import type { Permits, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
@@ -91,6 +91,8 @@ export interface DataPlane {
   readonly isViewPartial?: () => boolean;
   /** What resolves the tokens of requests. @default no access control */
   readonly access?: AccessControl;
+  /** The switch for namespaces and admin partitions. It is absent in processes that do not need it. */
+  readonly tenancy?: TenancySwitch;
 }
 
 /** The same for requests of clients, which servers may answer in the place of this agent. */

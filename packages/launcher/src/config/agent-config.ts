@@ -111,6 +111,10 @@ export interface AgentConfig {
   readonly serfWan: HostPort | undefined;
   /** The network segment of a client agent; '' is the default one, where all servers are. */
   readonly segment: string;
+  /** The admin partition of a client agent, in lower case. Servers are in `default`. */
+  readonly partition: string;
+  /** As the leader, this server enables namespaces and admin partitions. */
+  readonly enablesTenancy: boolean;
   /** The other network segments, on servers. */
   readonly segments: readonly SegmentConfig[];
   /** gRPC between servers. Client agents dial it on others and listen on none. */

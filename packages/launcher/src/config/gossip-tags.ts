@@ -1,4 +1,4 @@
-import { LEVEL_TAGS, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
+import { DEFAULT_NAME, LEVEL_TAGS, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
 import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import type { AgentConfig } from './agent-config';
@@ -19,7 +19,12 @@ export function gossipTags(config: AgentConfig, nodeId: string): Readonly<Record
   };
   const reconnectMs = config.gossip.advertisedReconnectMs;
   if (config.mode === 'client')
-    return { ...common, role: 'node', ...(reconnectMs > 0 && { rc_tm: formatGoDuration(reconnectMs * 1e6) }) };
+    return {
+      ...common,
+      role: 'node',
+      ...(config.partition !== DEFAULT_NAME && { [PARTITION_TAG]: config.partition }),
+      ...(reconnectMs > 0 && { rc_tm: formatGoDuration(reconnectMs * 1e6) }),
+    };
   const rpcHost = advertisedRpcHost(config);
   return {
     ...common,

@@ -1,6 +1,6 @@
 import { newToken, serverSecret, tokenEntry } from '@tribune/acl';
 import { joinHostPort, type Clock, type Random } from '@tribune/platform';
-import { serverOf } from '@tribune/model';
+import { DEFAULT_NAME, serverOf, tenant } from '@tribune/model';
 import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type View } from '@tribune/state-store';
 import type { AgentConfig } from '../config/agent-config';
@@ -21,6 +21,7 @@ export async function agentSettings(
   config: AgentConfig,
   node: string,
   collaborators: SettingsCollaborators,
+  partition = DEFAULT_NAME,
 ): Promise<Readonly<Record<string, unknown>>> {
   const { gossip, tls, accessControl: acl } = config;
   const key = await gossipKey(config, collaborators.membership);
@@ -47,7 +48,7 @@ export async function agentSettings(
         enable_key_list_policy: acl.enableKeyListPolicy,
         // Agents of earlier versions do not know it.
         ...(acl.servicesConfigureEnvoy && { enable_service_envoy_overrides: true }),
-        tokens: { agent: await newAgentToken(config.datacenter, node, collaborators) },
+        tokens: { agent: await newAgentToken(config.datacenter, partition, node, collaborators) },
       },
     }),
   };
@@ -71,6 +72,7 @@ async function gossipAddresses(datacenter: string, membership: Pick<MembershipAp
 /** It may register the node, its services and checks. */
 async function newAgentToken(
   datacenter: string,
+  partition: string,
   node: string,
   { view, state, clock, random }: SettingsCollaborators,
 ): Promise<string> {
@@ -79,7 +81,7 @@ async function newAgentToken(
     Local: true,
     NodeIdentities: [{ NodeName: node, Datacenter: datacenter }],
   };
-  const context = { accessor: random.uuid(), secret: random.uuid(), nowMs: clock.wallMs() };
+  const context = { accessor: random.uuid(), secret: random.uuid(), nowMs: clock.wallMs(), tenant: tenant(partition) };
   const token = newToken(view.tables, given, context);
   const command = encodeCommand({ type: 'entry-set', ...tokenEntry(token), cas: 0 });
   const result = await state.propose(command, serverSecret(view.tables) ?? '', ownChange(node, 'auto_config'));

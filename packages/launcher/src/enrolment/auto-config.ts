@@ -27,7 +27,13 @@ export async function receiveConfig(
   const kept = path === undefined ? undefined : readKept(path);
   if (kept && expiryMs(kept.issued) > clock.wallMs()) return kept;
   const { dnsNames, ipAddresses } = config.autoEncrypt;
-  const options = { datacenter: config.datacenter, node: config.nodeName, dnsNames, ipAddresses };
+  const options = {
+    datacenter: config.datacenter,
+    node: config.nodeName,
+    partition: config.partition,
+    dnsNames,
+    ipAddresses,
+  };
   const requests = new CertificateRequests({ ...options, tls: config.tls.internalRpc }, collaborators);
   const { answer, issued } = await requests.ask(
     () => serversOf(config, logger),

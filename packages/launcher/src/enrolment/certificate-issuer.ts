@@ -1,9 +1,10 @@
 import { AccessError, enforce, write, type LocalAccessControl } from '@tribune/acl';
 import { isServerName, type ServerAuthority } from '@tribune/authority';
 import { nameProblem } from '@tribune/gossip';
+import { DEFAULT_NAME, inPartition } from '@tribune/model';
 import type { Security } from '@tribune/platform';
 import { permissionDenied, type CertificateRequest, type EnrolmentCertificate } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
+import { partitionOf, type View } from '@tribune/state-store';
 import type { AgentConfig } from '../config/agent-config';
 import { rootsOf } from './trust-issued';
 
@@ -37,7 +38,7 @@ export class CertificateIssuer {
     const { access, whenCurrent } = this.collaborators;
     await whenCurrent(token);
     try {
-      enforce(access.resolve(token), write('node', request.node));
+      enforce(access.resolve(token), write('node', inPartition(request.partition || DEFAULT_NAME, request.node)));
     } catch (error) {
       throw error instanceof AccessError ? permissionDenied(error.message) : error;
     }
@@ -56,7 +57,9 @@ export class CertificateIssuer {
     };
   }
 
-  private check({ datacenter, node, dnsNames, ipAddresses }: CertificateRequest): void {
+  private check({ datacenter, node, partition, dnsNames, ipAddresses }: CertificateRequest): void {
+    if (partition && !partitionOf(this.collaborators.view.tables, partition))
+      throw new Error(`Partition ${JSON.stringify(partition)} does not exist`);
     const own = this.config.datacenter;
     if (datacenter !== own)
       throw new Error(

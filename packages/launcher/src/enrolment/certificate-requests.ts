@@ -21,6 +21,7 @@ export interface RequestOptions {
   readonly tls: TlsSettings;
   readonly datacenter: string;
   readonly node: string;
+  readonly partition?: string;
   readonly dnsNames: readonly string[];
   readonly ipAddresses: readonly string[];
 }

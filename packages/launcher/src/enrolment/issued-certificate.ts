@@ -21,7 +21,13 @@ export function issuedCertificate(
   first?: IssuedCertificate,
 ): Startable {
   const { dnsNames, ipAddresses } = config.autoEncrypt;
-  const options = { datacenter: config.datacenter, node: config.nodeName, dnsNames, ipAddresses };
+  const options = {
+    datacenter: config.datacenter,
+    node: config.nodeName,
+    partition: config.partition,
+    dnsNames,
+    ipAddresses,
+  };
   const requests = new CertificateRequests({ ...options, tls: config.tls.internalRpc }, collaborators);
   const servers = async (): Promise<readonly string[]> => {
     const known = await liveServers(membership, config.datacenter);

@@ -1,4 +1,5 @@
 import { introTokens, type CheckIntroToken } from '@tribune/catalog-api';
+import { DEFAULT_NAME } from '@tribune/model';
 import { enrolmentService, type EnrolmentApi, type GrpcServer } from '@tribune/protocol';
 import type { AgentConfig } from '../config/agent-config';
 import { agentSettings, type SettingsCollaborators } from './agent-settings';
@@ -53,8 +54,12 @@ function configurer(
       check = undefined;
       throw new Error(`auto_config.authorization.static has invalid configuration: ${error.message}`);
     });
-    await checked(introToken, request.node);
+    const partition = request.partition || DEFAULT_NAME;
+    await checked(introToken, request.node, partition);
     const certificate = await issuer.issue({ ...request, datacenter: config.datacenter });
-    return { certificate, settings: JSON.stringify(await agentSettings(config, request.node, collaborators)) };
+    return {
+      certificate,
+      settings: JSON.stringify(await agentSettings(config, request.node, collaborators, partition)),
+    };
   };
 }

@@ -14,6 +14,7 @@ export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
     port: config.dns[0]?.port ?? 0,
     sharesPort: config.pieces.copy.count > 1,
     datacenter: config.datacenter,
+    partition: config.partition,
     // A client agent must not hold the whole catalog for DNS alone.
     catalogScope: config.mode === 'server' && config.dns.length > 0 ? 'full' : 'on-demand',
     settings: dnsSettingsOf(config),

@@ -7,6 +7,7 @@ const NS_PER_MS = 1e6;
 export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): HealthRunnerOptions {
   return {
     node: localNodeOf(config, identity),
+    partition: config.partition,
     // The registrations must outlive a process of their own, also in the temporary folder of a development agent.
     ...(config.isDev && config.pieces.here.length > 1 ? {} : { dataDir: identity.dataPath }),
     services: config.services,

@@ -23,6 +23,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     nodeName: config.nodeName,
     locality: config.locality,
     segment: config.segment,
+    partition: config.partition,
     nodeId,
     server: config.mode === 'server',
     grpcPorts: grpcPortsOf(config),

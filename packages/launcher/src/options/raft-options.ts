@@ -29,6 +29,8 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     journal: config.journal,
     autopilot: config.autopilot,
     featureGates: config.featureGates,
+    enablesTenancy: config.enablesTenancy,
+    hasNamespaceMetrics: !config.keys.telemetry.disable_per_tenancy_usage_metrics,
     certificateAuthority: config.certificateAuthority,
     virtualNetwork: config.virtualNetwork,
     accessControl: config.accessControl.isEnabled

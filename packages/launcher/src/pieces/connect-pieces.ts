@@ -12,6 +12,7 @@ import type * as MetricsModule from './metrics-elsewhere';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, Piece, StatePiece } from './piece';
 import type * as RaftModule from './raft-core';
 import type * as LinkModule from './server-link';
+import { withTenancy } from './tenancy';
 
 /** Loaded only where a piece runs in another process. */
 const elsewhere = (): typeof ElsewhereModule => require('./elsewhere') as typeof ElsewhereModule;
@@ -32,21 +33,27 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     ? (require('./gossip') as typeof GossipModule).gossipPiece(input, federation?.dialer)
     : elsewhere().gossipElsewhere(input);
   const { membership } = gossip;
-  const state: StatePiece =
+  const state: StatePiece = withTenancy(
+    input,
     config.mode === 'client' && !config.pieces.program
       ? (require('./server-link') as typeof LinkModule).serverLink(input, membership)
       : isHere('raft-core')
         ? (require('./raft-core') as typeof RaftModule).raftCorePiece(input, {
             ...{ gossip, federation, catalog: () => catalog },
           })
-        : elsewhere().raftCoreElsewhere(input);
+        : elsewhere().raftCoreElsewhere(input),
+  );
   const { followAnswers } = state;
   const health: HealthPiece = isHere('health-runner')
     ? (require('./health-runner') as typeof HealthModule).healthRunnerPiece(input, state.data)
     : elsewhere().healthRunnerElsewhere(input);
   const { agent } = health;
   const dns: DnsPiece = isHere('dns-gateway')
-    ? (require('./dns-gateway') as typeof DnsModule).dnsGatewayPiece(input, { api: () => catalog.api(), followAnswers })
+    ? (require('./dns-gateway') as typeof DnsModule).dnsGatewayPiece(input, {
+        api: () => catalog.api(),
+        followAnswers,
+        tenancy: state.data.tenancy,
+      })
     : elsewhere().dnsGatewayElsewhere(input);
   const catalog: CatalogPiece = isHere('catalog-api')
     ? (require('./catalog-api') as typeof CatalogModule).catalogApiPiece(input, {

@@ -1,5 +1,6 @@
 import { createDnsGateway, type DnsGateway } from '@tribune/dns-gateway';
 import { DNS_SERVICE, dnsService, unavailable, type DnsApi, type PublicClient } from '@tribune/protocol';
+import type { TenancySwitch } from '@tribune/replica';
 import { catalogForDns } from '../access/dns-catalog';
 import type { CompositionInput } from '../composition/composition';
 import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
@@ -10,12 +11,13 @@ export interface DnsNeeds {
   readonly api: () => PublicClient;
   /** Calls its argument when others answer than before. */
   readonly followAnswers?: (again: () => void) => void;
+  readonly tenancy?: TenancySwitch | undefined;
 }
 
 /** DNS. Needs the public API. Provides `DnsApi`, for queries that come by gRPC. */
 export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
-  { api, followAnswers }: DnsNeeds,
+  { api, followAnswers, tenancy }: DnsNeeds,
 ): DnsPiece {
   let current = config;
   let gateway: DnsGateway | undefined;
@@ -24,6 +26,7 @@ export function dnsGatewayPiece(
     () =>
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
+        tenancy,
         catalog: catalogForDns((token) => api().catalogFor(token), tokens, followAnswers),
         catalogFor: (token) => api().catalogFor(() => token),
       })),

@@ -128,12 +128,13 @@ export class Metrics {
     return (await Promise.all(known.map((metric) => metric.get()))) as unknown as readonly MetricReading[];
   }
 
-  /** The Prometheus text exposition. */
-  async expose(): Promise<string> {
-    if (!this.wide && !this.elsewhere) return this.registry.metrics();
+  /** The Prometheus text exposition, of all metrics or of those that `isShown` accepts. */
+  async expose(isShown?: (name: string) => boolean): Promise<string> {
+    if (!this.wide && !this.elsewhere && !isShown) return this.registry.metrics();
     const all = new Registry();
     for (const reading of await this.read())
-      all.registerMetric({ ...reading, get: async () => reading } as unknown as Metric);
+      if (isShown?.(reading.name) ?? true)
+        all.registerMetric({ ...reading, get: async () => reading } as unknown as Metric);
     return all.metrics();
   }
 

@@ -2,6 +2,8 @@
 export interface CertificateRequest {
   readonly datacenter: string;
   readonly node: string;
+  /** The admin partition of the agent. Absent or '' stands for `default`. */
+  readonly partition?: string;
   /** PEM. */
   readonly publicKey: string;
   /** Besides localhost, 127.0.0.1 and ::1. */

@@ -115,7 +115,9 @@ export interface MembershipApi {
   ): Promise<{ readonly joined: number; readonly errors: readonly string[] }>;
   /** Leaves all pools gracefully: broadcasts the intent and waits until it has spread. */
   leave(): Promise<void>;
-  /** Moves a failed member to `left` (`prune`: erases it). `unknown` when no such member exists. */
+  /** On a server: joins the pools of these admin partitions, and stops those of others. Their members have the tag `ap`. */
+  servePartitions(partitions: readonly string[]): Promise<void>;
+  /** Moves a failed member, given by the stored name of its node, to `left` (`prune`: erases it). `unknown` when no such member exists. */
   forceLeave(pool: Pool, name: string, prune: boolean): Promise<'done' | 'unknown'>;
   /** With an `id`, on behalf of another agent, which has given it to the event. */
   fireEvent(

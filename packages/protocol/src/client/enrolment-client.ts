@@ -14,9 +14,12 @@ export function connectEnrolment(settings: ChannelSettings): EnrolmentApi & { cl
   const ask: Ask<EnrolmentProto['Enrolment'], [token?: string]> = (method, request, token) =>
     callUnary(client, method, request, TIMEOUT_MS, withToken(new Metadata(), token));
   return {
-    sign: (request, token) => ask('sign', request, token),
+    sign: (request, token) => ask('sign', { partition: '', ...request }, token),
     async configure(introToken, request) {
-      const { certificate, settings } = await ask('configure', { introToken, certificate: request });
+      const { certificate, settings } = await ask('configure', {
+        introToken,
+        certificate: { partition: '', ...request },
+      });
       if (!certificate) throw new WireError({ code: 'WIRE_INVALID', field: 'certificate' }, 'certificate is missing');
       return { certificate, settings };
     },

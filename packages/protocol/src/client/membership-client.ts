@@ -52,6 +52,9 @@ export function connectMembership(settings: ChannelSettings): MembershipClient {
     async announceLeader(node) {
       await ask('announceLeader', { node });
     },
+    async servePartitions(partitions) {
+      await ask('servePartitions', { partitions: [...partitions] });
+    },
     async events() {
       return (await ask('events', {})).events.map(wire.userEventFromWire);
     },

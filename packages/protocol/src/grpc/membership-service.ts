@@ -41,6 +41,10 @@ export class MembershipService {
         await api.announceLeader(node);
         return {};
       }),
+      servePartitions: checked(async ({ partitions }) => {
+        await api.servePartitions(partitions);
+        return {};
+      }),
       events: checked(async () => ({ events: (await api.events()).map(wire.userEventToWire) })),
       detections: checked(async () => ({ detections: (await api.detections()).map(wire.detectionToWire) })),
       setTags: checked(async ({ tags }) => {

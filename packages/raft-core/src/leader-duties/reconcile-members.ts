@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
-import { SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
+import { displayName, readable, SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
 import type { LanMembers, MemberChange } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
@@ -119,7 +119,11 @@ export class ReconcileMembers implements Duty {
   /** A node without an id can be taken over together with its sessions: who holds their locks may still be there. */
   private async releaseId(node: Node): Promise<void> {
     const { logger, propose } = this.collaborators;
-    logger.info('the agent of a node was replaced', { node: node.node, id: node.id, address: node.address });
+    logger.info('the agent of a node was replaced', {
+      node: displayName(node.node),
+      id: node.id,
+      address: node.address,
+    });
     const released = { ...node, id: '', taggedAddresses: null, meta: null };
     // If it fails, so does the registration, which is repeated.
     await propose({ type: 'register', node: released, skipNodeUpdate: false, checks: [] }, 'its agent was replaced');
@@ -127,10 +131,11 @@ export class ReconcileMembers implements Duty {
 
   private async write(command: Command, node: string): Promise<void> {
     const { logger, propose } = this.collaborators;
-    logger.info(lineFor(command), { member: node });
+    logger.info(lineFor(command), { member: displayName(node) });
     const result = await this.metrics.reconcileMemberSeconds.during(() => propose(command, reasonFor(command)));
     // The next full round tries again.
-    if (result.kind === 'failed') logger.warn('member could not be reconciled', { node, reason: result.reason });
+    if (result.kind === 'failed')
+      logger.warn('member could not be reconciled', { node: displayName(node), reason: readable(result.reason) });
   }
 
   private commandFor({ kind, member }: MemberChange): Command | undefined {

@@ -2,6 +2,8 @@ import { sleep, type Clock, type Logger, type Startable } from '@tribune/platfor
 import {
   isOfConsul,
   LEVEL,
+  nodeOfMember,
+  PARTITION_TAG,
   serverOf,
   servingTags,
   type Member,
@@ -24,7 +26,11 @@ export interface MemberChange {
 
 const RETRY_MS = 250;
 
-/** The members of the LAN pool by name, and the servers by id. */
+/** Agents of different partitions can have the same name, so each gets the stored name of its node. */
+const asNode = (member: Member): Member =>
+  member.tags[PARTITION_TAG] === undefined ? member : { ...member, name: nodeOfMember(member) };
+
+/** The members of the LAN pools by the names of their nodes, and the servers by id. */
 export class LanMembers implements Startable {
   private readonly byName = new Map<string, Member>();
   /** Needed for every request; there are few servers among thousands of members. */
@@ -131,13 +137,11 @@ export class LanMembers implements Startable {
 
   private observe(event: MembershipEvent): void {
     if (event.kind === 'userEvent' || event.pool !== 'lan') return;
-    if (event.kind === 'snapshot') return this.replaceAll(event.members);
-    if (event.kind === 'reap') {
-      this.forget(event.member.name);
-      return this.notify({ kind: 'reaped', member: event.member });
-    }
-    this.keep(event.member);
-    this.notify({ kind: 'known', member: event.member });
+    if (event.kind === 'snapshot') return this.replaceAll(event.members.map(asNode));
+    const member = asNode(event.member);
+    if (event.kind === 'reap') this.forget(member.name);
+    else this.keep(member);
+    this.notify({ kind: event.kind === 'reap' ? 'reaped' : 'known', member });
   }
 
   private replaceAll(members: readonly Member[]): void {

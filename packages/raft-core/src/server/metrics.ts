@@ -11,6 +11,7 @@ export function serverMetrics(metrics: Metrics) {
       'Commands and read fences that other agents have sent to the state service',
     ),
     proposals: metrics.tallies<'result'>('tribune_raft_core_proposals_total', 'Commands by result'),
+    quotaRefusals: metrics.counter('tribune_raft_core_quota_refusals_total', 'Writes that would have exceeded a quota'),
     proposeSeconds: metrics.latency(
       'tribune_raft_core_propose_seconds',
       'From the arrival of a command to its result, for those that were applied',

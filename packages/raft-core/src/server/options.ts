@@ -54,6 +54,10 @@ export interface RaftServerOptions {
   readonly autopilot?: AutopilotSettings;
   /** Feature gates of a new datacenter. @default they cannot be changed */
   readonly featureGates?: GateChoices;
+  /** As the leader of the primary datacenter, this server enables namespaces and admin partitions. @default false */
+  readonly enablesTenancy?: boolean;
+  /** Whether the metrics show the usage of each namespace. @default true */
+  readonly hasNamespaceMetrics?: boolean;
   /** The certificate authority of the service mesh; undefined: none (Consul's `connect.enabled = false`). */
   readonly certificateAuthority?: CertificateAuthorityOptions;
   /** The network that virtual addresses of services are from, in CIDR notation. @default 240.0.0.0/4 */
@@ -145,7 +149,7 @@ export interface RaftServerCollaborators {
 /** What a running server takes over; of `raft` only when snapshots are taken. */
 export type ReloadableOptions = Pick<
   RaftServerOptions,
-  'seedEntries' | 'requestLimits' | 'rpcConnectionsPerClientMax' | 'raft'
+  'seedEntries' | 'hasNamespaceMetrics' | 'requestLimits' | 'rpcConnectionsPerClientMax' | 'raft'
 >;
 
 /** The parts of a server before consensus starts. */

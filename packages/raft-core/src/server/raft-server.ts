@@ -32,9 +32,11 @@ import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions, Ser
 import type { Follower, FollowerPlan } from './following';
 import { LanMembers } from './lan-members';
 import { serverMetrics, type ServerMetrics } from './metrics';
+import { namespaceMetrics } from './namespace-metrics';
 import { quarantine } from './quarantine';
 import { catalogMetrics } from './catalog-metrics';
 import { ReplicatedState } from './replicated-state';
+import { ServedPartitions } from './served-partitions';
 import { serverGauges } from './server-gauges';
 import { TimedResolver, tokenMetrics } from './timed-resolver';
 import { RequestAccess } from './request-access';
@@ -93,6 +95,7 @@ class Server implements RaftServer {
   private readonly replicated: ReplicatedState;
   private readonly changes: Journal;
   private readonly members: LanMembers;
+  private readonly partitions: ServedPartitions;
   private readonly metrics: ServerMetrics;
   private readonly service: StateService;
   private core: ServerCore | undefined;
@@ -117,6 +120,7 @@ class Server implements RaftServer {
       () => this.voters(),
     );
     this.members = new LanMembers(options.datacenter, collaborators);
+    this.partitions = new ServedPartitions({ ...collaborators, view: this.view });
     this.metrics = serverMetrics(collaborators.metrics);
     this.replicated.audit.onDivergence = (divergence) => this.diverged(divergence);
     this.replicated.audit.onMinority = (minority) => void this.quarantined(minority);
@@ -141,6 +145,7 @@ class Server implements RaftServer {
       ...{ replicated: this.replicated, authority: this.authority, clock: collaborators.clock, core: () => this.core },
     });
     catalogMetrics(collaborators.metrics, this.view, this.members);
+    namespaceMetrics(collaborators.metrics, this.view, () => this.options.hasNamespaceMetrics ?? true);
   }
 
   reload(changed: ReloadableOptions): void {
@@ -241,6 +246,7 @@ class Server implements RaftServer {
       if (server) transport.addressChanged(server.id);
     });
     await members.start();
+    this.partitions.start();
     const dataDir = options.dataDir ?? (this.temporaryDir = await mkdtemp(join(tmpdir(), 'tribune-')));
     const address = advertised(options.advertiseAddress, grpc.port);
     const parts: ServerParts = {
@@ -304,6 +310,7 @@ class Server implements RaftServer {
     await this.core?.stop();
     this.authority.stop();
     this.limits.stop();
+    this.partitions.stop();
     await this.changes.stop();
     this.replicated.feed.close();
     this.service.close();

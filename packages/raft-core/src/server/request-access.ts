@@ -87,7 +87,7 @@ export class RequestAccess {
   }
 
   /** Undefined without access control. */
-  tokenSource(countsReads: () => boolean): TokenSource | undefined {
+  tokenSource(countsReads: TokenSource['countsReads']): TokenSource | undefined {
     const { control, view } = this;
     if (!control.isEnabled) return undefined;
     return { defaultPolicy: control.defaultPolicy, view, countsReads, grantOf: (secret) => this.grantOf(secret) };

@@ -13,6 +13,7 @@ import { FileSnapshotStore } from '../storage/file-snapshot-store';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
 import { Admission } from './admission/admission';
+import { TenantAdmission } from './admission/tenancy/tenant-admission';
 import { ClusterLevel } from './cluster-level';
 import { LeaderGate } from './leader-gate';
 import { ExpectBootstrap, type BootstrapState } from './bootstrap';
@@ -146,7 +147,7 @@ export class ServerCore {
   }
 
   private admissionAt(level: ClusterLevel): Admission {
-    const { options, collaborators, replicated, access, limits } = this.parts;
+    const { options, collaborators, replicated, access, limits, metrics } = this.parts;
     return new Admission({
       node: this.node,
       view: replicated.machine.view,
@@ -155,6 +156,12 @@ export class ServerCore {
       level,
       leader: this.gate,
       keyRules: this.keyRules,
+      tenants: new TenantAdmission({
+        view: replicated.machine.view,
+        isSecondary: (options.primaryDatacenter ?? options.datacenter) !== options.datacenter,
+        refusalByRate: (tenant) => limits.refusalOfWriteIn(tenant),
+        exceeded: () => metrics.quotaRefusals.inc(),
+      }),
       stamps: new Stamps(options.nodeName, {
         clock: collaborators.clock,
         grantOf: (token) => access.grantOf(token),

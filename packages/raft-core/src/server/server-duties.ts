@@ -7,6 +7,8 @@ import {
   FEATURE_GATES_LEVEL,
   LINKED_ADDRESSES,
   PEER_ADDRESSES,
+  TENANCY,
+  TENANCY_LEVEL,
   VIRTUAL_ADDRESS_POOL,
 } from '@tribune/model';
 import { decodeOutcome, encodeCommand, type Command } from '@tribune/state-store';
@@ -24,6 +26,7 @@ import { BindApiGateways } from '../leader-duties/bind-api-gateways';
 import { MaintainCertificateAuthority } from '../leader-duties/maintain-certificate-authority';
 import { CreateAccessObjects } from '../leader-duties/create-access-objects';
 import { CleanUpDeadServers } from '../leader-duties/clean-up-dead-servers';
+import { DeleteTenants } from '../leader-duties/delete-tenants';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
@@ -92,6 +95,15 @@ export function serverDuties(
   const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, allApplyEntries);
   const duties = [
     new RaiseLevel(level, duty),
+    ...(options.enablesTenancy && !isSecondary
+      ? [
+          new SeedEntries(
+            () => [{ ...TENANCY, value: '{}' }],
+            duty,
+            () => level.current >= TENANCY_LEVEL,
+          ),
+        ]
+      : []),
     new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty, allApplyEntries),
     // With the pool, services get virtual addresses: from the moment when every server knows how to assign them.
     seeds,
@@ -135,6 +147,7 @@ export function serverDuties(
     new ExpireLockDelays(duty),
     new EndOverrides(duty),
     new EndStagedKeys(duty),
+    new DeleteTenants(duty),
     new DropStalledRestore(replicated.machine, duty),
     new ReapTombstones(duty),
     new AnnounceLeader(name, collaborators.membership),

@@ -1,8 +1,8 @@
 import { ClientLimits } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
-import { entryKind } from '@tribune/model';
-import { RETRY_ELSEWHERE, RETRY_LATER } from '@tribune/protocol';
+import { entryKind, type Tenant } from '@tribune/model';
+import { RETRY_ELSEWHERE, RETRY_LATER, type Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { Write } from './admission/write';
 import type { RequestAccess } from './request-access';
@@ -45,8 +45,12 @@ export class ServerLimits {
     this.ofAll = requestLimitsOf(options, this.collaborators);
   }
 
-  get countsReads(): boolean {
-    return this.ofClients.isOn || this.ofAll?.hasReadRate === true;
+  /** Whether this server must see each read of a topic, because it counts for a limit. */
+  countsReads(topic: Topic): boolean {
+    const { ofClients } = this;
+    if (ofClients.isOn || this.ofAll?.hasReadRate) return true;
+    if (topic.kind === 'kvPrefix') return ofClients.hasRateFor(topic.prefix);
+    return topic.kind === 'service' && ofClients.hasRateFor(topic.service);
   }
 
   refusesRead(): boolean {
@@ -61,6 +65,11 @@ export class ServerLimits {
     if (category === 'exempt') return undefined;
     const request = { op: 'write', category, token, node: origin.node, address: origin.address } as const;
     return this.ofClients.refuses(request) ? RETRY_ELSEWHERE : undefined;
+  }
+
+  /** Counts a write for the request rate in the quota of its namespace. Undefined: it is accepted. */
+  refusalOfWriteIn(tenant: Tenant): string | undefined {
+    return this.ofClients.refusalIn(tenant, 'write');
   }
 
   stop(): void {

@@ -97,7 +97,7 @@ export class StateBinding implements StateApi {
     return feed.open(
       signal,
       access.visibilityOf(token),
-      access.tokenSource(() => limits.countsReads),
+      access.tokenSource((topic) => limits.countsReads(topic)),
     );
   }
 

@@ -87,6 +87,7 @@ export function fakeMembership(pool: FakePool, name: string): MembershipApi {
     forceLeave: async (_pool: string, name: string) => pool.setStatus(name, 'left'),
     fireEvent: unused,
     announceLeader: async () => undefined,
+    servePartitions: async () => undefined,
     events: unused,
     setTags: async (tags: Member['tags']) => pool.set({ ...own(), tags }),
     coordinate: unused,

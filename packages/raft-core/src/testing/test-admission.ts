@@ -4,6 +4,7 @@ import type { Clock } from '@tribune/platform';
 import { encodeCommand, type Command, type View } from '@tribune/state-store';
 import type { RaftNode } from '../node/raft-node';
 import { Admission, type AdmissionParts } from '../server/admission/admission';
+import { TenantAdmission } from '../server/admission/tenancy/tenant-admission';
 import { Write, type Source, type Verdict } from '../server/admission/write';
 import type { Schemas } from '../server/key-rules/comparisons';
 import { KeyRulesCheck } from '../server/key-rules/key-rules';
@@ -34,6 +35,12 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
     level: { current: LEVEL, isCertain: true },
     leader: new LeaderGate(node),
     keyRules: new KeyRulesCheck(view, access, schemas),
+    tenants: new TenantAdmission({
+      view,
+      isSecondary: false,
+      refusalByRate: () => undefined,
+      exceeded: () => undefined,
+    }),
     stamps: new Stamps('leader', { clock, grantOf: (token) => access.grantOf(token), appliedMs: () => 0 }),
     isMemoryFull: () => false,
     hasCaughtUp: () => true,

@@ -2,6 +2,7 @@ import {
   DEFAULT_NAME,
   NAMESPACE,
   namespaceEntryName,
+  namespaceOfEntry,
   PARTITION,
   TENANCY,
   type Namespace,
@@ -9,6 +10,7 @@ import {
   type Tenant,
 } from '@tribune/model';
 import type { ReadTables } from '../tables/tables';
+import type { EntryRow } from '../view/delta';
 
 type Entries = Pick<ReadTables, 'entries'>;
 
@@ -18,14 +20,42 @@ export const hasTenants = ({ entries }: Entries): boolean => entries.get(TENANCY
 /** Returns undefined if the partition does not exist. */
 export function partitionOf({ entries }: Entries, name: string): Partition | undefined {
   const row = entries.get(PARTITION, name);
-  if (row) return JSON.parse(row.value) as Partition;
+  if (row) return valueOf(row);
   return name === DEFAULT_NAME ? { Description: 'Builtin Default Partition' } : undefined;
 }
 
 /** Returns undefined if the namespace does not exist. */
 export function namespaceOf(tables: Entries, tenant: Tenant): Namespace | undefined {
   const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
-  if (row) return JSON.parse(row.value) as Namespace;
+  if (row) return valueOf(row);
   const isBuiltIn = tenant.namespace === DEFAULT_NAME && partitionOf(tables, tenant.partition) !== undefined;
   return isBuiltIn ? { Description: 'Builtin Default Namespace' } : undefined;
+}
+
+/** Returns the names of all partitions, in order. */
+export const partitionNames = ({ entries }: Entries): readonly string[] =>
+  [...new Set([DEFAULT_NAME, ...entries.ofKind(PARTITION).map(({ name }) => name)])].sort();
+
+/** Returns the partitions that have a gossip pool of their own. */
+export const gossipPartitions = (tables: Entries): readonly string[] =>
+  partitionNames(tables).filter((name) => {
+    const { DisableGossip, DeletedAt } = partitionOf(tables, name)!;
+    return name !== DEFAULT_NAME && !DisableGossip && !DeletedAt;
+  });
+
+/** Returns the namespaces of a partition in the order of their names, and none if it does not exist. */
+export function namespacesIn(tables: Entries, partition: string): readonly Tenant[] {
+  if (!partitionOf(tables, partition)) return [];
+  const stored = tables.entries.ofKind(NAMESPACE).map(({ name }) => namespaceOfEntry(name));
+  const names = stored.filter((one) => one.partition === partition).map(({ namespace }) => namespace);
+  return [...new Set([DEFAULT_NAME, ...names])].sort().map((namespace) => ({ partition, namespace }));
+}
+
+/** Rows are immutable, and admission reads these for every write, so each is parsed once. */
+const values = new WeakMap<EntryRow, Namespace & Partition>();
+
+function valueOf(row: EntryRow): Namespace & Partition {
+  let value = values.get(row);
+  if (!value) values.set(row, (value = JSON.parse(row.value) as Namespace & Partition));
+  return value;
 }

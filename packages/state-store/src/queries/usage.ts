@@ -12,7 +12,12 @@ export interface Usage {
   readonly nodes: number;
 }
 
-export function usageOf(tables: ReadTables): Usage {
+export const usageOf = ({ services, nodes }: ReadTables): Usage => ({
+  ...usageOfInstances(services.rows()),
+  nodes: nodes.size,
+});
+
+export function usageOfInstances(rows: Iterable<ServiceInstance>): Omit<Usage, 'nodes'> {
   const names = new Set<string>();
   const byKind: Record<string, number> = {
     'api-gateway': 0,
@@ -23,14 +28,15 @@ export function usageOf(tables: ReadTables): Usage {
     'terminating-gateway': 0,
   };
   let billable = 0;
-  for (const instance of tables.services.rows()) {
+  let instances = 0;
+  for (const instance of rows) {
+    instances++;
     names.add(instance.service.toLowerCase());
     if (instance.connectNative) byKind['connect-native']!++;
     if (instance.kind in byKind) byKind[instance.kind]!++;
     if (isBillable(instance)) billable++;
   }
-  const { services, nodes } = tables;
-  return { services: names.size, instances: services.size, meshInstances: byKind, billable, nodes: nodes.size };
+  return { services: names.size, instances, meshInstances: byKind, billable };
 }
 
 const isBillable = ({ kind, service }: ServiceInstance): boolean => kind === '' && service !== 'consul';

@@ -1,15 +1,16 @@
 import { Controller, Inject } from '@nestjs/common';
-import { memberRecord, selectorsOf } from '@tribune/http-api';
+import { memberRecord, quoteGo, selectorsOf } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
-import { segmentsOf, type Member } from '@tribune/model';
+import { DEFAULT_NAME, nodeOfMember, partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
 import type { MembershipApi, Pool } from '@tribune/protocol';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { empty, json, type Reply } from '../../http/reply';
+import { namedTenant } from '../../http/request-tenant';
 import { Serves } from '../../http/route';
-import type { AgentControl } from '../../http/options';
+import type { AgentControl, CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { CONTROL, MEMBERSHIP, QUERY_RESOURCES } from '../../http/tokens';
+import { CONTROL, MEMBERSHIP, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { LocalAccess, visible } from './local-access';
 
 const ALL_SEGMENTS = '_all';
@@ -22,17 +23,46 @@ export class AgentMembersController {
     @Inject(CONTROL) private readonly control: AgentControl,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
     private readonly access: LocalAccess,
+    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/agent/members')
   async members(call: Call): Promise<Reply> {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(memberRecord));
-    const all = await this.find(poolOf(call), call.query.get('segment'));
-    const { rows, headers } = await visible(call.caller, all, ({ name }) => ['node', name]);
+    const all = await this.findIn(this.namedPartition(call), poolOf(call), call.query.get('segment'));
+    const { rows, headers } = await visible(call.caller, all, (member) => ['node', nodeOfMember(member)]);
     const members = rows.map((member) => memberRecord.print(member));
     const run = new QueryRun(this.resources, () => !call.isOver);
     const filterForm = (member: (typeof members)[number]): object => ({ ...member, Addr: member.Addr.split('.') });
     return json(filter ? await filter.select(members, filterForm, run) : members, headers);
+  }
+
+  private get ownPartition(): string {
+    return this.options.partition ?? DEFAULT_NAME;
+  }
+
+  /** Returns undefined if the request names no partition. */
+  private namedPartition(call: Call): string | undefined {
+    const isNamed = call.hasTenants && Boolean(namedTenant(call.reach, call.headers, call.query).partition);
+    return isNamed ? call.tenant.partition : undefined;
+  }
+
+  /** Only servers are in the pools of other partitions. Without a partition, their list of all segments has every agent. */
+  private async findIn(partition: string | undefined, pool: Pool, segment: string): Promise<readonly Member[]> {
+    if (partition === undefined) return this.find(pool, segment);
+    if (partition === this.ownPartition)
+      return (await this.find(pool, segment)).filter((one) =>
+        [DEFAULT_NAME, partition].includes(partitionOfMember(one)),
+      );
+    if (!this.options.server) throw this.notHere('list the members of', partition);
+    if (pool === 'wan' || !['', ALL_SEGMENTS].includes(segment))
+      throw badRequest('Cannot provide a partition with a segment or with wan=true');
+    return this.membership.members(pool, partitionPool(partition));
+  }
+
+  private notHere(action: string, partition: string): Error {
+    const own = quoteGo(this.ownPartition);
+    return badRequest(`client agent in partition ${own} cannot ${action} different partition ${quoteGo(partition)}`);
   }
 
   private async find(pool: Pool, segment: string): Promise<readonly Member[]> {
@@ -47,6 +77,8 @@ export class AgentMembersController {
   @Serves('PUT /v1/agent/join/{address}')
   async join(call: Call): Promise<Reply> {
     await this.access.require(call.caller, 'write');
+    if ((this.namedPartition(call) ?? this.ownPartition) !== this.ownPartition)
+      throw badRequest('An agent joins only its own partition: send the request to the agent of that partition');
     const { joined, errors } = await this.membership.join(poolOf(call), [call.tail]);
     if (joined === 0) throw serverError(multiError(errors));
     return empty(200);
@@ -62,7 +94,10 @@ export class AgentMembersController {
   @Serves('PUT /v1/agent/force-leave/{node}')
   async forceLeave(call: Call): Promise<Reply> {
     await call.caller.require('operator', 'write');
-    const result = await this.membership.forceLeave(poolOf(call), call.tail, call.query.has('prune'));
+    const partition = this.namedPartition(call) ?? this.ownPartition;
+    if (partition !== this.ownPartition && !this.options.server) throw this.notHere('remove node in', partition);
+    const node = call.qualifyNode(call.tail, { partition, namespace: DEFAULT_NAME });
+    const result = await this.membership.forceLeave(poolOf(call), node, call.query.has('prune'));
     if (result === 'unknown') throw serverError(`agent: No node found with name '${call.tail}'`);
     return empty(200);
   }

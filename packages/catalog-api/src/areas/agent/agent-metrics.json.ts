@@ -12,9 +12,13 @@ type Labels = MetricReading['values'][number]['labels'];
 type Entry = Readonly<Record<string, unknown>> & { readonly Name: string };
 
 /** `/v1/agent/metrics`: Consul's metrics for the last interval, and ours since the start of the process. */
-export async function agentMetricsJson(metrics: Metrics, telemetry: Telemetry): Promise<object> {
+export async function agentMetricsJson(
+  metrics: Metrics,
+  telemetry: Telemetry,
+  isShown: (name: string) => boolean = () => true,
+): Promise<object> {
   const { startMs, series } = await telemetry.interval();
-  const all = await metrics.read();
+  const all = (await metrics.read()).filter(({ name }) => isShown(name));
   const of = (type: string): readonly MetricReading[] => all.filter((metric) => metric.type === type);
   const consul = (type: Series['type']): Entry[] => series.filter((one) => one.type === type).map(consulEntry);
   return {

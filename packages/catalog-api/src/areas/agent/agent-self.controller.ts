@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { NAMESPACE_METRICS } from '@tribune/model';
 import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics, type Telemetry } from '@tribune/platform';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
@@ -33,7 +34,7 @@ export class AgentSelfController {
   @Serves('GET /v1/agent/self')
   async get(call: Call): Promise<Reply> {
     await this.access.require(call.caller, 'read');
-    return json(await this.self.self());
+    return json(await this.self.self(call.hasTenants));
   }
 
   @Serves('GET /v1/agent/host')
@@ -43,32 +44,34 @@ export class AgentSelfController {
   }
 
   @Serves('GET /v1/agent/version')
-  version(): Reply {
+  version({ hasTenants }: Call): Reply {
     // Consul names its editions in the same place, as in `1.22.7+ent`.
-    const HumanVersion = `${this.options.version}+tribune.${BUILD.version.replace('+', '.')}`;
+    const HumanVersion = `${this.options.version}+${hasTenants ? 'ent.' : ''}tribune.${BUILD.version.replace('+', '.')}`;
     return json({ SHA: BUILD.revision, BuildDate: BUILD.date, HumanVersion, FIPS: '' });
   }
 
   @Serves('GET /v1/agent/metrics')
   async readMetrics(call: Call): Promise<Reply> {
     await this.access.require(call.caller, 'read');
+    const isShown = await shownMetrics(call);
     const wantsOpenMetrics = (call.header('accept') ?? '').startsWith('application/openmetrics-text');
     if (call.query.get('format') !== 'prometheus' && !wantsOpenMetrics) {
-      return json(await agentMetricsJson(this.metrics, this.telemetry));
+      return json(await agentMetricsJson(this.metrics, this.telemetry, isShown));
     }
     if (!(this.options.telemetry.retentionMs > 0)) {
       return empty(200, ['X-Consul-Reason', 'Prometheus is not enabled since its retention time is not positive']);
     }
     return bytes(
       'text/plain; version=0.0.4; charset=utf-8',
-      (await this.metrics.expose()) + (await this.telemetry.expose()),
+      (await this.metrics.expose(isShown)) + (await this.telemetry.expose()),
     );
   }
 
   @Serves('GET /v1/agent/metrics/stream')
   async streamMetrics(call: Call): Promise<Reply> {
     await this.access.require(call.caller, 'read');
-    const read = (): Promise<object> => agentMetricsJson(this.metrics, this.telemetry);
+    const isShown = await shownMetrics(call);
+    const read = (): Promise<object> => agentMetricsJson(this.metrics, this.telemetry, isShown);
     return { status: 200, headers: [], body: { kind: 'stream', chunks: metricsStream(read, this.clock, call.signal) } };
   }
 
@@ -100,4 +103,10 @@ export class AgentSelfController {
     await this.access.requireNode(call.caller);
     return outcomeReply(await this.agent.nodeMaintenance(enable, call.query.get('reason'), call.caller));
   }
+}
+
+/** The metrics of single namespaces name all tenants, so they need `operator:read`. Undefined shows all metrics. */
+async function shownMetrics({ hasTenants, caller }: Call): Promise<((name: string) => boolean) | undefined> {
+  if (!hasTenants || (await caller.grant()).authorizer.allows('operator', 'read')) return undefined;
+  return (name) => !name.startsWith(NAMESPACE_METRICS);
 }

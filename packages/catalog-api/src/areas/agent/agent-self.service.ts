@@ -2,7 +2,7 @@ import { arch, cpus, platform } from 'node:os';
 import { Inject, Injectable } from '@nestjs/common';
 import { memberRecord, sortedMap } from '@tribune/http-api';
 import { BUILD } from '@tribune/platform';
-import type { Member } from '@tribune/model';
+import { DEFAULT_NAME, type Member } from '@tribune/model';
 import type { AgentApi, MembershipApi, StateApi } from '@tribune/protocol';
 import type { CatalogApiOptions, GrpcPorts } from '../../http/options';
 import { AGENT, MEMBERSHIP, OPTIONS, STATE } from '../../http/tokens';
@@ -23,12 +23,13 @@ export class AgentSelfService {
     @Inject(STATE) private readonly state: StateApi,
   ) {}
 
-  async self(): Promise<object> {
+  /** Clients use namespaces only if the version has the build metadata `ent`. */
+  async self(hasTenants: boolean): Promise<object> {
     const { agent, membership } = this;
-    const [node, member, stats] = await Promise.all([agent.node(), membership.localMember(), this.stats()]);
+    const [node, member, stats] = await Promise.all([agent.node(), membership.localMember(), this.stats(hasTenants)]);
     const coordinate = (await membership.coordinate('lan', node.node)) ?? INITIAL_COORDINATE;
     return {
-      Config: this.config(member),
+      Config: this.config(member, hasTenants),
       DebugConfig: debugConfigJson(this.options),
       Coord: {
         Vec: coordinate.vec,
@@ -43,22 +44,23 @@ export class AgentSelfService {
     };
   }
 
-  private config({ address }: Member): object {
+  private config({ address }: Member, hasTenants: boolean): object {
     const { datacenter, primaryDatacenter = datacenter, nodeName, nodeId, server, version } = this.options;
     return {
       Datacenter: datacenter,
       PrimaryDatacenter: primaryDatacenter,
       NodeName: nodeName,
       NodeID: nodeId,
+      ...(hasTenants && { Partition: this.options.partition ?? DEFAULT_NAME }),
       Revision: BUILD.revision,
       Server: server,
-      Version: version,
+      Version: hasTenants ? `${version}+ent` : version,
       BuildDate: BUILD.date,
       BindAddr: address,
     };
   }
 
-  private async stats(): Promise<Record<string, unknown> | null> {
+  private async stats(hasTenants: boolean): Promise<Record<string, unknown> | null> {
     const { agent, membership, state } = this;
     const noStats = (): Groups => ({});
     const [services, checks, gossip, consensus] = await Promise.all([
@@ -75,7 +77,12 @@ export class AgentSelfService {
         checks: String(checks.length),
         services: String(services.length),
       },
-      build: { prerelease: '', revision: BUILD.revision, version: this.options.version, version_metadata: '' },
+      build: {
+        prerelease: '',
+        revision: BUILD.revision,
+        version: this.options.version,
+        version_metadata: hasTenants ? 'ent' : '',
+      },
       runtime: runtimeStats(),
       ...gossip,
       ...consensus,

@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { RemoteWrites, type RemoteCatalogs } from '@tribune/federation';
 import { keyringRequest, parseGoBool } from '@tribune/http-api';
+import { partitionOfPool } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, serverError } from '@tribune/platform/http-error';
@@ -142,10 +143,12 @@ function localOnlyOf(query: Query): boolean | undefined {
 /** `Messages` is present only if a member returned one. */
 function keyringRowJson(response: KeyringResponse, datacenter: string): KeyringRow {
   const { pool, segment = '', messages, keys, primaryKeys, numNodes } = response;
+  const partition = partitionOfPool(segment);
   return {
     WAN: pool === 'wan',
     Datacenter: datacenter,
-    Segment: segment,
+    Segment: partition === undefined ? segment : '',
+    ...(partition !== undefined && { Partition: partition }),
     ...(Object.keys(messages).length === 0 ? {} : { Messages: messages }),
     Keys: keys,
     PrimaryKeys: primaryKeys,
@@ -157,7 +160,9 @@ function keyringRowJson(response: KeyringResponse, datacenter: string): KeyringR
 function keyringProblems(responses: readonly KeyringResponse[], datacenter: string): string[] {
   return responses.flatMap(({ pool, segment, error, messages }) => {
     if (error === undefined) return [];
-    const lan = segment === undefined ? `${datacenter} (LAN)` : `${datacenter} (LAN) [segment: ${segment}]`;
+    const partition = partitionOfPool(segment ?? '');
+    const part = partition === undefined ? `segment: ${segment}` : `partition: ${partition}`;
+    const lan = segment === undefined ? `${datacenter} (LAN)` : `${datacenter} (LAN) [${part}]`;
     const name = pool === 'wan' ? 'WAN' : lan;
     const memberErrors = Object.entries(messages).map(([member, message]) => `${member}: ${message}`);
     return [`${name} error: ${error}`, ...memberErrors];

@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
+import { tenantOf, type ServiceInstance } from '@tribune/model';
 import { notFound } from '@tribune/platform/http-error';
-import { usageOf, type ReadTables } from '@tribune/state-store';
+import { hasTenants, usageOf, usageOfInstances, type ReadTables, type Usage } from '@tribune/state-store';
 import { CATALOG } from '../../http/answers/discovery';
 import { readOptions } from '../../http/answers/read-options';
 import { needs } from '../../http/answers/read-access';
@@ -43,6 +44,7 @@ export class UsageController {
       evaluate,
       variant: consistency,
       ignoresDatacenter: true,
+      crossesTenants: true,
     });
   }
 }
@@ -55,5 +57,33 @@ function usageJson(tables: ReadTables): object {
     ConnectServiceInstances: meshInstances,
     BillableServiceInstances: billable,
     Nodes: nodes,
+    ...(hasTenants(tables) && tenantUsageJson(tables)),
+  };
+}
+
+/** Each member is a map by partition and then by namespace, which lacks the namespaces without instances. */
+function tenantUsageJson({ services }: ReadTables): object {
+  const partitions = new Map<string, Map<string, ServiceInstance[]>>();
+  for (const instance of services.rows()) {
+    const { partition, namespace } = tenantOf(instance.id);
+    const namespaces = partitions.get(partition) ?? partitions.set(partition, new Map()).get(partition)!;
+    (namespaces.get(namespace) ?? namespaces.set(namespace, []).get(namespace)!).push(instance);
+  }
+  const usages = [...partitions].map(
+    ([partition, namespaces]) =>
+      [partition, [...namespaces].map(([name, rows]) => [name, usageOfInstances(rows)] as const)] as const,
+  );
+  const byTenant = (pick: (usage: Omit<Usage, 'nodes'>) => unknown): object =>
+    Object.fromEntries(
+      usages.map(([partition, all]) => [
+        partition,
+        Object.fromEntries(all.map(([name, usage]) => [name, pick(usage)])),
+      ]),
+    );
+  return {
+    PartitionNamespaceServices: byTenant((usage) => usage.services),
+    PartitionNamespaceServiceInstances: byTenant((usage) => usage.instances),
+    PartitionNamespaceConnectServiceInstances: byTenant((usage) => usage.meshInstances),
+    PartitionNamespaceBillableServiceInstances: byTenant((usage) => usage.billable),
   };
 }

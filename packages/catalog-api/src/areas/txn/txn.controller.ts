@@ -11,7 +11,7 @@ import type { Call } from '../../http/call';
 import { bytes, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
-import { countRead } from '../../http/limited-reads';
+import { countInNamespace, countRead } from '../../http/limited-reads';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLIENT_LIMITS, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
@@ -47,6 +47,7 @@ export class TxnController {
       : given;
     const isReadOnly = !request.some(writes);
     if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
+    if (isReadOnly && this.limits?.hasNamespaceRates) await countInNamespace(call, this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call.layout, run);

@@ -1,4 +1,5 @@
 import type { Grant } from '@tribune/acl';
+import type { Tenant } from '@tribune/model';
 import type { JsonLayout } from '@tribune/http-api';
 import type { ReadTables, View } from '@tribune/state-store';
 import { Answer, type Freshness } from './answer';
@@ -16,7 +17,8 @@ export interface Question {
 export interface ReadyReply {
   readonly answer: Answer;
   /** The token may have this answer as long as its grant is current. */
-  readonly grant: Pick<Grant, 'isCurrent' | 'lacksPlace'>;
+  readonly grant: Pick<Grant, 'isCurrent' | 'lacksPlace' | 'tenant'>;
+  readonly tenant: Tenant;
   /** Pattern of the route, for metrics. */
   readonly route: string;
   readonly headers: readonly string[];

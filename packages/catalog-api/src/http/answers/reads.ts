@@ -184,7 +184,14 @@ export class Reads {
           const target = call.caller.scopedTarget(call.url);
           const staleness = request.isHit ? 'cached' : options.consistency === 'stale' ? freshness : undefined;
           const { grant } = request;
-          this.parking.answers.alias(target, { answer, grant, route: call.route, headers: reply.headers, staleness });
+          this.parking.answers.alias(target, {
+            answer,
+            grant,
+            tenant: call.tenant,
+            route: call.route,
+            headers: reply.headers,
+            staleness,
+          });
         }
         return reply;
       },

@@ -24,6 +24,7 @@ export function readShortcut(
   headersFirst: readonly string[],
   stalledMs: number,
   onAnswered: (route: string, status: number) => void,
+  isCounted: (ready: ReadyReply) => boolean = () => false,
 ): Shortcut {
   const plain = new WeakMap<ReadyReply, Sendable>();
   const packed = new WeakMap<ReadyReply, Sendable>();
@@ -53,7 +54,7 @@ export function readShortcut(
   return (request, response, fallback) => {
     const ready = answers.atTarget(tokens.scopedTarget(request.url!, request.headers));
     // The normal path tells from where the token is used.
-    if (!ready?.grant.isCurrent || ready.grant.lacksPlace) return false;
+    if (!ready?.grant.isCurrent || ready.grant.lacksPlace || isCounted(ready)) return false;
     if (!isPlain(request.headers) || hostHeaders(request) !== 1) return false;
     const { answer } = ready;
     const wantsGzip = answer.byteLength >= GZIP_BYTES_MIN && acceptsGzip(request.headers['accept-encoding']);

@@ -1,14 +1,17 @@
 import { ACL_KINDS } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
 import { messageOf } from '@tribune/platform';
-import { CERTIFICATE_ROOT, FEDERATION_STATE, type CertificateRoot } from '@tribune/model';
+import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
 import type { EntryName } from './changed-entries';
+import { isOfOtherPartition, isWritableIn } from './tenant-correction';
 
 /** How one entry of a secondary datacenter becomes like that of the primary. */
 export type Correction =
   | { readonly kind: 'none' }
   | { readonly kind: 'write'; readonly command: Command }
+  /** The entry belongs to a namespace that cannot be written here yet. */
+  | { readonly kind: 'later' }
   /** The primary runs a later version: this one does not know what the entry means. */
   | { readonly kind: 'skip'; readonly reason: string };
 
@@ -25,6 +28,8 @@ const ACL: readonly string[] = [ACL_KINDS.policy, ACL_KINDS.role, ACL_KINDS.toke
 export const REPLICATED_CONFIG: readonly string[] = KIND_NAMES.filter((kind) => kind !== 'exported-services');
 /** Auth methods, binding rules and everything else belong to one datacenter. */
 export const replicatedKinds = (hasAccessControl: boolean): readonly string[] => [
+  TENANCY.kind,
+  NAMESPACE,
   ...(hasAccessControl ? ACL : []),
   ...REPLICATED_CONFIG,
   CERTIFICATE_ROOT,
@@ -47,6 +52,7 @@ export function correctionOf(
   if (!source && kind === CERTIFICATE_ROOT) return formerRoot(present!);
   if (!source) return { kind: 'write', command: { type: 'entry-delete', ...where } };
   if (!present && kind === ACL_KINDS.token && rules.tokens === 'known') return NONE;
+  if (!isWritableIn(primary, own, source)) return { kind: 'later' };
   const problem = problemOf(source);
   if (problem !== undefined) return { kind: 'skip', reason: problem };
   return { kind: 'write', command: { type: 'entry-set', ...where, value: source.value } };
@@ -56,8 +62,10 @@ export function correctionOf(
  * Earlier versions can have stored several configuration entries that differ only in letter case. Here the next one would replace
  * the last one again and again, so only the first is copied.
  */
-function inPrimary({ entries }: ReadTables, { kind, name }: EntryName): EntryRow | undefined {
+function inPrimary(primary: ReadTables, { kind, name }: EntryName): EntryRow | undefined {
+  const { entries } = primary;
   const row = entries.get(kind, name);
+  if (row && isOfOtherPartition(primary, row)) return undefined;
   return REPLICATED_CONFIG.includes(kind) && row !== entries.spellings(kind, name)[0] ? undefined : row;
 }
 

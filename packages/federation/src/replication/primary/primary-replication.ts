@@ -1,5 +1,5 @@
 import { sleep } from '@tribune/platform';
-import { VIRTUAL_ADDRESS_POOL } from '@tribune/model';
+import { NAMESPACE, TENANCY, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
@@ -9,6 +9,7 @@ import { ChangedEntries, type EntryName } from './changed-entries';
 import type * as ConsulCopyModule from './consul-copy';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
 import { indexesOf, type PrimaryStatus } from './status';
+import { namespaceCorrection } from './tenant-correction';
 import { copiedFrom } from '../kv/copier-collaborators';
 
 export interface PrimaryReplicationOptions extends ReplicationRules {
@@ -36,6 +37,10 @@ interface PrimaryCopy {
 
 /** Changes within this time are written together. */
 const GATHER_MS = 50;
+const STEPS: ReadonlyMap<string, number> = new Map([
+  [TENANCY.kind, 0],
+  [NAMESPACE, 1],
+]);
 /** How often the token is checked while nothing changes. */
 const INTERVAL_MS = 1_000;
 
@@ -83,10 +88,13 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   private async follow(remote: PrimaryCopy, signal: AbortSignal): Promise<void> {
     const { view, clock, token } = this.collaborators;
     const changed = new ChangedEntries(this.kinds, [remote.view, view]);
+    let waiting: readonly EntryName[] = [];
     try {
       while (!signal.aborted && token() === remote.token) {
         remote.verify();
-        await this.each(changed.drain(), signal, (entry) => this.correct(entry, remote));
+        const later: EntryName[] = [];
+        await this.correctAll([...waiting, ...changed.drain()], remote, signal, later);
+        waiting = later;
         if (!signal.aborted && remote.isCurrent()) await this.succeeded(indexesOf(remote.view.tables));
         await changed.next(clock, INTERVAL_MS, signal);
         await sleep(clock, GATHER_MS, signal);
@@ -96,10 +104,31 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
     }
   }
 
-  /** If the entry has changed here meanwhile, it is compared again. */
-  private async correct(entry: EntryName, remote: PrimaryCopy): Promise<void> {
-    const { view, writes, logger, metrics } = this.collaborators;
-    const correction = correctionOf(entry, remote.view.tables, view.tables, this.options);
+  /** The switch comes before the namespaces, and these before their entries. A failure of one step does not prevent the others. */
+  private async correctAll(
+    entries: readonly EntryName[],
+    remote: PrimaryCopy,
+    signal: AbortSignal,
+    later: EntryName[],
+  ): Promise<void> {
+    const errors: unknown[] = [];
+    for (const step of [0, 1, 2]) {
+      const ofStep = entries.filter(({ kind }) => (STEPS.get(kind) ?? 2) === step);
+      await this.each(ofStep, signal, (entry) => this.correct(entry, remote, later)).catch((error: unknown) =>
+        errors.push(error),
+      );
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** If the entry has changed here meanwhile, it is compared again. One that must wait for its namespace is added to `later`. */
+  private async correct(entry: EntryName, remote: PrimaryCopy, later: EntryName[]): Promise<void> {
+    const { view, writes, logger, metrics, clock } = this.collaborators;
+    const correction =
+      entry.kind === NAMESPACE
+        ? namespaceCorrection(entry.name, remote.view.tables, view.tables, clock.wallMs())
+        : correctionOf(entry, remote.view.tables, view.tables, this.options);
+    if (correction.kind === 'later') later.push(entry);
     if (correction.kind === 'skip')
       logger.warn('an entry of the primary datacenter is not copied', { kind: entry.kind, reason: correction.reason });
     if (correction.kind !== 'write') return;

@@ -20,3 +20,7 @@ export function stripLabel(packet: Buffer, label: string): Buffer {
   if (packet.toString('utf8', 2, end) !== label) throw malformed('packet has the label of another pool');
   return packet.subarray(end);
 }
+
+/** Returns the label of a packet, which is '' if it has none. */
+export const labelOf = (packet: Buffer): string =>
+  packet[0] === MessageType.label ? packet.toString('utf8', 2, 2 + (packet[1] ?? 0)) : '';

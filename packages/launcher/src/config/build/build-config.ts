@@ -24,6 +24,7 @@ import { buildPieces } from './pieces';
 import { buildMetricsPush, buildTelemetry, telemetryWarnings } from './telemetry';
 import { buildTls, tlsWarnings } from './tls';
 import { buildSegments, checkSegmentTags } from './segments';
+import { buildTenancy, tenancyWarnings } from './tenancy';
 import { buildUi } from './ui';
 
 const RETRY_INTERVAL_MS_MIN = 1_000;
@@ -59,6 +60,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     tls,
     ...addresses,
     ...buildSegments(given, addresses, reader, report),
+    ...buildTenancy(given, report),
     ...secureListeners(given, tls, reader, report),
     ...buildCluster(given, reader),
     certificateAuthority: readCertificateAuthority(given, report),
@@ -95,6 +97,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
       ...tlsWarnings(given),
       ...authorityWarnings(given),
       ...featureGateWarnings(given),
+      ...tenancyWarnings(given, config),
       ...definitionWarnings(given),
       ...reader.warnings,
     ],
@@ -297,7 +300,7 @@ function buildChecks(given: DecodedAgent, report: Report) {
       : given.enable_local_script_checks
         ? ('local' as const)
         : ('off' as const),
-    ...lastOfEachId(readDefinitions(given, report, given.partition || 'default')),
+    ...lastOfEachId(readDefinitions(given, report, given.partition.toLowerCase() || 'default')),
     ...(given.server && given.snapshot_agent !== null && { snapshotAgent: given.snapshot_agent }),
     sidecarPorts: chosenPorts(given, 'sidecar'),
     exposePorts: chosenPorts(given, 'expose'),

@@ -24,6 +24,7 @@ export const clusterTopics: readonly Topic[] = [
       advertise_reconnect_timeout:
         "Overrides the other agents' `reconnect_timeout` for this client agent, such as a short-lived machine.",
       serf_lan_allowed_cidrs: 'The networks from which agents may join. By default all may.',
+      partition: 'The admin partition of a client agent. It cannot be combined with `segment`.',
       segment: 'The [network segment](../guides/datacenters.md#network-segments) of a client agent.',
       segments: "The servers' network segments, each with these fields:",
       'segments.name': "The segment's name.",
@@ -92,6 +93,8 @@ export const clusterTopics: readonly Topic[] = [
       primary_gateways:
         "Addresses or auto-join queries of the primary's mesh gateways, for the first contact. The default port is 443.",
       primary_gateways_interval: 'The pause between attempts to find them.',
+      'tenancy.enabled':
+        'On servers of the primary datacenter: the leader enables namespaces and admin partitions. `TRIBUNE_TENANCY=1` does the same.',
       'peering.enabled': 'Allows [cluster peering](../guides/datacenters.md#cluster-peering).',
       kv_replication:
         'Rules that [replicate keys](../guides/datacenters.md#kv-replication) from other datacenters, each with these fields:',

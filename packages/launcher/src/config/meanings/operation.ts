@@ -35,6 +35,8 @@ export const operationTopics: readonly Topic[] = [
       'telemetry.filter_default': 'Whether metrics that match no prefix are allowed.',
       'telemetry.prometheus_retention_time':
         'Above 0, it enables `/v1/agent/metrics?format=prometheus`, which omits series that have not changed for this long. `/metrics` needs no setting.',
+      'telemetry.disable_per_tenancy_usage_metrics':
+        'Omits the metrics with the usage and the quota of each namespace.',
       'telemetry.enable_host_metrics': "Adds the machine's CPU, memory and disk use.",
       'telemetry.statsd_address':
         'The `host:port` of a statsd server, which gets the metrics over UDP every ten seconds.',

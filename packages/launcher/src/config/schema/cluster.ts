@@ -57,6 +57,9 @@ export const clusterFields = {
 
   peering: group({ enabled: bool(true), test_allow_peer_registrations: inert(bool(false)) }),
 
+  /** Not in Consul, where the edition decides. */
+  tenancy: group({ enabled: bool(false) }),
+
   feature_gates: group({ bootstrap: opaque() }),
 
   /** Not in Consul, whose users run consul-replicate. */

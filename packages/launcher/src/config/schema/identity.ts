@@ -1,6 +1,6 @@
 import { bool, choice, duration, int, objects, opaque, optionalBool, positive, text, textMap, texts } from './kinds';
 import { group, ignored, inert } from './field';
-import { ENTERPRISE, GONE } from './unsupported-fields';
+import { GONE } from './unsupported-fields';
 
 const ALWAYS_CURRENT = 'local data is always current, so there is nothing to refresh';
 const NO_CIRCONUS = 'metrics are not sent to Circonus; use statsd, or scrape GET /metrics';
@@ -39,11 +39,10 @@ export const identityFields = {
   ),
   data_dir: text('', { flag: 'data-dir', help: 'Path to a data directory to store agent state.' }),
   pid_file: text('', { flag: 'pid-file', help: 'Path to file to store agent PID.' }),
-  partition: ignored(
-    text('', { flag: 'partition', help: '(Enterprise-only) Accepted without effect.' }),
-    ENTERPRISE,
-    'default',
-  ),
+  partition: text('', {
+    flag: 'partition',
+    help: 'The admin partition that a client agent joins. Defaults to the partition "default".',
+  }),
   segment: text('', {
     flag: 'segment',
     help: 'The network segment that a client agent joins. Defaults to that of all agents without this flag.',
@@ -89,7 +88,7 @@ export const identityFields = {
     prefix_filter: texts(),
     filter_default: bool(true),
     enable_host_metrics: bool(false),
-    disable_per_tenancy_usage_metrics: inert(bool(false)),
+    disable_per_tenancy_usage_metrics: bool(false),
     disable_compat_1_9: ignored(opaque(), GONE),
     'disable_compat_1.9': ignored(opaque(), GONE),
     retry_failed_connection: inert(bool(true)),

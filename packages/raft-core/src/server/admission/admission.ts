@@ -54,8 +54,10 @@ export class Admission {
   private async admitAfter(waiting: Promise<Verdict | void>, write: Write, answer: Answer): Promise<void> {
     try {
       const verdict = await waiting;
-      if (verdict) this.end(write, answer, verdict, 0);
-      else this.admit(write, answer);
+      if (verdict) return this.end(write, answer, verdict, 0);
+      // A write that held others back while an earlier check makes it wait could wait for them in turn.
+      this.parts.tenants.leave(write);
+      this.admit(write, answer);
     } catch (error) {
       this.end(write, answer, Promise.reject(error as Error), 0);
     }
@@ -63,6 +65,7 @@ export class Admission {
 
   private end(write: Write, answer: Answer, verdict: Verdict | Promise<never>, waitedMs: number): void {
     this.parts.order.leave(write);
+    this.parts.tenants.leave(write);
     answer(verdict, waitedMs);
   }
 

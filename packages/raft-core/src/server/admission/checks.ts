@@ -8,6 +8,7 @@ import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
 import { checkedProposal } from './proposal-check';
+import type { TenantAdmission } from './tenancy/tenant-admission';
 import { refused, type Finding, type Write } from './write';
 import type { WriteOrder } from './write-order';
 
@@ -19,6 +20,7 @@ export interface CheckParts {
   readonly leader: LeaderGate;
   readonly order: WriteOrder;
   readonly keyRules: KeyRulesCheck;
+  readonly tenants: TenantAdmission;
   readonly isMemoryFull: () => boolean;
   /** Whether this server has caught up with a leader since its start. */
   readonly hasCaughtUp: () => boolean;
@@ -39,6 +41,7 @@ export const CHECKS: readonly Check[] = [
   newRule,
   order,
   keyRules,
+  tenants,
 ];
 
 const MEMORY_FULL = refused(
@@ -115,6 +118,11 @@ function order(write: Write, parts: CheckParts): Finding {
 
 function keyRules(write: Write, parts: CheckParts): Finding {
   return confirmed(parts.keyRules.refusalOf(write), parts);
+}
+
+/** This check must be the last, because it counts the writes that pass it as being in the log. */
+function tenants(write: Write, parts: CheckParts): Finding {
+  return confirmed(parts.tenants.findingOn(write), parts);
 }
 
 /** A leader that was replaced without knowing it has old tables. The log stops what it allows; a quorum must confirm what it refuses. */

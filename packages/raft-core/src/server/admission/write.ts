@@ -9,6 +9,8 @@ export type Source = 'leader' | 'process' | 'client' | 'server';
 export class Write {
   /** False once the write has been counted and its sender checked. Only the later checks run again. */
   isNew = true;
+  /** True from the moment when the write has passed all checks until it has its result. */
+  isInLog = false;
   private known: Command | undefined;
   private head: ReturnType<typeof commandKind> | undefined;
 

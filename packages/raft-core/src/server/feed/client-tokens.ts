@@ -8,8 +8,8 @@ export interface TokenSource {
   readonly view: Pick<View, 'tables'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string): Grant | undefined;
-  /** Whether reads count for a rate limit, so that the server must see each of them. */
-  countsReads(): boolean;
+  /** Whether reads of a topic count for a rate limit, so that the server must see each of them. */
+  countsReads(topic: Topic): boolean;
 }
 
 interface FollowedToken {
@@ -75,7 +75,9 @@ export class ClientTokens {
 
   /** Whether only a server can answer: it counts reads, or chooses the clients that get a canary value. */
   withholds(topic: Topic): boolean {
-    return this.source.countsReads() || (topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix));
+    return (
+      this.source.countsReads(topic) || (topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix))
+    );
   }
 
   private isUnchanged(token: FollowedToken): boolean {

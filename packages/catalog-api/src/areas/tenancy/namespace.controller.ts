@@ -1,0 +1,101 @@
+import { Controller, Inject } from '@nestjs/common';
+import { canReadNamespace, defaultLinks, denied, type Grant } from '@tribune/acl';
+import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
+import { metadataProblem, type Namespace, type Tenant } from '@tribune/model';
+import type { Random } from '@tribune/platform';
+import { badRequest } from '@tribune/platform/http-error';
+import { namespaceOf, namespacesIn, type ReadTables } from '@tribune/state-store';
+import { FILTERED } from '../../http/answers/read-access';
+import { Reads } from '../../http/answers/reads';
+import type { Call } from '../../http/call';
+import { decodeBody } from '../../http/decode-body';
+import type { CatalogApiOptions } from '../../http/options';
+import { empty, json, type Answering, type Reply } from '../../http/reply';
+import { Serves } from '../../http/route';
+import { OPTIONS, RANDOM } from '../../http/tokens';
+import { requestedName } from './tenant-name';
+import { TENANT_TOPICS, tenantResponse } from './tenant-reads';
+import { TenantWrites } from './tenant-writes';
+import { namespaceJson, storedQuota } from './tenant.json';
+
+@Controller()
+export class NamespaceController {
+  constructor(
+    private readonly reads: Reads,
+    private readonly writes: TenantWrites,
+    @Inject(RANDOM) private readonly random: Random,
+    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+  ) {}
+
+  @Serves('GET /v1/namespaces')
+  list(call: Call): Answering | Promise<Answering> {
+    const { partition } = call.tenant;
+    return this.reads.serve(call, {
+      topics: TENANT_TOPICS,
+      access: FILTERED,
+      family: 'session',
+      evaluate: (tables, { authorizer }) => {
+        const readable = namespacesIn(tables, partition).filter((one) => canReadNamespace(authorizer, one));
+        return tenantResponse(
+          tables,
+          readable.map((one) => namespaceJson(tables, one)),
+        );
+      },
+    });
+  }
+
+  @Serves('GET /v1/namespace/{name}')
+  read(call: Call): Answering | Promise<Answering> {
+    const tenant = { partition: call.tenant.partition, namespace: requestedName(call, 'Namespace') };
+    return this.reads.serve(call, {
+      topics: TENANT_TOPICS,
+      access: FILTERED,
+      family: 'session',
+      evaluate: (tables, grant) => {
+        requireRead(grant, tenant);
+        const missing = `Namespace not found for ${quoteGo(tenant.namespace)}`;
+        return tenantResponse(tables, namespaceJson(tables, tenant), missing);
+      },
+    });
+  }
+
+  @Serves('PUT /v1/namespace', 'PUT /v1/namespace/{name}')
+  async write(call: Call): Promise<Reply> {
+    const given = await decodeBody(call, namespaceRecord, {
+      bytesMax: this.options.limits.bodyBytesMax,
+      isStrict: true,
+    });
+    const { partition } = call.tenantWith({ partition: given.Partition });
+    const tenant = { partition, namespace: requestedName(call, 'Namespace', given.Name) };
+    const problem = metadataProblem(given.Meta ?? {}, '');
+    if (problem) throw badRequest(`Invalid namespace metadata: ${problem}`);
+    const newId = this.random.uuid();
+    await this.writes.storeNamespace(call.caller, tenant, (tables) => changed(tables, tenant, given, newId));
+    return json(await this.writes.read((tables) => namespaceJson(tables, tenant)));
+  }
+
+  @Serves('DELETE /v1/namespace/{name}')
+  async delete(call: Call): Promise<Reply> {
+    const tenant = { partition: call.tenant.partition, namespace: requestedName(call, 'Namespace') };
+    await this.writes.deleteNamespace(call.caller, tenant);
+    return empty(200);
+  }
+}
+
+function requireRead(grant: Grant, tenant: Tenant): void {
+  if (!canReadNamespace(grant.authorizer, tenant))
+    throw denied(grant, { resource: 'operator', permission: 'read', name: '' });
+}
+
+/** A write replaces everything that a client can set, except a quota that it does not mention. */
+function changed(tables: ReadTables, tenant: Tenant, given: GivenNamespace, newId: string): Namespace {
+  const stored = namespaceOf(tables, tenant);
+  return {
+    ID: stored ? stored.ID : newId,
+    HistoryAfter: stored?.HistoryAfter,
+    Description: given.Description || undefined,
+    ACLs: given.ACLs ? defaultLinks(tables, tenant.partition, given.ACLs) : undefined,
+    Meta: given.Meta ?? undefined,
+    Quota: given.Quota ? storedQuota(given.Quota) : stored?.Quota,
+  };
+}

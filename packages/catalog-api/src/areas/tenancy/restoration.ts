@@ -1,0 +1,119 @@
+import {
+  ACL_KINDS,
+  CONFIG_ENTRY_KINDS,
+  localName,
+  SERF_HEALTH_CHECK_ID,
+  type HealthCheck,
+  type KvEntry,
+  type ServiceInstance,
+} from '@tribune/model';
+import { serverError } from '@tribune/platform/http-error';
+import type { AppliedOutcome } from '@tribune/replica';
+import { bytesOfKey, type Change, type Command, type EntryRow, type View } from '@tribune/state-store';
+
+/** Says why rows of a kind stay deleted. Their number is added to each text. */
+const LOSSES = {
+  token: 'ACL tokens: the history does not keep their secrets, so create new ones',
+  method: 'auth methods with their binding rules: the history does not keep their secrets',
+  certificate: 'inline certificates: the history does not keep their private keys',
+  session: 'sessions with their locks: their clients create new ones',
+  sessionKey: 'keys that existed only as long as their session',
+  ofAgent: 'service instances of agents and leases: these register them again',
+  withoutNode: 'service instances whose node no longer exists',
+} as const;
+
+/** These types of auth methods have no secret in their configuration. */
+const PUBLIC_METHODS: readonly unknown[] = ['jwt', 'aws-iam'];
+const ACL_OBJECTS: readonly string[] = Object.values(ACL_KINDS);
+
+const KEYS_PER_WRITE = 256;
+const BYTES_PER_WRITE = 512 * 1024;
+
+/** Writes the rows of a deleted namespace again. Rows that exist are left alone, so it can be repeated after a failure. */
+export class Restoration {
+  readonly restored = { Keys: 0, ConfigEntries: 0, ACLObjects: 0, Instances: 0 };
+  private readonly losses = new Map<keyof typeof LOSSES, number>();
+  private readonly lostMethods = new Set<string>();
+  private keys: KvEntry[] = [];
+  private keyBytes = 0;
+  /** The checks of an instance were deleted just before it. */
+  private checks: HealthCheck[] = [];
+
+  constructor(
+    private readonly view: View,
+    /** Resolves when the result is in the view. */
+    private readonly write: (command: Command) => Promise<AppliedOutcome>,
+  ) {}
+
+  get notRestored(): readonly string[] {
+    return [...this.losses].map(([kind, count]) => `${LOSSES[kind]} (${count})`);
+  }
+
+  async restore(changes: AsyncIterable<Change>): Promise<void> {
+    for await (const change of changes) {
+      if (change.table === 'kv') await this.addKey(change.row);
+      else if (change.table === 'checks') this.checks.push(change.row);
+      else if (change.table === 'services') await this.restoreInstance(change.row);
+      else if (change.table === 'entries') await this.restoreEntry(change.row);
+      else if (change.table === 'sessions') this.lose('session');
+    }
+    await this.writeKeys();
+  }
+
+  /** A session releases its keys before they are deleted, unless they are meant to end with it. */
+  private async addKey(row: KvEntry): Promise<void> {
+    if (row.session !== '') return this.lose('sessionKey');
+    const bytes = bytesOfKey(row);
+    if (this.keys.length === KEYS_PER_WRITE || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
+    this.keys.push(row);
+    this.keyBytes += bytes;
+  }
+
+  private async writeKeys(): Promise<void> {
+    let missing = this.keys.filter(({ key }) => !this.view.tables.kv.get(key));
+    this.keys = [];
+    this.keyBytes = 0;
+    while (missing.length > 0) {
+      const operations = missing.map(
+        ({ key, value, flags }) => ({ kind: 'kv', operation: { verb: 'cas', key, value, flags, index: 0 } }) as const,
+      );
+      const outcome = await this.write({ type: 'txn', operations });
+      if (outcome.kind !== 'txn') throw serverError('unexpected result of a transaction');
+      // A client has created these keys meanwhile, and the transaction was rolled back.
+      const taken = new Set(outcome.errors.map(({ opIndex }) => opIndex));
+      if (taken.size === 0) return void (this.restored.Keys += missing.length);
+      missing = missing.filter((_, at) => !taken.has(at));
+    }
+  }
+
+  private async restoreInstance(row: ServiceInstance): Promise<void> {
+    const { nodes, services, checks: stored } = this.view.tables;
+    const checks = this.checks.splice(0).filter((check) => check.serviceId.toLowerCase() === row.id.toLowerCase());
+    if (row.lease || stored.get(row.node, SERF_HEALTH_CHECK_ID)) return this.lose('ofAgent');
+    const node = nodes.get(row.node);
+    if (!node) return this.lose('withoutNode');
+    if (services.get(row.node, row.id)) return;
+    const service = { ...row, weights: row.ownWeights ?? row.weights, ownWeights: undefined, isProtected: undefined };
+    await this.write({ type: 'register', node, skipNodeUpdate: true, service, checks });
+    this.restored.Instances++;
+  }
+
+  private async restoreEntry({ kind, name, value }: EntryRow): Promise<void> {
+    const { Type, AuthMethod = '' } = JSON.parse(value) as { readonly Type?: unknown; readonly AuthMethod?: string };
+    if (kind === ACL_KINDS.token) return this.lose('token');
+    if (kind === 'inline-certificate') return this.lose('certificate');
+    if (kind === ACL_KINDS.authMethod && !PUBLIC_METHODS.includes(Type)) {
+      this.lostMethods.add(localName(name).toLowerCase());
+      return this.lose('method');
+    }
+    if (kind === ACL_KINDS.bindingRule && this.lostMethods.has(AuthMethod.toLowerCase())) return;
+    const count = ACL_OBJECTS.includes(kind) ? 'ACLObjects' : 'ConfigEntries';
+    if (count === 'ConfigEntries' && !CONFIG_ENTRY_KINDS.includes(kind)) return;
+    const outcome = await this.write({ type: 'entry-set', kind, name, value, cas: 0 });
+    if (outcome.kind === 'done' && outcome.ok) this.restored[count]++;
+  }
+
+  private lose(kind: keyof typeof LOSSES): void {
+    this.losses.set(kind, (this.losses.get(kind) ?? 0) + 1);
+  }
+}

@@ -1,0 +1,115 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { enforceEntry, namespaceManagementEntry } from '@tribune/acl';
+import { ServerWrites } from '@tribune/federation';
+import { formatTime } from '@tribune/http-api';
+import {
+  DEFAULT_NAME,
+  NAMESPACE,
+  namespaceEntryName,
+  PARTITION,
+  type Namespace,
+  type Partition,
+  type Tenant,
+} from '@tribune/model';
+import { sleep, type Clock, type Random } from '@tribune/platform';
+import { badRequest } from '@tribune/platform/http-error';
+import { EntryWrites, Fence } from '@tribune/replica';
+import { namespaceOf, partitionOf, type ReadTables, type View } from '@tribune/state-store';
+import type { Caller } from '../../http/caller';
+import { RequestTokens } from '../../http/request-tokens';
+import { CLOCK, RANDOM, VIEW } from '../../http/tokens';
+import { TENANT_TOPICS } from './tenant-reads';
+
+/** A deletion is answered when it has ended, so that the name can be used again, or after this time. */
+const DELETION_WAIT_MS = 3_000;
+const DELETION_POLL_MS = 10;
+
+/** Writes the entries of namespaces and partitions. The leader's admission checks them against the other tenants. */
+@Injectable()
+export class TenantWrites {
+  constructor(
+    private readonly entries: EntryWrites,
+    private readonly servers: ServerWrites,
+    private readonly fence: Fence,
+    private readonly tokens: RequestTokens,
+    @Inject(VIEW) private readonly view: View,
+    @Inject(CLOCK) private readonly clock: Clock,
+    @Inject(RANDOM) private readonly random: Random,
+  ) {}
+
+  async read<T>(query: (tables: ReadTables) => T): Promise<T> {
+    return (await this.fence.read(TENANT_TOPICS, false, query)).value;
+  }
+
+  async storeNamespace(caller: Caller, tenant: Tenant, plan: (tables: ReadTables) => Namespace): Promise<void> {
+    let isNew = false;
+    await this.store(caller, NAMESPACE, namespaceEntryName(tenant), (tables) => {
+      isNew = !namespaceOf(tables, tenant);
+      return plan(tables);
+    });
+    if (isNew) await this.addManagementPolicy(tenant);
+  }
+
+  async storePartition(caller: Caller, partition: string, value: Partition): Promise<void> {
+    let isNew = false;
+    await this.store(caller, PARTITION, partition, (tables) => {
+      isNew = !partitionOf(tables, partition);
+      return value;
+    });
+    if (isNew) await this.addManagementPolicy({ partition, namespace: DEFAULT_NAME });
+  }
+
+  deleteNamespace(caller: Caller, tenant: Tenant): Promise<void> {
+    if (tenant.namespace === DEFAULT_NAME) throw badRequest('The namespace "default" cannot be deleted');
+    return this.delete(caller, NAMESPACE, namespaceEntryName(tenant), (tables) => namespaceOf(tables, tenant));
+  }
+
+  deletePartition(caller: Caller, name: string): Promise<void> {
+    if (name === DEFAULT_NAME) throw badRequest('The partition "default" cannot be deleted');
+    return this.delete(caller, PARTITION, name, (tables) => partitionOf(tables, name));
+  }
+
+  /** Marks the tenant. The leader then removes its contents, and at last its entry. */
+  private async delete(
+    caller: Caller,
+    kind: string,
+    name: string,
+    find: (tables: ReadTables) => Namespace | Partition | undefined,
+  ): Promise<void> {
+    await this.store(caller, kind, name, (tables) => {
+      const stored = find(tables);
+      return stored && !stored.DeletedAt ? { ...stored, DeletedAt: formatTime(this.clock.wallMs()) } : undefined;
+    });
+    await this.fence.pass();
+    const untilMs = this.clock.monotonicMs() + DELETION_WAIT_MS;
+    while (find(this.view.tables)?.DeletedAt && this.clock.monotonicMs() < untilMs)
+      await sleep(this.clock, DELETION_POLL_MS);
+  }
+
+  /** The token is checked before `plan` runs, because its errors tell which policies and roles exist. */
+  private store(
+    caller: Caller,
+    kind: string,
+    name: string,
+    plan: (tables: ReadTables) => object | undefined,
+  ): Promise<void> {
+    return this.entries.write(
+      kind,
+      (tables, grant) => {
+        const row = tables.entries.get(kind, name);
+        enforceEntry(grant, { kind, name, value: row?.value ?? '{}' }, tables);
+        const value = plan(tables);
+        return value && { name, value: JSON.stringify(value), cas: row?.modifyIndex ?? 0 };
+      },
+      caller,
+      [],
+    );
+  }
+
+  /** The servers write it, because whoever may create a tenant need not be allowed to write policies. */
+  private async addManagementPolicy(tenant: Tenant): Promise<void> {
+    if (!this.tokens.access.isEnabled) return;
+    const entry = namespaceManagementEntry(tenant, this.random.uuid());
+    await this.servers.ask({ type: 'entry-set', ...entry, cas: 0 }, 'its namespace was created');
+  }
+}

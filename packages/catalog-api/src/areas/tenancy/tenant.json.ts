@@ -1,0 +1,43 @@
+import { namedDefaults } from '@tribune/acl';
+import { namespaceRecord, partitionRecord, quotaRecord } from '@tribune/http-api';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Quota, type Tenant } from '@tribune/model';
+import { namespaceOf, partitionOf, type ReadTables } from '@tribune/state-store';
+
+/** Returns undefined if the namespace does not exist. */
+export function namespaceJson(tables: ReadTables, tenant: Tenant): object | undefined {
+  const stored = namespaceOf(tables, tenant);
+  if (!stored) return undefined;
+  const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
+  const createdAt = partitionIndexes(tables, tenant.partition).CreateIndex;
+  return namespaceRecord.print({
+    Name: tenant.namespace,
+    Description: stored.Description ?? '',
+    ACLs: stored.ACLs ? namedDefaults(tables, tenant.partition, stored.ACLs) : null,
+    Meta: stored.Meta ?? null,
+    Quota: stored.Quota ? { ...quotaRecord.zero, ...stored.Quota } : null,
+    DeletedAt: stored.DeletedAt ?? '',
+    Partition: tenant.partition,
+    CreateIndex: row?.createIndex ?? createdAt,
+    ModifyIndex: row?.modifyIndex ?? createdAt,
+  });
+}
+
+/** Returns undefined if the partition does not exist. */
+export function partitionJson(tables: ReadTables, Name: string): object | undefined {
+  const stored = partitionOf(tables, Name);
+  if (!stored) return undefined;
+  const { Description = '', DisableGossip = false, DeletedAt = '' } = stored;
+  return partitionRecord.print({ Name, Description, DisableGossip, DeletedAt, ...partitionIndexes(tables, Name) });
+}
+
+/** Returns the limits that are set, or undefined if there are none. */
+export function storedQuota(given: Required<Quota>): Quota | undefined {
+  const limits = Object.entries(given).filter(([, limit]) => limit > 0);
+  return limits.length > 0 ? Object.fromEntries(limits) : undefined;
+}
+
+/** The built-in partition has existed since the switch was turned on. */
+function partitionIndexes({ entries }: ReadTables, name: string): { CreateIndex: number; ModifyIndex: number } {
+  const row = entries.get(PARTITION, name) ?? entries.get(TENANCY.kind, TENANCY.name);
+  return { CreateIndex: row?.createIndex ?? 0, ModifyIndex: row?.modifyIndex ?? 0 };
+}

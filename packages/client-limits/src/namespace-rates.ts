@@ -1,0 +1,35 @@
+import { NAMESPACE, namespaceEntryName, TENANCY, type Namespace, type Tenant } from '@tribune/model';
+import { hasTenants, type DeltaOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+
+/** The request rates in the quotas of namespaces. */
+export class NamespaceRates {
+  private readonly rates = new Map<string, number>();
+  /** The entry of the namespace `default` stays when the switch is turned off. */
+  private isEnabled = false;
+
+  get isEmpty(): boolean {
+    return this.rates.size === 0 || !this.isEnabled;
+  }
+
+  rateOf(tenant: Tenant): number | undefined {
+    return this.isEmpty ? undefined : this.rates.get(namespaceEntryName(tenant));
+  }
+
+  read(tables: ReadTables): void {
+    this.isEnabled = hasTenants(tables);
+    this.rates.clear();
+    for (const row of tables.entries.ofKind(NAMESPACE)) this.put(row);
+  }
+
+  take({ op, row }: DeltaOf<'entries'>): void {
+    if (row.kind === TENANCY.kind) this.isEnabled = op === 'put';
+    if (row.kind !== NAMESPACE) return;
+    this.rates.delete(row.name);
+    if (op === 'put') this.put(row);
+  }
+
+  private put({ name, value }: EntryRow): void {
+    const rate = (JSON.parse(value) as Namespace).Quota?.RequestsPerSecond;
+    if (rate) this.rates.set(name, rate);
+  }
+}

@@ -1,0 +1,185 @@
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../src/testing/test-agent';
+
+const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
+const acl = (tokens) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }`;
+let server;
+let client;
+
+/** All requests go through the client agent, unless another agent is given. */
+async function ask(line, body, token = ROOT, to = client) {
+  const [method, path] = line.split(' ');
+  const response = await fetch(`http://127.0.0.1:${to.agent.listening().http}/v1/${path}`, {
+    method,
+    headers: { 'X-Consul-Token': token },
+    body: typeof body === 'object' ? JSON.stringify(body) : body,
+  });
+  return { status: response.status, text: await response.text() };
+}
+
+async function ok(...request) {
+  const { status, text } = await ask(...request);
+  if (status !== 200) throw new Error(`${request[0]}: ${status} ${text}`);
+  return text && JSON.parse(text);
+}
+
+const failure = (status, text) => ({ status, text: expect.stringContaining(text) });
+const teamToken = async (ns) =>
+  (await ok(`PUT acl/token?ns=${ns}`, { Policies: [{ Name: 'namespace-management' }] })).SecretID;
+
+beforeAll(async () => {
+  server = new TestAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
+  await server.agent.start();
+  const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
+  client = new TestAgent(acl(''), '-dev', '-server=false', '-node=client', join);
+  await client.agent.start();
+  await eventually('the client agent is in the catalog', async () =>
+    (await ask('GET health/node/client')).text.includes('serfHealth'),
+  );
+});
+afterAll(async () => {
+  await client.stop();
+  await server.stop();
+});
+
+test('while the switch is off, the routes do not exist', async () => {
+  const unknown = await ask('GET no-such-route');
+  for (const line of ['GET namespaces', 'PUT namespace', 'POST namespace/a', 'GET partitions', 'PUT namespace-restore'])
+    expect([line, await ask(line)]).toEqual([line, unknown]);
+  expect((await ok('GET agent/self')).Config.Version).not.toContain('ent');
+});
+
+test('a client agent accepts a tenant right after the switch is turned on, and claims no licence', async () => {
+  await ok('PUT operator/tenancy', { Enabled: true }, ROOT, server);
+  expect(await ok('GET namespaces')).toMatchObject([{ Name: 'default', Description: 'Builtin Default Namespace' }]);
+  const { Config, Stats } = await ok('GET agent/self');
+  expect(Config).toMatchObject({ Version: expect.stringMatching(/^[\d.]+\+ent$/), Partition: 'default' });
+  expect((await ok('GET agent/version')).HumanVersion).toMatch(/^[\d.]+\+ent\.tribune\./);
+  expect([Stats.license, (await ask('GET operator/license')).status]).toEqual([undefined, 404]);
+});
+
+test('a namespace is written, read and listed', async () => {
+  const { ID } = await ok('PUT acl/policy', { Name: 'shared' });
+  const created = await ok('PUT namespace', { Name: 'A', Meta: { team: 'a' }, Quota: { Keys: 5 } });
+  expect(created).toMatchObject({ Name: 'a', Partition: 'default', Meta: { team: 'a' }, Quota: { Keys: 5 } });
+  expect(created).not.toHaveProperty('ACLs');
+  const updated = await ok('PUT namespace/a', { ACLs: { policy_defaults: [{ Name: 'shared' }] } });
+  expect(updated).toMatchObject({ ACLs: { PolicyDefaults: [{ ID, Name: 'shared' }] }, Quota: { Keys: 5 } });
+  expect(updated).not.toHaveProperty('Meta');
+  expect(await ok('GET namespace/a')).toEqual(updated);
+  expect(await ok('PUT namespace/a', { Quota: {} })).not.toHaveProperty('Quota');
+  expect(await ask('GET namespace/none')).toMatchObject({ status: 404 });
+  expect(await ask('PUT namespace/a', { Name: 'b' })).toEqual(failure(400, 'do not match'));
+  expect(await ask('PUT namespace', { Name: 'a_b' })).toEqual(failure(400, 'Invalid namespace "a_b"'));
+  expect(await ask('PUT namespace/a', { Quota: { Key: 1 } })).toEqual(failure(400, 'unknown field "Key"'));
+  expect(await ask('PUT namespace/a?partition=none', {})).toEqual(failure(500, 'Partition "none" does not exist'));
+  expect(await ask('DELETE namespace/default')).toEqual(failure(400, 'cannot be deleted'));
+  expect(await ask('PUT kv/k?ns=none', 'v')).toEqual(failure(500, 'Namespace "none" does not exist'));
+});
+
+test('a team manages its own namespace, but not its quota, and sees no other', async () => {
+  await ok('PUT namespace/team', { Quota: { Keys: 1 } });
+  const team = await teamToken('team');
+  await ok('PUT namespace/team', { Description: 'ours' }, team);
+  for (const [line, body] of [
+    ['PUT namespace/team', { Quota: {} }],
+    ['PUT namespace/team', { ACLs: { PolicyDefaults: [{ Name: 'global-management' }] } }],
+    ['PUT namespace/other', {}],
+    ['GET namespace/a'],
+    ['DELETE namespace/a'],
+    ['DELETE namespace/none'],
+    ['PUT namespace-restore/team'],
+    ['PUT partition/shop', {}],
+    ['PUT operator/tenancy', { Enabled: false }],
+  ])
+    expect([line, (await ask(line, body, team)).status]).toEqual([line, 403]);
+
+  await ok('PUT kv/one', 'abc', team);
+  expect(await ask('PUT kv/two', '', team)).toEqual(failure(400, 'quota exceeded: namespace "team" uses 1 of 1 keys'));
+  expect(await ok('GET namespace-usage', undefined, team)).toEqual([
+    { Name: 'team', Partition: 'default', Usage: { Keys: 1, Bytes: 6, Instances: 0, Sessions: 0 }, Quota: { Keys: 1 } },
+  ]);
+});
+
+test('only operators see the metrics of namespaces', async () => {
+  await ok('PUT acl/policy', { Name: 'scraper', Rules: 'agent_prefix "" { policy = "read" }' });
+  const { SecretID } = await ok('PUT acl/token', { Policies: [{ Name: 'scraper' }] });
+  const ofTeam = async (token) =>
+    (await ok('GET agent/metrics', undefined, token, server)).Gauges.filter(
+      ({ Labels }) => Labels.namespace === 'team',
+    );
+  expect(await ofTeam(ROOT)).toContainEqual({
+    Name: 'tribune_raft_core_namespace_usage',
+    Value: 6,
+    Labels: { partition: 'default', namespace: 'team', resource: 'bytes' },
+  });
+  expect(await ofTeam(SecretID)).toEqual([]);
+});
+
+test('the request rate limits the reads and writes of one namespace, also cached ones', async () => {
+  await ok('PUT namespace/busy', {});
+  const busy = await teamToken('busy');
+  await ok('PUT kv/k', 'v', busy);
+  await ok('GET kv/k', undefined, busy, server);
+  await ok('PUT namespace/busy', { Quota: { RequestsPerSecond: 1 } });
+  const stranger = await teamToken('a');
+  for (let count = 0; count < 20; count++) await ask('GET kv/k?ns=busy', undefined, stranger, server);
+  await ok('GET kv/k', undefined, busy, server);
+  for (const [line, body, to] of [['GET kv/k', undefined, server], ['GET kv/k'], ['PUT kv/k', 'w']]) {
+    const refused = await eventually(`a refusal of ${line}`, async () => {
+      const answers = await Promise.all(Array.from({ length: 12 }, () => ask(line, body, busy, to)));
+      return answers.find(({ status }) => status !== 200);
+    });
+    expect(refused).toEqual(failure(429, 'rate limit exceeded for namespace "busy"'));
+  }
+  await ok('DELETE kv/k', undefined, busy);
+  await ok('PUT kv/k', 'v', stranger);
+});
+
+test('a deletion is undone', async () => {
+  const before = await ok('PUT namespace/lost', { Description: 'd', Quota: { Keys: 9, RequestsPerSecond: 50 } });
+  const team = await teamToken('lost');
+  await ok('PUT kv/k?flags=7', 'value', team);
+  await ok('PUT kv/gone', 'value', team);
+  await ok('DELETE kv/gone', undefined, team);
+  const { ID } = await ok('PUT session/create', { Behavior: 'delete' }, team);
+  await ok(`PUT kv/ephemeral?acquire=${ID}`, '', team);
+  const Check = { Name: 'up', Status: 'warning', ServiceID: 'db' };
+  await ok('PUT catalog/register?ns=lost', { Node: 'far', Address: '192.0.2.1', Service: { Service: 'db' }, Check });
+  expect((await ok('GET operator/usage')).Usage.dc1.PartitionNamespaceServices.default.lost).toBe(1);
+  expect(await ask('PUT namespace-restore/lost')).toEqual(failure(404, 'has not been deleted'));
+
+  await ok('DELETE namespace/lost');
+  await eventually('the end of the deletion', async () => (await ask('GET namespace/lost')).status === 404);
+  expect(await ask('GET kv/k?ns=lost')).toMatchObject({ status: 404 });
+  expect(await ok('PUT namespace-restore/lost')).toEqual({
+    Namespace: { ...before, CreateIndex: expect.any(Number), ModifyIndex: expect.any(Number) },
+    Restored: { Keys: 1, ConfigEntries: 0, ACLObjects: 1, Instances: 1 },
+    NotRestored: [/^sessions/, /^keys that existed only/, /^ACL tokens.*\(1\)$/].map((text) =>
+      expect.stringMatching(text),
+    ),
+  });
+  expect(await ask('GET kv/k', undefined, team)).toEqual(failure(403, 'ACL not found'));
+  const next = await teamToken('lost');
+  expect(await ok('GET kv/?recurse', undefined, next)).toMatchObject([{ Key: 'k', Flags: 7, Value: btoa('value') }]);
+  expect(await ok('GET health/service/db', undefined, next)).toMatchObject([{ Checks: [{ Status: 'warning' }] }]);
+  expect((await ok('PUT namespace-restore/lost')).Restored.Keys).toBe(0);
+
+  await ok('DELETE namespace/lost');
+  await eventually('the name is free', async () => (await ask('PUT namespace/lost', {})).status === 200);
+  expect(await ask('PUT namespace-restore/lost')).toEqual(failure(409, 'another namespace has its name'));
+});
+
+test('a partition has a default namespace, and takes its namespaces with it', async () => {
+  expect(await ok('PUT partition', { Name: 'shop', DisableGossip: true })).toMatchObject({ DisableGossip: true });
+  await ok('PUT namespace', { Name: 'a', Partition: 'shop' });
+  await ok('PUT kv/k?partition=shop&ns=a', 'v');
+  expect((await ok('GET partitions')).map(({ Name }) => Name)).toEqual(['default', 'shop']);
+  expect((await ok('GET namespaces?partition=shop')).map(({ Name }) => Name)).toEqual(['a', 'default']);
+  expect(await ask('PUT operator/tenancy', { Enabled: false })).toEqual(failure(400, 'partition "shop" exists'));
+  await ok('DELETE partition/shop');
+  await eventually('the name is free', async () => (await ask('PUT partition/shop', {})).status === 200);
+  expect((await ok('GET namespaces?partition=shop')).map(({ Name }) => Name)).toEqual(['default']);
+  expect(await ask('GET kv/k?partition=shop&ns=a')).toMatchObject({ status: 404 });
+  expect(await ask('PUT namespace-restore/a?partition=shop')).toEqual(failure(410, 'deleted with its partition'));
+});

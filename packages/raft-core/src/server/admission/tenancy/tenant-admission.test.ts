@@ -1,0 +1,264 @@
+import { inPartition, NAMESPACE, PARTITION, qualify, TENANCY, tenant } from '@tribune/model';
+import { NO_ACCESS_CONTROL } from '@tribune/acl';
+import { seededRandom } from '@tribune/platform';
+import { encodeCommand, StateMachine, usageIn } from '@tribune/state-store';
+import { aCheck, aService } from '@tribune/state-store/testing';
+import { SimClock } from '@tribune/testkit';
+import { nodeCommand, sessionCommand } from '../../../testing/duty-world';
+import { testAdmission } from '../../../testing/test-admission';
+import { RequestAccess } from '../../request-access';
+import { TenantAdmission } from './tenant-admission';
+
+const [A, B, SHOP] = [tenant('', 'a'), tenant('', 'b'), tenant('shop')];
+const ON = { type: 'entry-set', ...TENANCY, value: '{}' };
+const OFF = { type: 'entry-delete', ...TENANCY };
+const DELETED = { DeletedAt: '2030-01-01T00:00:00Z' };
+const APPLIED = { kind: 'applied' };
+
+const entry = (kind, name, value = {}) => ({ type: 'entry-set', kind, name, value: JSON.stringify(value) });
+const namespace = (name, value) => entry(NAMESPACE, name, value);
+const set = (key, value = '', owner = A) => ({
+  verb: 'set',
+  key: qualify(owner, key),
+  value: Buffer.from(value),
+  flags: 0n,
+});
+const remove = (key, verb = 'delete') => ({ verb, key: qualify(A, key) });
+const kv = (operation) => ({ type: 'kv', operation });
+const txn = (...operations) => ({
+  type: 'txn',
+  operations: operations.map((operation) => ({ kind: 'kv', operation })),
+});
+const instance = (id, owner = A, node = 'n') => ({
+  ...nodeCommand(node),
+  service: aService({ id: qualify(owner, id), service: qualify(owner, 'web') }),
+});
+const checkOf = (id, status) =>
+  aCheck({ node: 'n', checkId: qualify(A, `check:${id}`), serviceId: qualify(A, id), status });
+const refusal = (pattern) => ({ kind: 'refused', reason: expect.stringMatching(pattern) });
+const settle = () => new Promise(setImmediate);
+
+/** Makes a leader without access control, whose log is applied when the test says so. */
+function leader(...stored) {
+  const machine = new StateMachine();
+  const { view } = machine;
+  const log = [];
+  const rate = { refusal: undefined };
+  const node = {
+    isLeader: true,
+    isEstablished: true,
+    proposeWithCallback: (bytes, answer) => log.push({ bytes, answer }),
+    readIndex: () => ({ kind: 'confirmed', index: 1 }),
+    on: () => () => undefined,
+  };
+  for (const command of stored) machine.apply(machine.revision + 1, encodeCommand(command));
+  const admit = testAdmission({
+    node,
+    view,
+    clock: new SimClock(),
+    schemas: {},
+    access: new RequestAccess(NO_ACCESS_CONTROL, view),
+    tenants: new TenantAdmission({ view, isSecondary: false, refusalByRate: () => rate.refusal, exceeded() {} }),
+  });
+  const applyOne = () => {
+    const { bytes, answer } = log.shift();
+    const { outcome } = machine.apply(machine.revision + 1, bytes);
+    answer({ kind: 'applied', index: machine.revision, result: outcome }, 0);
+  };
+  const commit = async () => {
+    for (await settle(); log.length > 0; await settle()) applyOne();
+  };
+  /** Sends all commands before the first one is applied. */
+  const together = async (...commands) => {
+    const verdicts = Promise.all(commands.map((command) => admit(command, '')));
+    await commit();
+    return verdicts;
+  };
+  return { view, log, rate, admit, applyOne, commit, together, write: async (one) => (await together(one))[0] };
+}
+
+describe('the switch', () => {
+  const marked = kv({ ...set(''), key: '\x1fodd' });
+
+  test.each([
+    [marked, 'key "%1Fodd"'],
+    [nodeCommand('\x1fodd'), 'node "%1Fodd"'],
+    [entry('service-defaults', '\x1fodd'), 'service-defaults entry "%1Fodd"'],
+  ])('is refused while a name begins with the marker, also one that is still in the log', async (command, named) => {
+    expect(await leader().together(command, ON)).toMatchObject([APPLIED, refusal(named)]);
+  });
+
+  test('applies to the writes behind it', async () => {
+    expect(await leader().together(ON, marked)).toMatchObject([APPLIED, refusal('U\\+001F')]);
+    expect(await leader(ON).together(OFF, namespace('a'))).toMatchObject([APPLIED, refusal('not enabled')]);
+  });
+
+  test.each([
+    [namespace('a'), 'namespace "a" exists'],
+    [entry(PARTITION, 'shop'), 'partition "shop" exists'],
+    [entry('service-intentions', 'db', { Sources: [{ Name: 'web', Namespace: 'a' }] }), 'service-intentions "db"'],
+    [entry('acl-policy', 'id', { Name: 'p', Rules: 'namespace_prefix "" { acl = "read" }' }), 'acl-policy "p"'],
+  ])('stays on while something needs it', async (command, named) => {
+    expect(await leader(ON).together(command, OFF)).toMatchObject([APPLIED, refusal(named)]);
+  });
+
+  test('can be turned off when only the default tenant is used', async () => {
+    const policy = entry('acl-policy', 'id', { Rules: 'key_prefix "namespace" { policy = "read" }' });
+    expect(await leader(ON, namespace('default'), policy).write(OFF)).toMatchObject(APPLIED);
+  });
+
+  test('while it is off, an agent cannot register its services of a former namespace', async () => {
+    expect(await leader().write(instance('web'))).toMatchObject(refusal('not enabled'));
+  });
+});
+
+describe('names', () => {
+  const { write } = leader(ON, namespace('a'), namespace('b'), entry(PARTITION, 'shop'), nodeCommand('n'));
+
+  test.each([
+    '\x1f',
+    '\x1fdefault\x1f',
+    '\x1fdefault\x1fdefault\x1fk',
+    '\x1fdefault\x1fA\x1fk',
+    '\x1fdefault\x1f*\x1fk',
+    qualify(A, qualify(B, 'k')),
+  ])('%j is refused in writes and deletions', async (key) => {
+    for (const command of [kv({ ...set(''), key }), kv({ verb: 'delete-tree', key }), txn({ verb: 'get-tree', key })])
+      expect(await write(command)).toMatchObject(refusal('U\\+001F'));
+  });
+
+  const proxy = { DestinationServiceName: qualify(B, 'db') };
+  test.each([
+    [{ ...instance('web'), service: aService({ id: qualify(A, 'web'), service: qualify(B, 'web') }) }, 'different'],
+    [{ ...instance('web'), checks: [{ ...checkOf('web'), checkId: qualify(B, 'c') }] }, 'different'],
+    [instance('web', SHOP), 'not in the partition "shop"'],
+    [instance('web', A, inPartition('shop', 'n')), 'not in the partition "default"'],
+    [nodeCommand(qualify(A, 'n')), 'cannot be in a namespace'],
+    [sessionCommand('s', { tenant: SHOP }), 'not in the partition'],
+    [{ ...nodeCommand('n'), service: aService({ kind: 'connect-proxy', proxy }) }, 'U\\+001F'],
+    [entry('service-resolver', 'web', { Redirect: { Service: qualify(B, 'db') } }), 'U\\+001F'],
+    [namespace('No_Label'), 'DNS label'],
+    [namespace('c', { Quota: { Keys: 'many' } }), 'wrong type'],
+    [namespace('default', DELETED), 'cannot be deleted'],
+    [{ type: 'entry-delete', kind: NAMESPACE, name: 'a' }, 'DeletedAt'],
+  ])('a command that mixes or forges tenants is refused: %#', async (command, reason) => {
+    expect(await write(command)).toMatchObject(refusal(reason));
+  });
+
+  test('a transaction can span namespaces', async () => {
+    expect(await write(txn(set('k'), set('k', '', B)))).toMatchObject(APPLIED);
+  });
+});
+
+describe('a tenant that does not exist', () => {
+  const writes = [
+    kv(set('k')),
+    txn(set('k')),
+    instance('web'),
+    sessionCommand('s', { tenant: A }),
+    entry('service-defaults', qualify(A, 'web')),
+    entry('acl-role', 'id', { Partition: 'default', Namespace: 'a' }),
+  ];
+
+  test.each(writes)('gets no $type', async (command) => {
+    expect(await leader(ON).write(command)).toMatchObject(refusal('^Namespace "a" does not exist$'));
+  });
+
+  test.each(writes)('gets no $type behind its deletion in the log', async (command) => {
+    const verdicts = await leader(ON, namespace('a')).together(namespace('a', DELETED), command);
+    expect(verdicts).toMatchObject([APPLIED, refusal('^Namespace "a" is being deleted$')]);
+  });
+
+  test('allows deletions', async () => {
+    const deregistration = { type: 'deregister', node: 'n', serviceId: qualify(A, 'web') };
+    const verdicts = await leader(ON).together(kv(remove('k')), txn(remove('', 'delete-tree')), deregistration);
+    expect(verdicts).toMatchObject([APPLIED, APPLIED, APPLIED]);
+  });
+
+  test('a partition that is being deleted gets no namespace, and a deletion is not taken back', async () => {
+    const { together } = leader(ON, entry(PARTITION, 'shop'), namespace('a', DELETED));
+    const verdicts = await together(
+      entry(PARTITION, 'shop', DELETED),
+      namespace(inPartition('shop', 'a')),
+      namespace('a'),
+    );
+    expect(verdicts).toMatchObject([APPLIED, refusal('Partition "shop" is being'), refusal('"a" is being')]);
+  });
+});
+
+describe('a quota', () => {
+  const limited = (Quota, ...stored) =>
+    leader(ON, namespace('a', { Quota }), namespace('b'), nodeCommand('n'), ...stored);
+  const kinds = (verdicts) => verdicts.map(({ kind }) => kind);
+
+  test.each([
+    [{ Keys: 2 }, (at) => kv(set(`k${at}`)), '2 of 2 keys'],
+    [{ Bytes: 10 }, (at) => kv(set(`k${at}`, 'abc')), '10 of 10 bytes'],
+    [{ Instances: 2 }, (at) => instance(`web${at}`), '2 of 2 instances'],
+    [{ Sessions: 2 }, (at) => sessionCommand(`s${at}`, { tenant: A }), '2 of 2 sessions'],
+  ])('%j admits exactly what fits, of writes that arrive together', async (quota, command, text) => {
+    const verdicts = await limited(quota).together(...[0, 1, 2, 3].map(command), kv(set('k', 'x'.repeat(99), B)));
+    const exceeded = refusal(`^quota exceeded: namespace "a" uses ${text}`);
+    expect(verdicts).toMatchObject([APPLIED, APPLIED, exceeded, exceeded, APPLIED]);
+  });
+
+  test('does not count a write that fails', async () => {
+    const failing = kv({ ...set('x'), verb: 'cas', index: 99 });
+    expect(kinds(await limited({ Keys: 1 }).together(failing, kv(set('y'))))).toEqual(['applied', 'applied']);
+  });
+
+  test('lets a namespace above it shrink, swap keys and update its health', async () => {
+    const stored = [kv(set('x', 'long')), kv(set('y', 'long')), instance('w1'), instance('w2')];
+    const { together } = limited({ Keys: 1, Bytes: 1, Instances: 1 }, ...stored);
+    const health = { ...instance('w1'), checks: [checkOf('w1', 'critical')] };
+    const verdicts = await together(kv(set('x', 'l')), txn(remove('y'), set('z', 'long')), health, kv(remove('x')));
+    expect(kinds(verdicts)).toEqual(['applied', 'applied', 'applied', 'applied']);
+  });
+
+  test('does not delay writes far below it, nor those of other namespaces', () => {
+    const { admit, log } = limited({ Keys: 3 });
+    for (const key of 'abcde') void admit(kv(set(key)), '');
+    void admit(kv(set('k', '', B)), '');
+    expect(log).toHaveLength(4);
+  });
+
+  test('on the request rate spares deletions, smaller values, health updates and unlocking', async () => {
+    const { together, rate } = limited({ RequestsPerSecond: 1 }, kv(set('x', 'long')), kv(set('y')), instance('w'));
+    rate.refusal = 'too fast';
+    const counted = [kv(set('new')), kv(set('y')), instance('w2'), entry('service-defaults', qualify(A, 'web'))];
+    expect(await together(...counted)).toMatchObject(counted.map(() => refusal('too fast')));
+    const health = { ...instance('w'), checks: [checkOf('w', 'critical')] };
+    const spared = [kv(set('x')), kv({ ...set('y'), verb: 'unlock', session: 's' }), health, kv(remove('y'))];
+    expect(await together(...spared)).toMatchObject(spared.map(() => APPLIED));
+  });
+
+  test.each([1, 2, 3, 4, 5])('holds at each revision under random concurrent writes (seed %i)', async (seed) => {
+    const random = seededRandom(seed);
+    const below = (count) => Math.floor(random.next() * count);
+    const operation = () => {
+      const key = `${'pq'[below(2)]}${below(4)}`;
+      return below(3) > 0
+        ? set(key, 'x'.repeat(below(12)))
+        : below(5) > 0
+          ? remove(key)
+          : remove(key[0], 'delete-tree');
+    };
+    const { admit, applyOne, commit, log, view } = limited({ Keys: 4, Bytes: 30 });
+    const excesses = [];
+    view.follow(() => {
+      const rows = view.tables.kv.withPrefix(qualify(A, ''));
+      const bytes = rows.reduce((sum, { value }) => sum + 2 + value.length, 0);
+      if (rows.length > 4 || bytes > 30) excesses.push([rows.length, bytes]);
+    });
+    const verdicts = [];
+    for (let step = 0; step < 400; step++) {
+      verdicts.push(admit(below(2) ? kv(operation()) : txn(operation(), operation(), operation()), ''));
+      for (let count = below(4); count > 0 && log.length > 0; count--) applyOne();
+      if (below(2)) await settle();
+    }
+    await commit();
+    expect(new Set(kinds(await Promise.all(verdicts)))).toEqual(new Set(['applied', 'refused']));
+    expect(excesses).toEqual([]);
+    expect(usageIn(view, A).Keys).toBe(view.tables.kv.size);
+  });
+});

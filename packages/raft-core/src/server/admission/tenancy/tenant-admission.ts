@@ -1,0 +1,172 @@
+import {
+  isQualified,
+  NAMESPACE,
+  namespaceOfEntry,
+  PARTITION,
+  QUALIFIED_RANGE,
+  TENANCY,
+  type Tenant,
+} from '@tribune/model';
+import type { ProposeResult } from '@tribune/protocol';
+import {
+  hasTenants,
+  namespaceOf,
+  RESOURCES,
+  type Command,
+  type EntryDeleteCommand,
+  type EntrySetCommand,
+  type View,
+} from '@tribune/state-store';
+import { refused, type Finding, type Write } from '../write';
+import { isWellFormed, problemOf, subjectsOf, writtenTenants } from './command-names';
+import { demandOf } from './demand';
+import { Holds, Unapplied } from './holds';
+import { Quotas, type Claim } from './quotas';
+import { obstacleToDisabling, obstacleToEnabling } from './switch-rules';
+import { absenceOf, conflictOf, malformation } from './tenant-rules';
+
+export interface TenantAdmissionParts {
+  readonly view: View;
+  readonly isSecondary: boolean;
+  /** Counts a write for the request rate of a namespace, and says why it is refused. */
+  readonly refusalByRate: (tenant: Tenant) => string | undefined;
+  /** Is called for each write that a quota refuses. */
+  readonly exceeded: () => void;
+}
+
+const EVERYTHING = ['everything'];
+/** Writes of partitions run one at a time, because their number is limited. */
+const PARTITIONS = 'partitions';
+const scopesOf = ({ partition, namespace }: Tenant): string[] => [`/${partition}`, `/${partition}/${namespace}`];
+const quotaScopeOf = ({ tenant }: Claim): string => `quota/${tenant.partition}/${tenant.namespace}`;
+
+const MARKER_CODE = QUALIFIED_RANGE[0].charCodeAt(0);
+const invalid = (reason: string): ProposeResult => ({ kind: 'refused', reason, retryable: false, invalid: true });
+const DISABLED = refused('namespaces and admin partitions are not enabled', false);
+
+/**
+ * Checks the switch, namespaces, partitions and quotas. This is the last check, so a write that passes it enters the log. It judges by the
+ * applied tables, and makes a write wait while an unapplied one could change its verdict.
+ */
+export class TenantAdmission {
+  private readonly holds = new Holds();
+  private readonly unapplied = new Unapplied();
+  private readonly quotas: Quotas;
+
+  constructor(private readonly parts: TenantAdmissionParts) {
+    this.quotas = new Quotas(parts.view);
+  }
+
+  findingOn(write: Write): Finding {
+    const finding = (this.holds.isEmpty ? undefined : this.holds.endOf(EVERYTHING)) ?? this.judge(write);
+    if (finding !== undefined) return finding;
+    write.isInLog = true;
+    this.unapplied.add();
+    return undefined;
+  }
+
+  /** The write has its verdict, or passes all checks again. */
+  leave(write: Write): void {
+    if (!this.holds.isEmpty) this.holds.release(write);
+    if (!write.isInLog) return;
+    write.isInLog = false;
+    this.quotas.release(write);
+    this.unapplied.remove();
+  }
+
+  private judge(write: Write): Finding {
+    const { kind } = write;
+    if (kind === TENANCY.kind) return this.judgeSwitch(write);
+    // A snapshot can have other tenants, or another position of the switch.
+    if (kind === 'restore-commit') return void this.holds.take(write, EVERYTHING);
+    const isOfTenant = kind === NAMESPACE || kind === PARTITION;
+    if (!hasTenants(this.parts.view.tables)) return isOfTenant || registersInTenant(write) ? DISABLED : undefined;
+    return isOfTenant ? this.judgeTenant(write) : this.judgeRows(write);
+  }
+
+  private judgeSwitch(write: Write): Finding {
+    const command = write.command as EntrySetCommand | EntryDeleteCommand;
+    const enables = command.type === 'entry-set';
+    if (command.name !== TENANCY.name || (enables && command.session))
+      return invalid('invalid command: not the tenancy switch');
+    const { tables } = this.parts.view;
+    if (enables === hasTenants(tables)) return undefined;
+    this.holds.take(write, EVERYTHING);
+    if (!this.unapplied.isEmpty) return this.unapplied.drained();
+    const obstacle = enables ? obstacleToEnabling(tables) : obstacleToDisabling(tables);
+    return obstacle === undefined ? undefined : invalid(obstacle);
+  }
+
+  private judgeTenant(write: Write): Finding {
+    const command = write.command as EntrySetCommand | EntryDeleteCommand;
+    const { kind, name } = command;
+    if (command.type === 'entry-delete' && write.source !== 'leader')
+      return invalid(`invalid command: a ${kind} is deleted by setting DeletedAt`);
+    if (kind === PARTITION && this.parts.isSecondary && write.source !== 'leader')
+      return invalid('admin partitions exist only in the primary datacenter');
+    const problem = command.type === 'entry-set' ? malformation(command) : undefined;
+    if (problem !== undefined) return invalid(problem);
+    const scopes = kind === PARTITION ? [PARTITIONS, `/${name}`] : scopesOf(namespaceOfEntry(name));
+    const earlier = this.holds.endOf(scopes);
+    if (earlier) return earlier;
+    const conflict = command.type === 'entry-set' ? conflictOf(this.parts.view.tables, command) : undefined;
+    if (conflict !== undefined) return refused(conflict, false);
+    // A namespace does not hold its partition, so that the partition's other namespaces need not wait.
+    return void this.holds.take(write, kind === PARTITION ? scopes : scopes.slice(1));
+  }
+
+  private judgeRows(write: Write): Finding {
+    const { tables } = this.parts.view;
+    const subjects = subjectsOf(write.command);
+    for (const subject of subjects) {
+      const problem = problemOf(subject);
+      if (problem !== undefined) return invalid(problem);
+    }
+    const tenants = writtenTenants(subjects);
+    const earlier = this.holds.isEmpty ? undefined : this.holds.endOf(tenants.flatMap(scopesOf));
+    if (earlier) return earlier;
+    const claims: Claim[] = [];
+    for (const tenant of tenants) {
+      const absence = absenceOf(tables, tenant);
+      if (absence !== undefined) return refused(absence, false);
+      const quota = write.source === 'leader' ? undefined : namespaceOf(tables, tenant)!.Quota;
+      if (quota) claims.push({ tenant, quota, ...demandOf(write.command, tenant, tables) });
+    }
+    return claims.length === 0 ? undefined : this.judgeClaims(write, claims);
+  }
+
+  private judgeClaims(write: Write, all: readonly Claim[]): Finding {
+    const { quotas, holds } = this;
+    const claims = all.filter(({ written }) => RESOURCES.some((one) => written[one] > 0));
+    const earlier = holds.endOf(claims.map(quotaScopeOf));
+    if (earlier) return earlier;
+    const excess = claims.map((claim) => quotas.excessOf(claim)).find(Boolean);
+    if (excess !== undefined) {
+      this.parts.exceeded();
+      return invalid(excess);
+    }
+    const close = claims.filter((claim) => !quotas.fitsAnyway(claim));
+    if (close.length > 0) holds.take(write, close.map(quotaScopeOf));
+    const drained = close.map((claim) => quotas.drained(claim)).find(Boolean);
+    if (drained) return drained;
+    for (const claim of all) {
+      const reason = countsForRate(write.command, claim) ? this.parts.refusalByRate(claim.tenant) : undefined;
+      if (reason !== undefined) return refused(reason, true);
+    }
+    return void quotas.reserve(write, claims);
+  }
+}
+
+/** An agent can still have services in a namespace when a snapshot without tenants is restored. */
+function registersInTenant(write: Write): boolean {
+  if (write.kind !== 'register' || !write.bytes.includes(MARKER_CODE)) return false;
+  return subjectsOf(write.command).some(({ names }) => names.some((name) => isQualified(name) && isWellFormed(name)));
+}
+
+/** The rate never refuses a health update, the release of a lock, or a write that makes the namespace smaller. */
+function countsForRate(command: Command, { quota, written, net }: Claim): boolean {
+  if (!quota.RequestsPerSecond) return false;
+  if (command.type === 'kv' && command.operation.verb === 'unlock') return false;
+  if (command.type === 'entry-set' || RESOURCES.some((one) => net[one] > 0)) return true;
+  return written.Keys > 0 && RESOURCES.every((one) => net[one] === 0);
+}

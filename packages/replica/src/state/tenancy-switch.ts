@@ -1,0 +1,126 @@
+import { showTenants } from '@tribune/http-api';
+import { TENANCY } from '@tribune/model';
+import { sleep, type Clock, type Startable } from '@tribune/platform';
+import type { StateApi } from '@tribune/protocol';
+import { hasTenants, type Delta, type View } from '@tribune/state-store';
+
+/** Keeps the switch across restarts, for an agent that starts while no server answers. */
+export interface SwitchMemory {
+  read(): boolean;
+  write(isEnabled: boolean): void;
+}
+
+export interface TenancySwitchCollaborators {
+  readonly view: View;
+  readonly state: Pick<StateApi, 'readFence'>;
+  readonly clock: Clock;
+  /** @default nothing is kept */
+  readonly memory?: SwitchMemory | undefined;
+  /** An agent in an admin partition cannot work without tenants, so it need not ask. @default false */
+  readonly isAlwaysOn?: boolean;
+}
+
+const TOPICS = [{ kind: 'entries', of: TENANCY.kind }] as const;
+const RETRY_MS = 250;
+/** A request waits at most this long for the servers to confirm that the switch is off. */
+const CONFIRM_MS = 2_000;
+
+/** The switch for namespaces and admin partitions, as this process knows it. Records are printed with their tenants while it is on. */
+export class TenancySwitch implements Startable {
+  isEnabled = false;
+  /** Whether the view has received the switch since the start. */
+  isKnown = false;
+  /** The switch was on before the start, and the view may be too old to show that. */
+  private isRemembered = false;
+  private hide: (() => void) | undefined;
+  private unfollow: (() => void) | undefined;
+  private running = new AbortController();
+  private readonly listeners = new Set<() => void>();
+
+  constructor(private readonly collaborators: TenancySwitchCollaborators) {}
+
+  async start(): Promise<void> {
+    const { view, memory } = this.collaborators;
+    const { signal } = (this.running = new AbortController());
+    this.isRemembered = memory?.read() ?? false;
+    this.unfollow = view.follow((_, deltas) => deltas.some(isOfSwitch) && this.update(), ['entries']);
+    this.update();
+    void this.subscribe(signal);
+    void this.verifyMemory(signal);
+  }
+
+  async stop(): Promise<void> {
+    this.running.abort();
+    this.unfollow?.();
+    this.hide?.();
+    this.hide = undefined;
+    this.isEnabled = this.isKnown = false;
+  }
+
+  /** Calls the listener after each change of {@link isEnabled}, until the returned function is called. */
+  follow(listener: () => void): () => void {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
+  }
+
+  /** Waits until {@link isEnabled} reflects every acknowledged write, or gives up if no leader answers in time. Never rejects. */
+  async confirm(): Promise<void> {
+    const waiting = new AbortController();
+    await Promise.race([this.catchUp(), sleep(this.collaborators.clock, CONFIRM_MS, waiting.signal)]);
+    waiting.abort();
+  }
+
+  /** A partial view drops topics that nobody reads, so this read lasts until the stop. */
+  private async subscribe(signal: AbortSignal): Promise<void> {
+    const { view, clock } = this.collaborators;
+    const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
+    while (!signal.aborted) {
+      try {
+        await view.withTopics(TOPICS, () => {
+          this.isKnown = !signal.aborted;
+          return stopped;
+        });
+      } catch {
+        await sleep(clock, RETRY_MS, signal);
+      }
+    }
+  }
+
+  private async verifyMemory(signal: AbortSignal): Promise<void> {
+    while (this.isRemembered && !signal.aborted) {
+      if ((await this.catchUp()) && !signal.aborted) {
+        this.isRemembered = false;
+        return this.update();
+      }
+      await sleep(this.collaborators.clock, RETRY_MS, signal);
+    }
+  }
+
+  /** Resolves with whether the view is current. */
+  private async catchUp(): Promise<boolean> {
+    const { view, state } = this.collaborators;
+    try {
+      const fence = await state.readFence();
+      if (fence.kind !== 'confirmed') return false;
+      await view.withTopics(TOPICS, () => view.atLeast(fence.revision));
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  private update(): void {
+    const { view, memory, isAlwaysOn = false } = this.collaborators;
+    const isStored = hasTenants(view.tables);
+    if (isStored) this.isRemembered = false;
+    const isEnabled = isStored || this.isRemembered || isAlwaysOn;
+    if (isEnabled === this.isEnabled) return;
+    this.isEnabled = isEnabled;
+    this.hide?.();
+    this.hide = isEnabled ? showTenants() : undefined;
+    memory?.write(isEnabled);
+    for (const listener of this.listeners) listener();
+  }
+}
+
+const isOfSwitch = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;
