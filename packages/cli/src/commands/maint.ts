@@ -1,4 +1,5 @@
 import { text, toggle } from '../flags/flag';
+import { tenancyFlags } from '../flags/http-flags';
 import { messageFlag } from '../flags/message-flag';
 import type { HttpClient } from '../http/http-client';
 import type { Terminal } from '../terminal/terminal';
@@ -33,6 +34,7 @@ export const maint = command({
     ...messageFlag,
     reason: text('Text describing the maintenance reason.'),
     service: text('Control maintenance mode for a specific service ID.'),
+    ...tenancyFlags,
   },
   async run({ flags: { enable, disable, reason, service }, terminal, client }) {
     if (enable && disable) throw new CommandError('Only one of -enable or -disable may be provided');

@@ -1,6 +1,7 @@
 import type * as Assistant from '../assistant/server';
 import { CommandError, expectArguments, withContext } from '../errors/command-error';
 import { int, texts } from '../flags/flag';
+import { tenancyFlags } from '../flags/http-flags';
 import { command } from './command';
 
 /** A file of its own in the bundle: no other command needs what it loads. */
@@ -28,6 +29,7 @@ export const mcp = command({
   flags: {
     allow: texts(`What assistants may change: ${CHANGES}. This flag may be specified multiple times.`, 'string'),
     port: int('Answer HTTP at this port of 127.0.0.1, in the place of standard input and output.'),
+    ...tenancyFlags,
   },
   async run({ flags: { allow, port }, args, terminal, client }) {
     expectArguments(args);

@@ -1,6 +1,7 @@
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, usageError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
+import { partitionFlag } from '../flags/http-flags';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
 
@@ -18,7 +19,7 @@ export const rtt = command({
   coordinates are used, and the node names must be suffixed by a period and the
   datacenter (eg. "myserver.dc1").`,
   api: 'client',
-  flags: { wan: toggle('Use WAN coordinates instead of LAN coordinates.') },
+  flags: { wan: toggle('Use WAN coordinates instead of LAN coordinates.'), ...partitionFlag },
   async run({ flags: { wan }, args, terminal, client }) {
     if (args.length < 1 || args.length > 2) throw usageError('One or two node names must be specified');
     const from = args[0]!;

@@ -2,10 +2,12 @@ import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { usageError, withContext } from '../errors/command-error';
 import { int, text } from '../flags/flag';
 import { formatFlag, isJson } from '../flags/format-flag';
+import { tenancyFlags } from '../flags/http-flags';
 import type { HttpClient } from '../http/http-client';
 import { printJson } from '../json/exact-json';
 import { columns } from '../output/columns';
 import { printable } from '../output/printable';
+import { listedName, type Tenancy } from '../tenancy/tenancy';
 import { command } from './command';
 
 type Result = AnswerOf<HttpApi['GET /v1/search']>['Results'][number];
@@ -27,6 +29,7 @@ export const search = command({
     ),
     limit: int('The highest number of results.', 100),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     const [wanted = ''] = args;
@@ -36,7 +39,7 @@ export const search = command({
     const query = { q: wanted, in: flags.in || undefined };
     const { results, isCut } = await withContext('Error searching', () => resultsOf(client(), query, flags.limit));
     if (wantsJson) terminal.print(printJson(results, '    '));
-    else if (results.length > 0) terminal.print(columns(results.flatMap(rowsOf)));
+    else if (results.length > 0) terminal.print(columns(results.flatMap((one) => rowsOf(one, client().tenancy))));
     if (isCut) terminal.printError(`There may be more: see -limit.`);
     return results.length > 0 ? 0 : NOTHING;
   },
@@ -61,10 +64,10 @@ async function resultsOf(client: HttpClient, query: ParametersOf<'GET /v1/search
 }
 
 /** One line for each match. */
-const rowsOf = (result: Result): readonly string[][] =>
+const rowsOf = (result: Result, asked: Tenancy): readonly string[][] =>
   result.Matches.map(({ Field, Line, LineNumber }) => [
     result.Kind,
-    printable(nameOf(result)),
+    printable(listedName(asked, result, nameOf(result))),
     LineNumber > 1 ? `${Field}:${LineNumber}` : Field,
     printable(Line),
   ]);

@@ -56,16 +56,20 @@ export const serverFlags = {
   ),
 };
 
-/** Enterprise features. The flags are sent on, and the agent refuses them with Consul's message. */
+/** An agent whose cluster has not enabled namespaces refuses these flags with Consul's message. */
 export const partitionFlag = {
   partition: text(
-    'Specifies the admin partition to query. Admin Partitions are a Consul Enterprise feature.',
+    'The admin partition. This can also be specified via the TRIBUNE_PARTITION or CONSUL_PARTITION environment variable. The default is the partition of the token, or "default".',
     '',
     'value',
   ),
 };
 
 export const tenancyFlags = {
-  namespace: text('Specifies the namespace to query. Namespaces are a Consul Enterprise feature.', '', 'value'),
+  namespace: text(
+    'The namespace. This can also be specified via the TRIBUNE_NAMESPACE or CONSUL_NAMESPACE environment variable. The default is the namespace of the token, or "default".',
+    '',
+    'value',
+  ),
   ...partitionFlag,
 };

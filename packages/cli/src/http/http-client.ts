@@ -14,6 +14,7 @@ import {
   type RequestBody,
 } from '@tribune/platform/http';
 import { parseJson } from '../json/exact-json';
+import { tenancyNamed, type Tenancy } from '../tenancy/tenancy';
 import { connectionError, unexpectedStatus } from './failure';
 import { tlsOptions, type HttpSettings } from './settings';
 
@@ -31,7 +32,7 @@ export interface Sent {
 /** Where something is asked, as `addressOf` says it, and what is sent. */
 export type HttpRequest = Address & Sent;
 
-/** Parameters that the flags of the command line set otherwise, or that only Consul Enterprise knows. */
+/** Parameters that the flags of the command line set otherwise. */
 interface Scope {
   readonly dc?: string;
   readonly ns?: string;
@@ -89,6 +90,11 @@ export class HttpClient {
   /** The value of `-datacenter`; empty for the agent's own. */
   get datacenter(): string {
     return this.settings.datacenter;
+  }
+
+  /** The tenant that the flags or the environment name. */
+  get tenancy(): Tenancy {
+    return tenancyNamed(this.settings.namespace, this.settings.partition);
   }
 
   /** The same API, for many requests. */

@@ -23,7 +23,7 @@ export interface HttpSettings {
   readonly auth: string;
   readonly tls: TlsSettings;
   readonly datacenter: string;
-  /** Enterprise features: an agent refuses everything but the empty value. */
+  /** These are empty for the namespace and the partition of the token. */
   readonly namespace: string;
   readonly partition: string;
   readonly isStale: boolean;

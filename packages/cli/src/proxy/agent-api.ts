@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { systemRandom, type Random } from '@tribune/platform';
 import type { HostPort } from '../network/address';
 import type { HttpClient } from '../http/http-client';
+import { tenancyOf, tenantParameters } from '../tenancy/tenancy';
 import type { Upstream } from './configuration';
 import type { Identified } from './spiffe';
 
@@ -37,13 +38,13 @@ export class AgentApi {
   }
 
   /** Any healthy instance. */
-  async instanceOf({ name, isQuery, datacenter }: Upstream, signal: AbortSignal): Promise<Instance> {
+  async instanceOf({ name, isQuery, datacenter, tenancy = {} }: Upstream, signal: AbortSignal): Promise<Instance> {
     const query = { dc: datacenter || undefined, stale: true } as const;
     const entries = isQuery
       ? (await this.client.ask('GET /v1/query/{name}/execute', { name, ...query, connect: 'true' }, { signal })).Nodes
       : await this.client.ask(
           'GET /v1/health/connect/{service}',
-          { service: name, ...query, passing: '1' },
+          { service: name, ...query, ...tenantParameters(tenancy), passing: '1' },
           { signal },
         );
     // A terminating gateway needs the name of the service in the handshake, which only Envoy sends.
@@ -58,6 +59,8 @@ function instance({ Node, Service }: Entry): Instance {
   if (!service) throw new Error('not a valid connect service');
   return {
     address: { host: Service.Address || Node.Address, port: Service.Port ?? 0 },
-    ...{ service, datacenter: Node.Datacenter },
+    service,
+    datacenter: Node.Datacenter,
+    ...tenancyOf(Service),
   };
 }

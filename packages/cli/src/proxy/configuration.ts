@@ -1,4 +1,5 @@
 import type { HostPort } from '../network/address';
+import type { Tenancy } from '../tenancy/tenancy';
 
 /** What a proxy does for its service. */
 export interface ProxyConfiguration {
@@ -27,6 +28,8 @@ export interface Upstream {
   readonly isQuery: boolean;
   /** '': that of the agent. */
   readonly datacenter: string;
+  /** Without it, the upstream is in the tenant of the proxy. */
+  readonly tenancy?: Tenancy;
   /** Time to find an instance and to connect to it. */
   readonly connectMs: number;
 }

@@ -17,7 +17,15 @@ test.each([
   ['spiffe://td/ns/default/dc/dc2/svc/web', false],
   ['spiffe://td/ns/default/dc/dc1/svc/web2', false],
   ['spiffe://td/x/ns/default/dc/dc1/svc/web', false],
+  ['spiffe://td/ns/team/dc/dc1/svc/web', false],
+  ['spiffe://td/ap/eu/ns/default/dc/dc1/svc/web', false],
   ['', false],
 ])('%s is an instance of web in dc1: %s', (uri, isSo) => {
   expect(isIdentityOf(uri, expected)).toBe(isSo);
+});
+
+test('an instance in a tenant has the identity of that tenant', () => {
+  const paths = ['ap/eu/ns/team', 'ns/team', 'ns/default'];
+  const wanted = { ...expected, Partition: 'eu', Namespace: 'team' };
+  expect(paths.map((path) => isIdentityOf(`spiffe://td/${path}/dc/dc1/svc/web`, wanted))).toEqual([true, false, false]);
 });

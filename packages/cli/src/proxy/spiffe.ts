@@ -1,8 +1,9 @@
 // Not from the index of the package: that loads gRPC, and each sidecar is a process.
-import { serviceIdentity } from '@tribune/model/identity';
+import { readIdentity } from '@tribune/model/identity';
+import type { Tenancy } from '../tenancy/tenancy';
 
 /** An instance's service, as its certificate names it. */
-export interface Identified {
+export interface Identified extends Tenancy {
   readonly service: string;
   readonly datacenter: string;
 }
@@ -18,9 +19,15 @@ export const uriOf = ({ subjectAltName = '' }: { readonly subjectAltName?: strin
  * Whether this is the identity of an instance of the service, in any trust domain: the roots prove that one, and it changes
  * when services move to another cluster.
  */
-export function isIdentityOf(uri: string, { service, datacenter }: Identified): boolean {
-  const trustDomain = /^spiffe:\/\/([^/]*)\//i.exec(uri)?.[1];
-  return (
-    trustDomain !== undefined && uri.toLowerCase() === serviceIdentity(trustDomain, datacenter, service).toLowerCase()
-  );
+export function isIdentityOf(uri: string, expected: Identified): boolean {
+  const found = readIdentity(uri.toLowerCase());
+  if (found?.kind !== 'service') return false;
+  const { service, datacenter, Namespace = 'default', Partition = 'default' } = expected;
+  const pairs = [
+    [found.name, service],
+    [found.datacenter, datacenter],
+    [found.namespace, Namespace],
+    [found.partition, Partition],
+  ] as const;
+  return pairs.every(([actual, wanted]) => actual.toLowerCase() === wanted.toLowerCase());
 }

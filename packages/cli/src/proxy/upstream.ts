@@ -1,6 +1,7 @@
 import { createServer, type Socket } from 'node:net';
 import type { PeerCertificate } from 'node:tls';
 import { joinHostPort } from '@tribune/platform';
+import { tenantPath } from '../tenancy/tenancy';
 import type { Upstream } from './configuration';
 import { dialTls } from './dial';
 import type { Identity } from './identity';
@@ -54,5 +55,7 @@ function mismatch(subjectAltName: string | undefined, expected: Identified): Err
   const uri = uriOf({ subjectAltName }) ?? '';
   return isIdentityOf(uri, expected)
     ? undefined
-    : new Error(`peer certificate mismatch got ${uri}, want ${expected.service} in ${expected.datacenter}`);
+    : new Error(
+        `peer certificate mismatch got ${uri}, want ${tenantPath(expected.service, expected)} in ${expected.datacenter}`,
+      );
 }

@@ -66,6 +66,8 @@ export interface Proxy {
         readonly DestinationType?: string;
         readonly DestinationName: string;
         readonly DestinationPeer?: string;
+        readonly DestinationNamespace?: string;
+        readonly DestinationPartition?: string;
         readonly Datacenter?: string;
         readonly LocalBindAddress?: string;
         readonly LocalBindPort?: number;

@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { usageError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { fieldLines } from './output';
 import { command } from '../command';
@@ -24,6 +25,7 @@ export const aclExplain = command({
   flags: {
     'token-id': text("The accessor id of the token, or its first characters, or 'anonymous'."),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     const [asked = '', name = ''] = args;

@@ -11,6 +11,7 @@ import {
   text,
   uint64,
 } from '@tribune/http-api/type';
+import type { Tenancy } from '../../tenancy/tenancy';
 
 /** The objects of `/v1/acl`, and how Consul's client prints them. Go's API leaves out or nulls what is empty. */
 type List<T> = readonly T[] | null;
@@ -51,18 +52,20 @@ export interface Grants {
   readonly TemplatedPolicies?: List<TemplatedPolicy>;
 }
 
-/** Of Consul Enterprise. */
-export interface Tenancy {
-  readonly Namespace?: string;
-  readonly Partition?: string;
+/** It chooses the namespace of the tokens that an auth method creates. */
+export interface NamespaceRule {
+  readonly Selector?: string;
+  readonly BindNamespace?: string;
 }
+
 type Answer<Name extends OperationName> = AnswerOf<HttpApi[Name]>;
 export type Policy = Answer<'GET /v1/acl/policy/{id}'> & Tenancy;
 export type Role = Omit<Answer<'GET /v1/acl/role/{id}'>, keyof Grants> & Grants & Tenancy;
 export type Token = Omit<Answer<'GET /v1/acl/token/{accessor}'>, keyof Grants> &
   Grants &
   Tenancy & { readonly AuthMethodNamespace?: string };
-export type AuthMethod = Answer<'GET /v1/acl/auth-method/{name}'> & Tenancy;
+export type AuthMethod = Omit<Answer<'GET /v1/acl/auth-method/{name}'>, 'NamespaceRules'> &
+  Tenancy & { readonly NamespaceRules?: List<NamespaceRule> };
 export type BindingRule = Omit<Answer<'GET /v1/acl/binding-rule/{id}'>, 'BindVars'> &
   Tenancy & { readonly BindVars?: TemplateVariables | null };
 

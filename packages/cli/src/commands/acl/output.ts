@@ -4,8 +4,9 @@ import { formatFlag, isJson } from '../../flags/format-flag';
 import { oneLine } from '../../output/printable';
 import { printJson } from '../../json/exact-json';
 import { known } from '../../json/known-members';
+import type { Tenancy } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
-import type { Grants, Tenancy } from './objects';
+import type { Grants } from './objects';
 
 /** For commands that show objects. */
 export const outputFlags = {

@@ -1,5 +1,6 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { nameOf, oneOf, setOverride, subjectFlags } from './subject';
@@ -32,6 +33,7 @@ export const catalogDrain = command({
       '',
       'duration or time',
     ),
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);

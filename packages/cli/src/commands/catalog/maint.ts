@@ -1,5 +1,6 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { nameOf, oneOf, setOverride, subjectFlags } from './subject';
@@ -22,6 +23,7 @@ export const catalogMaint = command({
     disable: toggle('Disable maintenance mode.'),
     reset: toggle('Return to what the agent of the node says.'),
     reason: text('Text describing the maintenance reason.'),
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);

@@ -1,5 +1,6 @@
 import { expectArguments, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { named, nameOf, setOverride, subjectFlags } from './subject';
@@ -19,7 +20,12 @@ export const catalogRemove = command({
 
       $ tribune catalog remove -undo -node=web-3 -service=web`,
   api: 'server',
-  flags: { ...subjectFlags, ...messageFlag, undo: toggle('End the removal, and everything else that was set for it.') },
+  flags: {
+    ...subjectFlags,
+    ...messageFlag,
+    undo: toggle('End the removal, and everything else that was set for it.'),
+    ...tenancyFlags,
+  },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);
     const { node, service } = named(flags);

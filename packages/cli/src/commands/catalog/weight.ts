@@ -1,5 +1,6 @@
 import { CommandError } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { nameOf, setOverride, subjectFlags } from './subject';
@@ -16,7 +17,7 @@ export const catalogWeight = command({
 
       $ tribune catalog weight -node=web-3 -service=web -reset`,
   api: 'server',
-  flags: { ...subjectFlags, ...messageFlag, reset: toggle('Return to the registered weight.') },
+  flags: { ...subjectFlags, ...messageFlag, reset: toggle('Return to the registered weight.'), ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     const [given = '', ...more] = args;
     if (more.length > 0 || flags.reset === (given !== '')) throw new CommandError('Give either a weight or -reset');

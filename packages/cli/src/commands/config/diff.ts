@@ -1,4 +1,5 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
+import { tenancyFlags } from '../../flags/http-flags';
 import type { HttpClient } from '../../http/http-client';
 import { printJson, type JsonObject } from '../../json/exact-json';
 import { colouredDiff } from '../../output/diff-colours';
@@ -24,7 +25,7 @@ export const configDiff = command({
 
   Each can also be a time (2026-12-23T15:04:05Z), or how long ago it was (2h).`,
   api: 'server',
-  flags: entryFlags,
+  flags: { ...entryFlags, ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 2);
     requireNames(flags);

@@ -1,6 +1,7 @@
 import { expectArguments } from '../../errors/command-error';
 import { int, optionalUint } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';
@@ -24,6 +25,7 @@ export const configHistory = command({
     before: optionalUint('Only list versions that are older than this revision.'),
     limit: int('Most versions to list.', 50),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);

@@ -3,6 +3,7 @@ import { text } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
+import { listedName } from '../../tenancy/tenancy';
 import { command } from '../command';
 import { entryForUsers } from './entry-json';
 import { nameOf } from './entry-file';
@@ -66,7 +67,9 @@ export const configList = command({
       client().ask('GET /v1/config/{kind}', { kind, filter: filter || undefined }),
     );
     if (wantsJson) terminal.print(printJson(entries.map(entryForUsers), '    '));
-    else for (const { Name } of entries) terminal.print(oneLine(nameOf(kind, Name as string | undefined)));
+    else
+      for (const entry of entries)
+        terminal.print(oneLine(listedName(client().tenancy, entry, nameOf(kind, entry['Name'] as string | undefined))));
     return 0;
   },
 });

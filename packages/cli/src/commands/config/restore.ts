@@ -1,5 +1,6 @@
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { entryFlags, requireNames } from './read';
@@ -21,6 +22,7 @@ export const configRestore = command({
     ...entryFlags,
     undo: toggle('Take back the change of this revision, by default the last one.'),
     ...messageFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);

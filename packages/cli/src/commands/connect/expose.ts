@@ -1,6 +1,7 @@
 import { CommandError, withContext } from '../../errors/command-error';
 import { int, text, texts } from '../../flags/flag';
 import { addressOf } from '@tribune/http-api/address';
+import { tenancyFlags } from '../../flags/http-flags';
 import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json, type JsonObject } from '../../json/exact-json';
 import { command } from '../command';
@@ -39,6 +40,7 @@ export const connectExpose = command({
     port: int('(Required) Port of the gateway for this service.'),
     protocol: text('Protocol of the service. The default value is tcp.', 'tcp'),
     service: text('(Required) Name of the service.'),
+    ...tenancyFlags,
   },
   async run({ flags, terminal, client }) {
     const { 'ingress-gateway': gateway, service, port, protocol, host } = flags;

@@ -1,6 +1,7 @@
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { withContext } from '../../errors/command-error';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { command } from '../command';
 
@@ -13,7 +14,7 @@ export const connectRejections = command({
 
       $ tribune connect rejections`,
   api: 'server',
-  flags: { ...formatFlag },
+  flags: { ...formatFlag, ...tenancyFlags },
   async run({ flags: { format }, terminal, client }) {
     const wantsJson = isJson(format);
     const rejections = await withContext('Error listing rejections', () => client().ask('GET /v1/connect/rejections'));

@@ -1,4 +1,5 @@
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { listedName, type Tenancy } from '../../tenancy/tenancy';
 
 export type Event = AnswerOf<HttpApi['GET /v1/events']>['Events'][number];
 
@@ -9,9 +10,9 @@ const SILENT_CHECK = /^_(node|service)_maintenance|^serfHealth$/;
 
 export const EVENT_HEADER: readonly string[] = ['Time', 'Subject', 'Place', 'Change', 'By', 'Note'];
 
-export const eventRow = (event: Event): readonly string[] => [
+export const eventRow = (event: Event, asked: Tenancy = {}): readonly string[] => [
   event.Time,
-  event.Subject,
+  listedName(asked, event, event.Subject),
   placeOf(event),
   changeOf(event),
   authorOf(event),

@@ -2,11 +2,13 @@ import { addressOf } from '@tribune/http-api/address';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { int, text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { follow } from '../../http/follow';
 import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { foregroundClock } from '../../terminal/foreground-clock';
+import type { Tenancy } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { EVENT_HEADER, eventRow, type Event } from './event-rows';
@@ -38,6 +40,7 @@ export const events = command({
       'Only changes of a key (key/app/color), of all keys below one (key/app/), of a service (service/web), of a node (node/n1), or of an entry as the output names it.',
     ),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);
@@ -48,7 +51,7 @@ export const events = command({
       // The servers refuse unknown ones.
       kind: kind as EventQuery['kind'],
     };
-    const print = isJson(flags.format) ? jsonPrinter(terminal) : tablePrinter(terminal);
+    const print = isJson(flags.format) ? jsonPrinter(terminal) : tablePrinter(terminal, client().tenancy);
     const earlier = await withContext('Error reading events', () => newestEvents(client(), query, flags.limit));
     print(earlier);
     if (flags.follow) await printFurther(client(), query, earlier.at(-1)?.Revision ?? 0, print, terminal);
@@ -66,12 +69,12 @@ const jsonPrinter =
     found.forEach((event) => terminal.print(printJson(event)));
 
 /** Columns keep their width, so that later lines stay below earlier ones. */
-function tablePrinter(terminal: Terminal): Print {
+function tablePrinter(terminal: Terminal, asked: Tenancy): Print {
   const widths: number[] = [];
   let header = [EVENT_HEADER];
   return (found) => {
     if (found.length === 0) return;
-    terminal.print(columns([...header, ...found.map(eventRow)], undefined, widths));
+    terminal.print(columns([...header, ...found.map((one) => eventRow(one, asked))], undefined, widths));
     header = [];
   };
 }

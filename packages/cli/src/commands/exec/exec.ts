@@ -6,6 +6,7 @@ import { patternOf } from '../../flags/pattern';
 import type { HttpClient } from '../../http/http-client';
 import { RenewedSession } from '../../http/session';
 import { printJson, type Json } from '../../json/exact-json';
+import { isDefault } from '../../tenancy/tenancy';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import { readAll } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
@@ -47,6 +48,8 @@ export const exec = command({
     for (const [name, pattern] of Object.entries(filters)) patternOf(pattern, `${name} filter`);
     if (flags.tag !== '' && flags.service === '')
       throw new CommandError('Cannot provide tag filter without service filter.');
+    if (!isDefault(client().tenancy.Namespace))
+      throw new CommandError('Agents read jobs only from the namespace "default". Unset CONSUL_NAMESPACE.');
 
     const log = (line: string): void => (flags.verbose ? terminal.print(line) : undefined);
     const interrupted = terminal.interrupted();

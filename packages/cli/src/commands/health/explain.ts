@@ -2,6 +2,7 @@ import { usageError, withContext } from '../../errors/command-error';
 import { text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { printable } from '../../output/printable';
@@ -31,6 +32,7 @@ export const healthExplain = command({
     passing: toggle('Explain the request for passing instances only.'),
     tag: texts('Tag of the request. This flag may be specified multiple times.', 'string'),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     const [service = ''] = args;

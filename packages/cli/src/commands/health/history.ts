@@ -2,6 +2,7 @@ import { usageError, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { tenancyFlags } from '../../flags/http-flags';
 import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
@@ -32,6 +33,7 @@ export const healthHistory = command({
     node: toggle('The name is that of a node.'),
     span: text('How far to go back, from 1m to 7d.', '6h', 'duration'),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags: { node, span, format }, args, terminal, client }) {
     const [name] = args;
@@ -66,7 +68,7 @@ function print(timeline: Timeline, terminal: Terminal): void {
   const changes = places.flatMap((place) => [place, ...place.Checks].flatMap((lane) => lane.Changes));
   const rows = [
     ...places.flatMap((place) => failuresAtStart(timeline.Start, place)),
-    ...changes.sort((a, b) => a.Revision - b.Revision).map(eventRow),
+    ...changes.sort((a, b) => a.Revision - b.Revision).map((one) => eventRow(one)),
   ];
   if (rows.length > 0) terminal.print(columns([EVENT_HEADER, ...rows]));
   else if (places.length > 0) terminal.printError(`All checks have passed since ${timeline.Start}.`);

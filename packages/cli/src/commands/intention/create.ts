@@ -19,6 +19,11 @@ export const intentionCreate = command({
 
       $ tribune intention create web db
 
+  A service of another namespace is written NAMESPACE/NAME, and one of another
+  partition PARTITION/NAMESPACE/NAME:
+
+      $ tribune intention create shop/web billing/db
+
   To consume data from a set of files:
 
       $ tribune intention create -file one.json two.json
@@ -110,8 +115,8 @@ function readJson(path: string): Json {
 /** False when there is nothing to replace. */
 async function replace(client: HttpClient, intention: Intention): Promise<boolean> {
   const [source, destination] = [
-    exactName(intention.SourceNS, intention.SourceName),
-    exactName(intention.DestinationNS, intention.DestinationName),
+    exactName(intention.SourcePartition, intention.SourceNS, intention.SourceName),
+    exactName(intention.DestinationPartition, intention.DestinationNS, intention.DestinationName),
   ];
   const sides = `with source ${JSON.stringify(source)} and destination ${JSON.stringify(destination)}`;
   const address = addressOf('GET /v1/connect/intentions/exact', { source, destination });
@@ -126,4 +131,5 @@ async function replace(client: HttpClient, intention: Intention): Promise<boolea
   return true;
 }
 
-const exactName = (namespace: string | undefined, name: string): string => (namespace ? `${namespace}/${name}` : name);
+const exactName = (partition: string | undefined, namespace: string | undefined, name: string): string =>
+  [partition, namespace || (partition && 'default'), name].filter(Boolean).join('/');

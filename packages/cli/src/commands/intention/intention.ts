@@ -3,14 +3,21 @@ import { addressOf } from '@tribune/http-api/address';
 import { CommandError } from '../../errors/command-error';
 import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
+import { tenancyNamed, tenantPath } from '../../tenancy/tenancy';
 
-export type Intention = AnswerOf<HttpApi['GET /v1/connect/intentions/exact']>;
+export type Intention = AnswerOf<HttpApi['GET /v1/connect/intentions/exact']> & {
+  readonly SourcePartition?: string;
+  readonly DestinationPartition?: string;
+  readonly SourceSamenessGroup?: string;
+};
 
-/** The default namespace is left out. */
-const nameOf = (namespace: string | undefined, name: string): string =>
-  namespace && namespace !== 'default' ? `${namespace}/${name}` : name;
-export const sourceOf = (one: Intention): string => nameOf(one.SourceNS, one.SourceName);
-export const destinationOf = (one: Intention): string => nameOf(one.DestinationNS, one.DestinationName);
+export function sourceOf(one: Intention): string {
+  const name = tenantPath(one.SourceName, tenancyNamed(one.SourceNS, one.SourcePartition));
+  return one.SourceSamenessGroup ? `${name} (sameness group ${one.SourceSamenessGroup})` : name;
+}
+
+export const destinationOf = (one: Intention): string =>
+  tenantPath(one.DestinationName, tenancyNamed(one.DestinationNS, one.DestinationPartition));
 
 /** `web => db (allow)` */
 export function intentionText(one: Intention): string {

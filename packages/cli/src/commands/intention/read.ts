@@ -32,9 +32,9 @@ export const intentionList = command({
     if (!all?.length) throw new CommandError('There are no intentions.', false, NO_INTENTIONS);
     const rows = all.map((one) => [
       one.ID ?? '',
-      one.SourceName,
+      sourceOf(one),
       one.Action ?? '',
-      one.DestinationName,
+      destinationOf(one),
       String(one.Precedence ?? 0),
     ]);
     terminal.print(columns([['ID', 'Source', 'Action', 'Destination', 'Precedence'], ...rows]));

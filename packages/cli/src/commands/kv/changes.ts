@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { text, texts, toggle, uint } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
@@ -67,6 +68,7 @@ export const kvPropose = command({
     for: text('With -first: the time after which the value goes back, unless it was released. Default: 1h.'),
     service: text('With -first: the value also goes back when more instances of this service fail.'),
     ...messageFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 2);
@@ -94,7 +96,7 @@ export const kvApprove = command({
       $ tribune kv changes -diff shop/db
       $ tribune kv approve -id=42 shop/db`,
   api: 'server',
-  flags: { ...idFlag, ...messageFlag },
+  flags: { ...idFlag, ...messageFlag, ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
@@ -109,7 +111,7 @@ export const kvRelease = command({
 
       $ tribune kv release shop/db`,
   api: 'server',
-  flags: { ...idFlag, ...messageFlag },
+  flags: { ...idFlag, ...messageFlag, ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
@@ -125,7 +127,7 @@ export const kvWithdraw = command({
 
       $ tribune kv withdraw shop/db`,
   api: 'server',
-  flags: messageFlag,
+  flags: { ...messageFlag, ...tenancyFlags },
   async run({ args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
@@ -144,7 +146,7 @@ export const kvChanges = command({
       $ tribune kv changes
       $ tribune kv changes -diff shop/`,
   api: 'server',
-  flags: { diff: toggle('Also show the differences.'), ...formatFlag },
+  flags: { diff: toggle('Also show the differences.'), ...formatFlag, ...tenancyFlags },
   async run({ flags: { diff, format }, args, terminal, client }) {
     expectArguments(args, 1);
     const wantsJson = isJson(format);

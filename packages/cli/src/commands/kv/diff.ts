@@ -1,4 +1,5 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
+import { tenancyFlags } from '../../flags/http-flags';
 import { colouredDiff } from '../../output/diff-colours';
 import { command } from '../command';
 import { valueOf, withoutSlash, type KvPair } from './key';
@@ -22,7 +23,7 @@ export const kvDiff = command({
 
   Each can also be a time (2026-12-23T15:04:05Z), or how long ago it was (2h).`,
   api: 'server',
-  flags: {},
+  flags: tenancyFlags,
   async run({ args, terminal, client }) {
     expectArguments(args, 3);
     const key = withoutSlash(args[0] ?? '');

@@ -13,6 +13,7 @@ import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { queryKv } from './get';
 import { decodeBase64, withoutSlash } from './key';
+import { withDestinations } from './key-destinations';
 import { writeKeys, type KeyEntry } from './key-writer';
 
 export const kvExport = command({
@@ -21,7 +22,9 @@ export const kvExport = command({
   to stdout. This can be used with the command "tribune kv import" to move
   entire trees between clusters.
 
-      $ tribune kv export vault`,
+      $ tribune kv export vault
+
+  With -namespace='*', the keys of all namespaces are exported.`,
   api: 'server',
   flags: tenancyFlags,
   async run({ args, terminal, client }) {
@@ -30,7 +33,13 @@ export const kvExport = command({
     const pairs = await withProgress(terminal, { title: 'Exporting', unit: 'bytes' }, (advance) =>
       queryKv(client(), { key: prefix, recurse: true }, terminal, advance),
     );
-    const entries = (pairs ?? []).map(({ Key, Flags, Value }) => ({ key: Key, flags: Flags, value: Value ?? '' }));
+    const entries = (pairs ?? []).map(({ Key, Flags, Value, Namespace, Partition }) => ({
+      key: Key,
+      flags: Flags,
+      value: Value ?? '',
+      ...(Namespace && { namespace: Namespace }),
+      ...(Partition && { partition: Partition }),
+    }));
     terminal.print(printJson(entries, '\t'));
     return 0;
   },
@@ -49,7 +58,10 @@ export const kvImport = command({
 
   Alternatively the data may be provided as the final parameter to the command,
   though care must be taken with regards to shell escaping. What the HTTP API
-  answers for ?recurse can be imported, too.`,
+  answers for ?recurse can be imported, too.
+
+  Keys return to the namespace and partition that the data names. With
+  -namespace or -partition, they are written there instead.`,
   api: 'server',
   flags: {
     'dry-run': toggle('Only check the data, and list the keys that would be written.'),
@@ -65,7 +77,8 @@ export const kvImport = command({
       throw refusal(`${oneLine(given)} is not JSON. To read the file with that name, write @${oneLine(given)}`);
     const source = await readArgument(given, terminal.stdin);
     const name = given.startsWith('@') ? given.slice(1) : given === '-' ? 'standard input' : '';
-    const entries = readEntries(source, name).map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) }));
+    const placed = withDestinations(readEntries(source, name), flags);
+    const entries = placed.map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) }));
     if (flags['dry-run']) for (const { key } of entries) terminal.print(oneLine(`Would import: ${key}`));
     else await importAll(client(), entries, terminal);
     return 0;
@@ -93,10 +106,7 @@ async function importAll(client: HttpClient, entries: readonly KeyEntry[], termi
 function readEntries(source: Buffer, name: string): readonly KeyEntry[] {
   const parsed = parse(source, name);
   if (!Array.isArray(parsed)) throw refusal('the top level must be an array');
-  const entries = parsed.map((one: Json, at) => readEntry(one, at));
-  // Servers without namespaces refuse these, and then nothing is to be written.
-  const isElsewhere = ({ namespace, partition }: KeyEntry): boolean => (namespace ?? partition) !== undefined;
-  return [...entries.filter(isElsewhere), ...entries.filter((one) => !isElsewhere(one))];
+  return parsed.map((one: Json, at) => readEntry(one, at));
 }
 
 function parse(source: Buffer, name: string): Json {
@@ -123,7 +133,7 @@ function readEntry(entry: Json, at: number): KeyEntry {
   if (key === '') throw refusal(`[${at}].key must be a non-empty string`);
   const value = decodeBase64(text('value', 'a base 64 string'));
   if (!value) throw new CommandError(`Error base 64 decoding value for key ${key}: illegal base64 data`);
-  const place = (name: string): string | undefined => text(name, 'a string').replace(/^default$/, '') || undefined;
+  const place = (name: string): string | undefined => text(name, 'a string') || undefined;
   const flags = flagsOf(given.get('flags') ?? 0, at);
   return { key, flags, value, namespace: place('namespace'), partition: place('partition') };
 }

@@ -5,6 +5,7 @@ import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../http/http-client';
 import { parseJson, printJson } from '../../json/exact-json';
+import { listedName } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
@@ -77,8 +78,9 @@ export const kvGet = command({
       return 0;
     }
     const show = (pair: KvPair): Buffer => (flags.base64 ? Buffer.from(pair.Value ?? '') : valueOf(pair));
+    const named = (pair: KvPair): KvPair => ({ ...pair, Key: listedName(client().tenancy, pair, pair.Key) });
     if (flags.detailed) printDetails(pairs, show, terminal);
-    else printValues(pairs, flags.recurse, show, terminal);
+    else printValues(pairs.map(named), flags.recurse, show, terminal);
     return 0;
   },
 });
@@ -129,6 +131,8 @@ function printDetails(pairs: readonly KvPair[], show: (pair: KvPair) => Buffer, 
     row('LockIndex', pair.LockIndex);
     row('ModifyIndex', pair.ModifyIndex);
     row('Session', pair.Session || '-');
+    if (pair.Partition) row('Partition', pair.Partition);
+    if (pair.Namespace) row('Namespace', pair.Namespace);
     terminal.write(Buffer.concat([Buffer.from('Value'.padEnd(NAME_WIDTH)), show(pair), NEWLINE]));
   });
 }

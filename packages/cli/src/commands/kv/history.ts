@@ -1,6 +1,7 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { int, optionalUint } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson, type Json } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';
@@ -25,6 +26,7 @@ export const kvHistory = command({
     before: optionalUint('Only list versions that are older than this revision.'),
     limit: int('Most versions to list.', 50),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);

@@ -3,13 +3,14 @@ import { withContext } from '../../errors/command-error';
 import { HttpFailure } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
+import { tenancyNamed, tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { refuseLeadingSlash } from './key';
 
 export interface KeyEntry {
   readonly key: string;
   readonly flags: bigint;
   readonly value: Buffer;
-  /** Only Consul Enterprise has these two. Undefined means those of the command. */
+  /** Undefined means the namespace or the partition of the command. */
   readonly namespace: string | undefined;
   readonly partition: string | undefined;
 }
@@ -26,7 +27,7 @@ const RATE_LIMIT_PAUSES_MS: readonly number[] = [100, 200, 500, 1_000, 2_000, 5_
 export async function* writeKeys(client: HttpClient, entries: readonly KeyEntry[]): AsyncGenerator<string> {
   // With TLS, a new connection for each transaction would cost more than the transaction.
   const connected = client.pooled(1);
-  for (const batch of batchesOf(entries)) {
+  for (const batch of batchesOf(entries, client.tenancy)) {
     const isWritten = batch.length >= BATCH_KEYS_MIN && (await writeBatch(connected, batch));
     for (const entry of batch) {
       if (!isWritten) await writeKey(client, entry);
@@ -35,11 +36,16 @@ export async function* writeKeys(client: HttpClient, entries: readonly KeyEntry[
   }
 }
 
-function* batchesOf(entries: readonly KeyEntry[]): Generator<readonly KeyEntry[]> {
+function* batchesOf(entries: readonly KeyEntry[], chosen: Tenancy): Generator<readonly KeyEntry[]> {
+  // A server without namespaces can ignore the tenant in a transaction, so the first key of each tenant is written alone.
+  const tried = new Set(['{}']);
   let [batch, bytes] = [[] as KeyEntry[], 0];
   for (const entry of entries) {
+    const tenant = JSON.stringify(destinationOf(entry, chosen));
+    const isAlone = !tried.has(tenant) || needsOwnRequest(entry);
+    tried.add(tenant);
     // An entry that needs its own request counts as a full batch.
-    const size = needsOwnRequest(entry) ? Infinity : Buffer.byteLength(entry.key) + entry.value.length;
+    const size = isAlone ? Infinity : Buffer.byteLength(entry.key) + entry.value.length;
     if (batch.length === BATCH_KEYS_MAX || bytes + size > BATCH_BYTES_MAX) {
       yield batch;
       [batch, bytes] = [[], 0];
@@ -50,14 +56,22 @@ function* batchesOf(entries: readonly KeyEntry[]): Generator<readonly KeyEntry[]
   yield batch;
 }
 
+const destinationOf = ({ namespace, partition }: KeyEntry, chosen: Tenancy): Tenancy =>
+  tenancyNamed(namespace ?? chosen.Namespace, partition ?? chosen.Partition);
+
 /** A URL path is normalized or refused where a transaction would take the key as it is. */
-const needsOwnRequest = ({ key, namespace, partition }: KeyEntry): boolean =>
-  (namespace ?? partition) !== undefined || /(?:^|\/)(?:\.{0,2}\/|\.{1,2}$)/.test(key);
+const needsOwnRequest = ({ key }: KeyEntry): boolean => /(?:^|\/)(?:\.{0,2}\/|\.{1,2}$)/.test(key);
 
 /** Returns false if the agent refused the transaction. Single writes then find the key that caused it. */
 async function writeBatch(client: HttpClient, batch: readonly KeyEntry[]): Promise<boolean> {
-  const operations = batch.map(({ key, flags, value }) => ({
-    KV: { Verb: 'set', Key: key, Flags: flags, Value: value.toString('base64') },
+  const operations = batch.map((entry) => ({
+    KV: {
+      Verb: 'set',
+      Key: entry.key,
+      Flags: entry.flags,
+      Value: entry.value.toString('base64'),
+      ...destinationOf(entry, client.tenancy),
+    },
   }));
   const body = printJson(operations);
   return withContext(`Error! Failed writing data for key ${batch[0]!.key}`, async () => {
@@ -75,8 +89,7 @@ async function writeKey(client: HttpClient, { key, flags, value, ...place }: Key
   refuseLeadingSlash(key);
   const query = {
     flags: flags === 0n ? undefined : String(flags),
-    ...(place.namespace !== undefined && { ns: place.namespace }),
-    ...(place.partition !== undefined && { partition: place.partition }),
+    ...tenantParameters(tenancyNamed(place.namespace, place.partition)),
   };
   await withContext(`Error! Failed writing data for key ${key}`, () =>
     withinRateLimit(() => client.tell('PUT /v1/kv/{key}', { key, ...query }, { body: value })),

@@ -1,4 +1,5 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { command } from '../command';
 import { withoutSlash } from './key';
@@ -14,7 +15,7 @@ export const kvPurge = command({
 
   To record no history for a prefix at all, set journal.exclude_prefixes.`,
   api: 'server',
-  flags: messageFlag,
+  flags: { ...messageFlag, ...tenancyFlags },
   async run({ args, terminal, client }) {
     expectArguments(args, 1);
     const prefix = withoutSlash(args[0] ?? '');

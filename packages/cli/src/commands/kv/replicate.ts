@@ -1,6 +1,7 @@
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { command } from '../command';
 import { oneLine } from '../../output/printable';
@@ -28,6 +29,7 @@ export const kvReplicate = command({
     conflict: text('With -both-ways, which change stays: "newest", "source" or "destination".', 'newest'),
     'dry-run': toggle('Only list what would be written.'),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);

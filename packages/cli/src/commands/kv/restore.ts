@@ -1,5 +1,6 @@
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
@@ -39,6 +40,7 @@ export const kvRestore = command({
     undo: toggle('Take back the change of this revision, and keep later ones.'),
     ...messageFlag,
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args, 2);

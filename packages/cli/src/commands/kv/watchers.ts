@@ -1,6 +1,7 @@
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';
@@ -21,7 +22,7 @@ export const kvWatchers = command({
   Whoever may read the key may know how many they are. Clients are listed if
   the token may also read the node of their agent.`,
   api: 'server',
-  flags: formatFlag,
+  flags: { ...formatFlag, ...tenancyFlags },
   async run({ flags: { format }, args, terminal, client }) {
     expectArguments(args, 1);
     const key = withoutSlash(args[0] ?? '');

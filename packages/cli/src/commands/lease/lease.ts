@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { int, pairs, text, texts } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
@@ -35,6 +36,7 @@ export const leaseRegister = command({
     ttl: text('The instance is removed when its lease was not renewed for this time.', '15s', 'duration'),
     ...formatFlag,
     ...messageFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);
@@ -60,7 +62,7 @@ export const leaseRenew = command({
 
       $ tribune lease renew -lease=9f0d... web-5e9a11c2`,
   api: 'server',
-  flags: { ...leaseFlag, ...formatFlag },
+  flags: { ...leaseFlag, ...formatFlag, ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     const { id, lease } = keyOf(args, flags);
     const instance = await withContext(`Error renewing the lease of "${id}"`, () =>
@@ -85,6 +87,7 @@ export const leaseRelease = command({
     ...leaseFlag,
     drain: text('The instance gets no new requests for this time, and is then removed.', '', 'duration'),
     ...messageFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     const { id, lease } = keyOf(args, flags);
@@ -101,7 +104,7 @@ export const leaseList = command({
 
       $ tribune lease list -service=web`,
   api: 'server',
-  flags: { service: text('Only instances of this service.'), ...formatFlag },
+  flags: { service: text('Only instances of this service.'), ...formatFlag, ...tenancyFlags },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);
     const query = { service: flags.service || undefined };

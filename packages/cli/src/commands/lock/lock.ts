@@ -1,6 +1,7 @@
 import { sleep } from '@tribune/platform';
 import { Child, type ChildEnd } from '../../child/child';
 import { duration, int, text, toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import type { HttpClient } from '../../http/http-client';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
@@ -53,6 +54,7 @@ export const lock = command({
     ),
     try: duration('DEPRECATED. Use -timeout instead.'),
     verbose: toggle('Enable verbose (debugging) output.'),
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     const timeoutNs = flags.timeout ?? flags.try ?? 0;

@@ -94,6 +94,23 @@ const gossip: Group = {
   },
 };
 
+const tenancySwitch = () => require('./tenancy') as typeof import('./tenancy');
+
+const tenancy: Group = {
+  kind: 'group',
+  synopsis: 'Enables namespaces and admin partitions',
+  usage: 'operator tenancy <subcommand> [options]',
+  about: `  Namespaces and admin partitions are disabled until an operator enables them for
+  the cluster. All existing data is then in the namespace "default".
+
+      $ tribune operator tenancy enable`,
+  commands: {
+    disable: leaf('Disable namespaces and admin partitions', () => tenancySwitch().tenancyDisable),
+    enable: leaf('Enable namespaces and admin partitions', () => tenancySwitch().tenancyEnable),
+    show: leaf('Display whether namespaces and admin partitions are enabled', () => tenancySwitch().tenancyShow),
+  },
+};
+
 export const operator: Group = {
   kind: 'group',
   synopsis: 'Provides cluster-level tools for operators',
@@ -104,5 +121,5 @@ export const operator: Group = {
 
   Requests are forwarded to the leader if required, so this can be run against
   any agent of a cluster.`,
-  commands: { autopilot, feature, gossip, raft, usage },
+  commands: { autopilot, feature, gossip, raft, tenancy, usage },
 };

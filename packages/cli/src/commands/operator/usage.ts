@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { tabTable } from '../../output/tab-table';
 import type { Terminal } from '../../terminal/terminal';
@@ -32,6 +33,7 @@ export const usageInstances = command({
     billable: toggle('Display only billable service info. Cannot be used with -connect.'),
     connect: toggle('Display only Connect service info. Cannot be used with -billable.'),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);

@@ -32,11 +32,11 @@ export const servicesExport = command({
       $ tribune services export -name=web -consumer-peers=other-cluster
 
   Use the -consumer-partitions flag instead of -consumer-peers to export to a
-  different partition in the same cluster (Consul Enterprise only).`,
+  different partition in the same cluster.`,
   api: 'client',
   flags: {
     'consumer-partitions': text(
-      '(Enterprise only) A comma-separated list of admin partitions within the same datacenter to export the service to.',
+      'A comma-separated list of admin partitions within the same datacenter to export the service to.',
     ),
     'consumer-peers': text('(Required) A comma-separated list of cluster peers to export the service to.'),
     name: text('(Required) Specify the name of the service you want to export.'),
@@ -44,7 +44,7 @@ export const servicesExport = command({
     ...tenancyFlags,
   },
   async run({ flags, terminal, client }) {
-    const { name, namespace, 'consumer-peers': peers, 'consumer-partitions': partitions } = flags;
+    const { name, 'consumer-peers': peers, 'consumer-partitions': partitions } = flags;
     if (name === '') throw new CommandError('Missing the required -name flag');
     if (peers === '' && partitions === '')
       throw new CommandError('Missing the required -consumer-peers or -consumer-partitions flag');
@@ -52,9 +52,9 @@ export const servicesExport = command({
       ...namesOf('peer', peers).map((Peer) => ({ Peer })),
       ...namesOf('partition', partitions).map((Partition) => ({ Partition })),
     ];
-    const entryName = flags.partition || 'default';
-    const before = await readEntry(client(), entryName);
-    const service: ExportedService = { Name: name, ...(namespace !== '' && { Namespace: namespace }) };
+    const { Namespace, Partition = 'default' } = client().tenancy;
+    const before = await readEntry(client(), Partition);
+    const service: ExportedService = { Name: name, ...(Namespace && { Namespace }) };
     await write(client(), withConsumers(before, service, consumers), before.ModifyIndex ?? 0);
     const targets = [
       ...(peers === '' ? [] : [`to cluster peers ${JSON.stringify(peers)}`]),
@@ -72,7 +72,7 @@ function namesOf(what: string, list: string): readonly string[] {
 }
 
 async function readEntry(client: HttpClient, name: string): Promise<ExportedServices> {
-  const entry = await withContext(`Error reading config entry ${KIND}/default`, () =>
+  const entry = await withContext(`Error reading config entry ${KIND}/${name}`, () =>
     client.ask('GET /v1/config/{kind}/{name}', { kind: KIND, name }, { accepts: [404] }),
   );
   return entry ? (entry as unknown as ExportedServices) : { Kind: KIND, Name: name };
@@ -86,7 +86,7 @@ function withConsumers(
 ): ExportedServices {
   const services = entry.Services ?? [];
   const isSame = (one: ExportedService): boolean =>
-    one.Name === service.Name && (one.Namespace ?? '') === (service.Namespace ?? '');
+    one.Name === service.Name && (one.Namespace || 'default') === (service.Namespace || 'default');
   const before = services.find(isSame);
   const known = before?.Consumers ?? [];
   const added = consumers.filter(

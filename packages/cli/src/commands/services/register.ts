@@ -3,6 +3,7 @@ import { int, pairs, text, texts } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { type JsonObject, printJson } from '../../json/exact-json';
+import { isDefault, tenancyNamed, tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { command } from '../command';
 
 export const servicesRegister = command({
@@ -110,16 +111,25 @@ export const servicesDeregister = command({
       throw new CommandError('Service deregistration requires at least one argument or -id.');
     if (args.length > 0 && flags.id !== '')
       throw new CommandError('Service deregistration requires arguments or -id, not both.');
-    const services = flags.id === '' ? readDefinitions(args) : [{ id: flags.id, name: '' }];
-    for (const { id, name } of services) {
+    const services = flags.id === '' ? readDefinitions(args) : [{ id: flags.id, name: '', body: {} }];
+    for (const { id, name, body } of services) {
       await withContext(`Error deregistering service "${name}"`, () =>
-        client().tell('PUT /v1/agent/service/deregister/{id}', { id }),
+        client().tell('PUT /v1/agent/service/deregister/{id}', { id, ...tenantParameters(tenancyIn(body)) }),
       );
       terminal.print(`Deregistered service: ${id}`);
     }
     return 0;
   },
 });
+
+/** Files spell their keys in any letter case. */
+function tenancyIn(definition: JsonObject): Tenancy {
+  const valueOf = (key: string): string | undefined =>
+    Object.entries(definition).find(([name]) => name.toLowerCase() === key)?.[1] as string | undefined;
+  const [namespace, partition] = [valueOf('namespace'), valueOf('partition')];
+  // Clusters without namespaces accept `default` in a file, but not as a parameter.
+  return isDefault(namespace) && isDefault(partition) ? {} : tenancyNamed(namespace, partition);
+}
 
 /** A service from a configuration file. */
 export interface FoundService {

@@ -4,14 +4,16 @@ import { text } from '../../flags/flag';
 import { partitionFlag } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
+import type { Tenancy } from '../../tenancy/tenancy';
 import { command, type Command } from '../command';
 
 /** A service of one cluster that another may use. */
-interface SharedService {
+type SharedService = Tenancy & {
   readonly Service: string;
   readonly SourcePeer?: string;
-  readonly Consumers?: { readonly Peers?: readonly string[] | null };
-}
+  readonly SourcePartition?: string;
+  readonly Consumers?: { readonly Peers?: readonly string[] | null; readonly Partitions?: readonly string[] | null };
+};
 
 interface Listing {
   readonly which: 'exported' | 'imported';
@@ -20,10 +22,12 @@ interface Listing {
   readonly fields: Selectors;
   readonly peersTitle: string;
   peersOf(service: SharedService): string;
+  readonly partitionsTitle: string;
+  partitionsOf(service: SharedService): string;
 }
 
 /** Both commands print alike. Consul's agents do not filter these lists, so that is done here. */
-const sharedServices = ({ which, about, fields, peersTitle, peersOf }: Listing): Command =>
+const sharedServices = ({ which, about, fields, ...sides }: Listing): Command =>
   command({
     usage: `services ${which}-services [options]`,
     about,
@@ -42,10 +46,21 @@ const sharedServices = ({ which, about, fields, peersTitle, peersOf }: Listing):
       const services = await withContext('Error while creating filter', () => select(rowsOf(answer), filter, fields));
       if (services.length === 0) terminal.print(`No ${which} services found`);
       else if (format === 'json') terminal.print(printJson(services, '    '));
-      else terminal.print(columns([['Service', peersTitle], ...services.map((one) => [one.Service, peersOf(one)])]));
+      else terminal.print(columns(tableOf(services, sides)));
       return 0;
     },
   });
+
+/** The columns of tenants exist only while namespaces are enabled. */
+function tableOf(services: readonly SharedService[], sides: Omit<Listing, 'which' | 'about' | 'fields'>): string[][] {
+  const { peersTitle, peersOf, partitionsTitle, partitionsOf } = sides;
+  if (services.every(({ Namespace }) => !Namespace))
+    return [['Service', peersTitle], ...services.map((one) => [one.Service, peersOf(one)])];
+  return [
+    ['Service', 'Partition', 'Namespace', peersTitle, partitionsTitle],
+    ...services.map((one) => [one.Service, one.Partition ?? '', one.Namespace ?? '', peersOf(one), partitionsOf(one)]),
+  ];
+}
 
 /** Agents of Consul Enterprise put the imported services into an object. */
 function rowsOf(answer: readonly SharedService[] | null): readonly SharedService[] {
@@ -70,6 +85,8 @@ export const exportedServices = sharedServices({
   },
   peersTitle: 'Consumer Peers',
   peersOf: ({ Consumers }) => (Consumers?.Peers ?? []).join(', '),
+  partitionsTitle: 'Consumer Partitions',
+  partitionsOf: ({ Consumers }) => (Consumers?.Partitions ?? []).join(', '),
 });
 
 export const importedServices = sharedServices({
@@ -78,4 +95,6 @@ export const importedServices = sharedServices({
   fields: { ...common, SourcePeer: { kind: 'string' }, SourcePartition: { kind: 'string' } },
   peersTitle: 'Source Peer',
   peersOf: ({ SourcePeer }) => SourcePeer ?? '',
+  partitionsTitle: 'Source Partition',
+  partitionsOf: ({ SourcePartition }) => SourcePartition ?? '',
 });

@@ -1,5 +1,6 @@
 import { Child } from '../../child/child';
 import { text, texts, toggle } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
@@ -35,6 +36,7 @@ export const watch = command({
       "Specifies the service tag(s) to filter on. Optional for 'service' type. May be specified multiple times",
     ),
     type: text('Specifies the watch type. One of key, keyprefix, services, nodes, service, checks, or event.'),
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     if (flags.type === '') throw usageError('Watch type must be specified');

@@ -1,7 +1,7 @@
 import { settings } from '@tribune/http-api/type';
 import { printJson } from '../../../json/exact-json';
-import type { AuthMethod } from '../objects';
-import { fieldLines, indented, indexFields, tenancyFields, textOf } from '../output';
+import type { AuthMethod, NamespaceRule } from '../objects';
+import { fieldLines, indented, indexFields, tenancyFields, textOf, type Field } from '../output';
 
 /** The configuration comes last, as JSON. */
 export const methodText = (one: AuthMethod, showsMeta: boolean): string =>
@@ -16,12 +16,21 @@ export const methodText = (one: AuthMethod, showsMeta: boolean): string =>
         ['MaxTokenTTL', one.MaxTokenTTL || undefined],
         ['TokenLocality', one.TokenLocality || undefined],
         ['TokenNameFormat', one.TokenNameFormat || undefined],
-        ...(showsMeta ? indexFields(one) : []),
       ],
       15,
     ),
+    ...namespaceRuleLines(one.NamespaceRules ?? []),
+    ...fieldLines(showsMeta ? indexFields(one) : [], 15),
     'Config:',
   ]) + printJson(settings.print(one.Config ?? null), '  ');
+
+function namespaceRuleLines(rules: readonly NamespaceRule[]): string[] {
+  const fields = rules.flatMap(({ Selector = '', BindNamespace = '' }): Field[] => [
+    ['Selector', Selector],
+    ['BindNamespace', BindNamespace],
+  ]);
+  return rules.length === 0 ? [] : ['NamespaceRules:', ...indented(fieldLines(fields, 15))];
+}
 
 export const listedMethodText = (one: AuthMethod, showsMeta: boolean): string =>
   textOf([

@@ -1,12 +1,12 @@
 import { formatGoDuration } from '@tribune/http-api/duration';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
-import { duration, text, toggle } from '../../../flags/flag';
+import { duration, text, texts, toggle, type FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
 import type { JsonObject } from '../../../json/exact-json';
 import { bodyOf } from '../../../json/known-members';
 import { command } from '../../command';
-import { AUTH_METHOD, type AuthMethod } from '../objects';
+import { AUTH_METHOD, type AuthMethod, type NamespaceRule } from '../objects';
 import { outputFlags, printer } from '../output';
 import { configFlags, givenConfig, kubernetesConfig, requireKubernetes } from './method-config';
 import { methodText } from './method-text';
@@ -18,6 +18,12 @@ const settingFlags = {
   description: text('What the method is for.'),
   'display-name': text('The name that the web UI shows.'),
   'max-token-ttl': duration('How long tokens of this method are valid. Default: until logout.'),
+  'namespace-rule-bind-namespace': texts(
+    'The namespace of the tokens whose identity matches the selector at the same position; ${…} stands for a variable. This flag may be specified multiple times, and the first match wins.',
+  ),
+  'namespace-rule-selector': texts(
+    'The expression that an identity must match for a namespace rule. A rule without one matches every identity.',
+  ),
   'token-locality': text("Where tokens of this method are valid: 'local', the default, or 'global'."),
   ...configFlags,
   ...outputFlags,
@@ -45,8 +51,8 @@ export const methodCreate = command({
     if (flags.type === '') throw usageError("Missing required '-type' flag");
     if (flags.name === '') throw usageError("Missing required '-name' flag");
     const print = printer<AuthMethod>(flags, terminal);
-    const texts = { plural: true, context: 'Error parsing JSON configuration file' };
-    const config = await givenConfig(flags, terminal.stdin, texts);
+    const messages = { plural: true, context: 'Error parsing JSON configuration file' };
+    const config = await givenConfig(flags, terminal.stdin, messages);
     const isKubernetes = flags.type === 'kubernetes';
     if (isKubernetes) requireKubernetes(flags);
     const method = {
@@ -57,6 +63,7 @@ export const methodCreate = command({
       TokenLocality: flags['token-locality'],
       TokenNameFormat: flags['token-name-format'],
       MaxTokenTTL: ttlText(flags['max-token-ttl']),
+      NamespaceRules: namespaceRules(flags),
       Config: isKubernetes ? await kubernetesConfig(flags, terminal.stdin) : (config ?? null),
     };
     const created = await withContext('Failed to create new auth method', () =>
@@ -66,6 +73,15 @@ export const methodCreate = command({
     return 0;
   },
 });
+
+/** Returns undefined if the flags name no rule. */
+function namespaceRules(flags: FlagValues<typeof settingFlags>): readonly NamespaceRule[] | undefined {
+  const { 'namespace-rule-selector': selectors, 'namespace-rule-bind-namespace': namespaces } = flags;
+  if (selectors.length > namespaces.length)
+    throw new CommandError('Each -namespace-rule-selector needs a -namespace-rule-bind-namespace');
+  if (namespaces.length === 0) return undefined;
+  return namespaces.map((BindNamespace, at) => ({ Selector: selectors[at] ?? '', BindNamespace }));
+}
 
 function ttlText(nanoseconds: number | undefined): string {
   if (nanoseconds === undefined || nanoseconds <= 0) return '';
@@ -89,8 +105,8 @@ export const methodUpdate = command({
     const { name } = flags;
     if (name === '') throw new CommandError('Cannot update an auth method without specifying the -name parameter');
     const print = printer<AuthMethod>(flags, terminal);
-    const texts = { plural: false, context: 'Error parsing JSON for auth method config' };
-    const config = await givenConfig(flags, terminal.stdin, texts);
+    const messages = { plural: false, context: 'Error parsing JSON for auth method config' };
+    const config = await givenConfig(flags, terminal.stdin, messages);
     const current = await withContext('Error when retrieving current auth method', () =>
       client().ask('GET /v1/acl/auth-method/{name}', { name }, { accepts: [404] }),
     );
@@ -107,6 +123,7 @@ export const methodUpdate = command({
       TokenLocality: flags['token-locality'] || before.TokenLocality,
       TokenNameFormat: flags['token-name-format'] || before.TokenNameFormat,
       MaxTokenTTL: ttlText(flags['max-token-ttl']) || before.MaxTokenTTL,
+      NamespaceRules: namespaceRules(flags) ?? before.NamespaceRules,
       Config: {
         ...(config ?? (before.Config as JsonObject | null | undefined)),
         ...(isKubernetes && (await kubernetesConfig(flags, terminal.stdin))),

@@ -1,6 +1,7 @@
 import { CommandError, withContext } from '../../../errors/command-error';
 import { text, toggle } from '../../../flags/flag';
 import { formatFlag } from '../../../flags/format-flag';
+import { tenancyFlags } from '../../../flags/http-flags';
 import { printJson } from '../../../json/exact-json';
 import { known } from '../../../json/known-members';
 import { command } from '../../command';
@@ -23,7 +24,7 @@ export const templatedPolicyList = command({
 
       $ tribune acl templated-policy list`,
   api: 'server',
-  flags: formatFlag,
+  flags: { ...formatFlag, ...tenancyFlags },
   async run({ flags, terminal, client }) {
     const wantsJson = isJson(flags.format);
     const templates = await withContext('Failed to retrieve the templated policies list', () =>
@@ -46,6 +47,7 @@ export const templatedPolicyRead = command({
     ...formatFlag,
     meta: toggle('Also show the schema of the variables, and the rules.'),
     name: text('The name of the templated policy. Required.'),
+    ...tenancyFlags,
   },
   async run({ flags: { name, format, meta }, terminal, client }) {
     if (name === '') throw new CommandError('Must specify the -name parameter');
@@ -70,6 +72,7 @@ export const templatedPolicyPreview = command({
     name: text('The name of the templated policy. Its variables are given with -var.'),
     ...variablesFlag,
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, terminal, client }) {
     if (flags.name === '' && flags.file === '')

@@ -1,4 +1,4 @@
-import type { Grants, NodeIdentity, Policy, Role, ServiceIdentity, TemplatedPolicy, Token } from '../objects';
+import type { Grants, Link, NodeIdentity, Policy, Role, ServiceIdentity, TemplatedPolicy, Token } from '../objects';
 import { textOf } from '../output';
 import { tokenLines } from './token-text';
 
@@ -22,6 +22,7 @@ export const expandedTokenText = (token: ExpandedToken, showsMeta: boolean): str
       ),
     ),
     '=== End of Authorizer Layer 0: Token ===',
+    ...namespaceDefaults(token),
     ...agentDefaults(token),
   ]);
 };
@@ -40,17 +41,19 @@ function section<T>(
 }
 
 const linkedPolicies = ({ Policies }: Grants, policies: readonly Policy[], depth: number): readonly string[] =>
-  section('Policies', Policies, depth, ({ ID, Name }, at) => {
-    const policy = policies.find((one) => one.ID === ID);
-    return [
-      line(at, `Policy Name: ${policy?.Name ?? Name}`),
-      line(at + 1, `ID: ${ID}`),
-      line(at + 1, `Description: ${policy?.Description ?? ''}`),
-      line(at + 1, 'Rules:'),
-      ...(policy?.Rules ?? '').split('\n').map((rule) => line(at + 2, rule)),
-      '',
-    ];
-  });
+  section('Policies', Policies, depth, (link, at) => policyLines(link, policies, at));
+
+function policyLines({ ID, Name }: Link, policies: readonly Policy[], depth: number): readonly string[] {
+  const policy = policies.find((one) => one.ID === ID);
+  return [
+    line(depth, `Policy Name: ${policy?.Name ?? Name ?? ''}`),
+    line(depth + 1, `ID: ${ID}`),
+    line(depth + 1, `Description: ${policy?.Description ?? ''}`),
+    line(depth + 1, 'Rules:'),
+    ...(policy?.Rules ?? '').split('\n').map((rule) => line(depth + 2, rule)),
+    '',
+  ];
+}
 
 const identities = (one: Grants, policies: readonly Policy[], depth: number): readonly string[] => [
   ...section('Service Identities', one.ServiceIdentities, depth, (identity: ServiceIdentity, at) => [
@@ -100,6 +103,28 @@ const roleLines = (role: Role | undefined, policies: readonly Policy[]): readonl
         ...identities(role, policies, 2),
       ]
     : [];
+
+function namespaceDefaults(token: ExpandedToken): readonly string[] {
+  const [policyIds, roleIds] = [token.NamespaceDefaultPolicyIDs ?? [], token.NamespaceDefaultRoleIDs ?? []];
+  if (policyIds.length + roleIds.length === 0) return [];
+  const policies = token.ExpandedPolicies ?? [];
+  const layer = 'Authorizer Layer 1: Token Namespace’s Defaults (Inherited)';
+  return [
+    `=== Start of ${layer} ===`,
+    `Description: ACL Roles inherited by all Tokens in Namespace ${JSON.stringify(token.Namespace ?? '')}`,
+    '',
+    'Namespace Policy Defaults:',
+    ...policyIds.flatMap((ID) => policyLines({ ID }, policies, 1)),
+    'Namespace Role Defaults:',
+    ...roleIds.flatMap((id) =>
+      roleLines(
+        token.ExpandedRoles?.find(({ ID }) => ID === id),
+        policies,
+      ),
+    ),
+    `=== End of ${layer} ===`,
+  ];
+}
 
 const agentDefaults = (token: ExpandedToken): readonly string[] => [
   '=== Start of Authorizer Layer 2: Agent Configuration Defaults (Inherited) ===',

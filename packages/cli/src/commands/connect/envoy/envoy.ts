@@ -5,6 +5,7 @@ import { tenancyFlags } from '../../../flags/http-flags';
 import type { HttpClient } from '../../../http/http-client';
 import { readSettings } from '../../../http/settings';
 import { printJson, type JsonObject } from '../../../json/exact-json';
+import { tenancyOf } from '../../../tenancy/tenancy';
 import type { Terminal } from '../../../terminal/terminal';
 import { command } from '../../command';
 import { adminAccessLog } from './access-log';
@@ -137,7 +138,9 @@ async function configOf(
     terminal,
   );
   if (token === '') await warnWithoutToken(client, terminal);
-  const { Kind, Service, Datacenter = '', Proxy } = await readProxy(client, id, flags['node-name']);
+  const registered = await readProxy(client, id, flags['node-name']);
+  const { Kind, Service, Datacenter = '', Proxy } = registered;
+  const { Namespace = 'default', Partition = 'default' } = tenancyOf(registered);
   const service = Proxy?.DestinationServiceName || Service;
   return bootstrap({
     proxy: {
@@ -145,6 +148,8 @@ async function configOf(
       cluster: Proxy?.DestinationServiceName || gatewayCluster(flags) || Service,
       source: service,
       datacenter: Datacenter,
+      namespace: Namespace,
+      partition: Partition,
       node: flags['node-name'],
     },
     agent: { ...reached, token },

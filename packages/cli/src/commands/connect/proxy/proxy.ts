@@ -4,6 +4,7 @@ import { createLogger, LOG_LEVELS, type Logger, type LogLevel } from '@tribune/p
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError } from '../../../errors/command-error';
 import type { FlagValues } from '../../../flags/flag';
+import { tenancyFlags } from '../../../flags/http-flags';
 import { RETRY_MAX_MS, type ProxyConfiguration } from '../../../proxy/configuration';
 import { Proxy, type ProxyCollaborators } from '../../../proxy/proxy';
 import { foregroundClock } from '../../../terminal/foreground-clock';
@@ -53,7 +54,7 @@ export const connectProxy = command({
 
       $ tribune connect proxy -sidecar-for web`,
   api: 'server',
-  flags: proxyFlags,
+  flags: { ...proxyFlags, ...tenancyFlags },
   async run({ flags: given, args, terminal, client: clientOf }) {
     if (args.length > 0) throw new CommandError('==> Should have no non-flag arguments.');
     const flags = withEnvironment(given, terminal.env);

@@ -10,9 +10,10 @@ import {
   type ProxyConfiguration,
   type Upstream,
 } from '../../../proxy/configuration';
+import { tenancyNamed, type Tenancy } from '../../../tenancy/tenancy';
 
 type AgentService = AnswerOf<HttpApi['GET /v1/agent/service/{id}']>;
-export type RegisteredProxy = Pick<AgentService, 'Kind' | 'Address' | 'Port' | 'Proxy'>;
+export type RegisteredProxy = Pick<AgentService, 'Kind' | 'Address' | 'Port' | 'Proxy'> & Tenancy;
 type RegisteredUpstream = NonNullable<NonNullable<AgentService['Proxy']>['Upstreams']>[number];
 
 interface FollowedProxy extends RepeatOptions {
@@ -45,7 +46,7 @@ export async function* registeredConfigurations(
 }
 
 export function configurationOf(
-  { Address, Port, Proxy }: RegisteredProxy,
+  { Address, Port, Proxy, Namespace }: RegisteredProxy,
   loopback: string,
   onProblem: (problem: string) => void,
 ): ProxyConfiguration {
@@ -64,7 +65,7 @@ export function configurationOf(
     inbound: Port === 0 ? undefined : inbound,
     upstreams: (Upstreams ?? []).flatMap((one) => {
       const problem = problemOf(one);
-      if (problem === undefined) return [upstream(one, loopback)];
+      if (problem === undefined) return [upstream(one, loopback, Namespace !== undefined)];
       onProblem(`upstream ${one.DestinationName}: ${problem}`);
       return [];
     }),
@@ -77,11 +78,13 @@ function problemOf(upstream: RegisteredUpstream): string | undefined {
   return upstream.LocalBindPort ? undefined : 'it has no local_bind_port';
 }
 
-const upstream = (given: RegisteredUpstream, loopback: string): Upstream => ({
+/** A cluster without namespaces keeps `destination_namespace` in a registration, but refuses it in a request. */
+const upstream = (given: RegisteredUpstream, loopback: string, hasTenants: boolean): Upstream => ({
   listen: { host: given.LocalBindAddress || loopback, port: given.LocalBindPort! },
   name: given.DestinationName,
   isQuery: given.DestinationType === 'prepared_query',
   datacenter: given.Datacenter ?? '',
+  ...(hasTenants && { tenancy: tenancyNamed(given.DestinationNamespace, given.DestinationPartition) }),
   connectMs: number(given.Config, 'connect_timeout_ms') || UPSTREAM_CONNECT_MS,
 });
 

@@ -20,6 +20,8 @@ export interface BootstrapOptions {
     readonly cluster: string;
     readonly source: string;
     readonly datacenter: string;
+    readonly namespace: string;
+    readonly partition: string;
     /** Given if it is not registered with the agent that Envoy connects to. */
     readonly node: string;
   };
@@ -45,14 +47,13 @@ export interface BootstrapOptions {
 }
 
 const AGENT = 'local_agent';
-const TENANCY = { namespace: 'default', partition: 'default' };
 
 /** What Envoy starts with. It gets everything else from the agent. */
 export function bootstrap(options: BootstrapOptions): JsonObject {
   const { proxy, admin, accessLog, settings } = options;
   const { endpoints, clusters } = endpointsOf(options);
   const folder = settings.text('envoy_telemetry_collector_bind_socket_dir');
-  const collector = folder === '' ? undefined : telemetryCollector(folder, proxy.id);
+  const collector = folder === '' ? undefined : telemetryCollector(folder, proxy);
   const sinks = statsSinks(settings, options.env);
   const flushed = settings.text('envoy_stats_flush_interval') || (collector && sinks.length === 0 ? '60s' : '');
   const allSinks = [...sinks, ...(collector ? [collector.sink] : [])];
@@ -64,7 +65,11 @@ export function bootstrap(options: BootstrapOptions): JsonObject {
     node: {
       cluster: proxy.cluster,
       id: proxy.id,
-      metadata: { ...(proxy.node !== '' && { node_name: proxy.node }), ...TENANCY },
+      metadata: {
+        ...(proxy.node !== '' && { node_name: proxy.node }),
+        namespace: proxy.namespace,
+        partition: proxy.partition,
+      },
     },
     layered_runtime: {
       layers: [{ name: 'base', static_layer: { 're2.max_program_size.error_level': 1_048_576 } }],
@@ -110,8 +115,8 @@ function statsConfig({ proxy, settings, omitsDeprecatedTags }: BootstrapOptions)
     fixed: {
       local_cluster: proxy.cluster,
       'consul.source.service': proxy.source,
-      'consul.source.namespace': TENANCY.namespace,
-      'consul.source.partition': TENANCY.partition,
+      'consul.source.namespace': proxy.namespace,
+      'consul.source.partition': proxy.partition,
       'consul.source.datacenter': proxy.datacenter,
     },
   });

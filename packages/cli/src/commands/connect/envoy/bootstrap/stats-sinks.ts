@@ -45,8 +45,11 @@ function addressOf(key: string, url: string): JsonObject {
 const COLLECTOR = 'consul_telemetry_collector_loopback';
 
 /** Sends metrics to a socket in a folder. Its name is made from the proxy's, and short enough for a socket. */
-export function telemetryCollector(folder: string, proxyId: string): { sink: JsonObject; cluster: JsonObject } {
-  const name = createHash('sha1').update(`default_${proxyId}`).digest('base64url');
+export function telemetryCollector(
+  folder: string,
+  proxy: { readonly id: string; readonly namespace: string },
+): { sink: JsonObject; cluster: JsonObject } {
+  const name = createHash('sha1').update(`${proxy.namespace}_${proxy.id}`).digest('base64url');
   return {
     sink: {
       name: 'envoy.stat_sinks.metrics_service',
