@@ -19,3 +19,10 @@ test.each([
 ])('%j is refused', (options, message) => {
   expect(() => settingsFrom(options, {})).toThrow(message);
 });
+
+test('the tenant comes from the options or the environment, and an empty option means that of the token', () => {
+  const environment = { CONSUL_NAMESPACE: 'shop', TRIBUNE_PARTITION: 'eu' };
+  expect(settingsFrom({}, environment)).toMatchObject({ namespace: 'shop', partition: 'eu' });
+  const options = { namespace: 'own', partition: '' };
+  expect(settingsFrom(options, environment)).toMatchObject({ namespace: 'own', partition: undefined });
+});

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
+import { variable, type Environment } from './environment';
 import { TribuneError } from './errors';
 import { fetchWithTls } from './transport/fetch-with-tls';
 
@@ -15,6 +16,10 @@ export interface TribuneOptions {
   readonly token?: string;
   /** Default: that of the agent. */
   readonly datacenter?: string;
+  /** The namespace of all calls. Default: `TRIBUNE_NAMESPACE`, `CONSUL_NAMESPACE`, then that of the token. */
+  readonly namespace?: string;
+  /** The admin partition of all calls. Default: `TRIBUNE_PARTITION`, `CONSUL_PARTITION`, then that of the token. */
+  readonly partition?: string;
   /** Default: the files that `…_CACERT`, `…_CLIENT_CERT` and `…_CLIENT_KEY` name. */
   readonly tls?: Pick<ConnectionOptions, 'ca' | 'cert' | 'key' | 'servername' | 'rejectUnauthorized'>;
   /** The longest time for a call, including what is repeated. Default: 10 s. */
@@ -25,7 +30,7 @@ export interface TribuneOptions {
   readonly onWarning?: (error: Error) => void;
 }
 
-export interface Settings extends Pick<TribuneOptions, 'token' | 'datacenter'> {
+export interface Settings extends Pick<TribuneOptions, 'token' | 'datacenter' | 'namespace' | 'partition'> {
   /** Without a slash at the end. */
   readonly addresses: readonly string[];
   readonly timeoutMs: number;
@@ -33,12 +38,9 @@ export interface Settings extends Pick<TribuneOptions, 'token' | 'datacenter'> {
   readonly onWarning: (error: Error) => void;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 /** Options win over the environment, `TRIBUNE_…` wins over `CONSUL_…`. */
 export function settingsFrom(options: TribuneOptions, environment: Environment = process.env): Settings {
-  const from = (name: string): string | undefined =>
-    environment[`TRIBUNE_${name}`] || environment[`CONSUL_${name}`] || undefined;
+  const from = (name: string): string | undefined => variable(name, environment);
   const address = options.address ?? from('HTTP_ADDR')?.split(',') ?? '127.0.0.1:8500';
   const scheme = from('HTTP_SSL') === 'true' ? 'https' : 'http';
   const tls = options.tls ?? tlsFrom(from);
@@ -51,6 +53,8 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
     addresses,
     token: options.token ?? (tokenFile ? readFileSync(tokenFile, 'utf8').trim() : from('HTTP_TOKEN')),
     datacenter: options.datacenter,
+    namespace: (options.namespace ?? from('NAMESPACE')) || undefined,
+    partition: (options.partition ?? from('PARTITION')) || undefined,
     timeoutMs,
     fetch: options.fetch ?? (tls ? fetchWithTls(tls) : (url, init) => fetch(url, init)),
     onWarning: options.onWarning ?? (() => undefined),

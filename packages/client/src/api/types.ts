@@ -19,6 +19,7 @@ export interface Node {
     readonly Region?: string;
     readonly Zone?: string;
   };
+  readonly Partition?: string;
 }
 
 export interface Instance {
@@ -62,6 +63,8 @@ export interface Instance {
   };
   /** Unhealthy, as are too many of the service: answers without unhealthy instances keep it */
   readonly Protected?: boolean;
+  readonly Partition?: string;
+  readonly Namespace?: string;
 }
 
 export interface Check {
@@ -82,6 +85,8 @@ export interface Check {
   readonly ModifyIndex: number;
   readonly Interval: string;
   readonly Timeout: string;
+  readonly Partition?: string;
+  readonly Namespace?: string;
 }
 
 export interface KVPair {
@@ -92,6 +97,8 @@ export interface KVPair {
   readonly CreateIndex: number;
   readonly ModifyIndex: number;
   readonly Session?: string;
+  readonly Partition?: string;
+  readonly Namespace?: string;
 }
 
 export interface LeasedInstance {

@@ -6,7 +6,7 @@ import { type ServiceName, serviceNameFrom } from './service-name';
 /** Followed services. The one that was not used for the longest time ends when there are more. */
 const SERVICES_MAX = 500;
 
-export interface BalanceOptions extends Pick<InstanceQuery, 'passing' | 'tags' | 'near' | 'datacenter'> {
+export interface BalanceOptions extends Omit<InstanceQuery, 'signal'> {
   /** Default: `roundRobin`. */
   readonly policy?: BalancingPolicy;
 }
@@ -15,7 +15,8 @@ export interface BalanceOptions extends Pick<InstanceQuery, 'passing' | 'tags' |
 export function balance(services: Services, name: string, options: BalanceOptions = {}): ServiceBalancer {
   const { policy, ...query } = options;
   const near = query.near ?? (policy === 'nearest' ? '_agent' : undefined);
-  const serviceName: ServiceName = { service: name, tag: query.tags?.join(', '), datacenter: query.datacenter };
+  const { tags, datacenter, namespace, partition } = query;
+  const serviceName: ServiceName = { service: name, tag: tags?.join(', '), datacenter, namespace, partition };
   return new ServiceBalancer(serviceName, (signal) => services.watch(name, { ...query, near, signal }), policy);
 }
 
@@ -32,10 +33,10 @@ export class ServiceBalancers {
   get(hostname: string): ServiceBalancer | undefined {
     const name = serviceNameFrom(hostname);
     if (!name) return undefined;
-    const { service, tag, datacenter } = name;
+    const { service, tag, ...place } = name;
     const balancer =
       this.byHostname.get(hostname) ??
-      balance(this.services, service, { policy: this.policy, tags: tag ? [tag] : undefined, datacenter });
+      balance(this.services, service, { policy: this.policy, tags: tag ? [tag] : undefined, ...place });
     this.byHostname.delete(hostname);
     this.byHostname.set(hostname, balancer);
     if (this.isClosed) balancer.close();

@@ -7,6 +7,11 @@ it.each([
   ['web.service.dc2', { service: 'web', datacenter: 'dc2' }],
   ['web.service.consul', { service: 'web' }],
   ['v2.web.service.dc2.consul', { service: 'web', tag: 'v2', datacenter: 'dc2' }],
+  ['web.service.shop.ns', { service: 'web', namespace: 'shop' }],
+  [
+    'web.service.eu.ap.shop.ns.dc2.dc.consul',
+    { service: 'web', namespace: 'shop', partition: 'eu', datacenter: 'dc2' },
+  ],
   ['service.service', { service: 'service' }],
 ])('%s is a service', (hostname, name) => {
   expect(serviceNameFrom(hostname)).toEqual(name);
@@ -16,6 +21,8 @@ it.each([
   'service',
   'example.com',
   'web.service.dc2.example.com',
+  'web.service.example.com',
+  'web.service.a.ns.b.ns',
   'a.b.web.service',
   '.service',
   '..service',

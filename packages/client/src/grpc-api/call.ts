@@ -28,6 +28,8 @@ export type Method = MethodDefinition<object, object>;
 export interface Connection {
   readonly client: Client;
   readonly metadata: Metadata;
+  /** Each call waits for it, and fails with it. */
+  readonly check?: (options?: CallOptions) => Promise<void>;
 }
 
 /** The method as a function: with one answer it returns a promise, with a stream an `AsyncIterable`. */
@@ -37,11 +39,12 @@ export const callOf = (connection: Connection, method: Method): unknown =>
     : (request: object, options?: CallOptions) => answered(connection, method, request, options);
 
 async function answered(
-  { client, metadata }: Connection,
+  { client, metadata, check }: Connection,
   { path, requestSerialize, responseDeserialize }: Method,
   request: object,
   { signal }: CallOptions = {},
 ): Promise<unknown> {
+  if (check) await check({ signal });
   signal?.throwIfAborted();
   let cancel = (): void => undefined;
   try {
@@ -59,11 +62,14 @@ async function answered(
 }
 
 async function* streamed(
-  { client, metadata }: Connection,
+  { client, metadata, check }: Connection,
   { path, requestSerialize, responseDeserialize, requestStream }: Method,
   request: object,
   { signal }: CallOptions = {},
 ): AsyncGenerator<unknown, void, undefined> {
+  await check?.({ signal }).catch((error: unknown) => {
+    if (!signal?.aborted) throw error;
+  });
   if (signal?.aborted) return;
   const call = requestStream
     ? sending(request, client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata))

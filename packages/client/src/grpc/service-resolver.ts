@@ -47,8 +47,8 @@ export class ServiceResolver implements experimental.Resolver {
 
   /** Watches deal with lost connections. What is left are refusals, which an operator can end: so it is tried again. */
   private async follow(signal: AbortSignal): Promise<void> {
-    const { service, tag, datacenter } = this.name;
-    const query = { tags: tag ? [tag] : undefined, datacenter, near: this.policy === 'nearest' ? '_agent' : undefined };
+    const { service, tag, ...place } = this.name;
+    const query = { tags: tag ? [tag] : undefined, ...place, near: this.policy === 'nearest' ? '_agent' : undefined };
     const backoff = new Backoff(LONGEST_PAUSE_MS);
     while (!signal.aborted) {
       try {

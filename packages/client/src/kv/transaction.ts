@@ -33,7 +33,8 @@ export async function transact(
   operations: readonly Operation[],
   signal?: AbortSignal,
 ): Promise<Entry[]> {
-  const body = printJson(operations.map((operation) => ({ KV: bodyOf(operation) })));
+  const { namespace: Namespace, partition: Partition } = transport.settings;
+  const body = printJson(operations.map((operation) => ({ KV: { ...bodyOf(operation), Namespace, Partition } })));
   const answer = await transport.send('/v1/txn', { method: 'PUT', body, signal, accepts: [409] });
   const { Results, Errors } = answer.json<{ Results: { KV: KVPair }[] | null; Errors: Failure[] | null }>();
   if (!Errors?.length) return (Results ?? []).map(({ KV }) => Entry.from(KV));

@@ -16,6 +16,10 @@ export interface InstanceQuery {
   /** Sorts by network distance from this node; `_agent`: from the agent that answers. */
   readonly near?: string;
   readonly datacenter?: string;
+  /** Default: the namespace of the client. */
+  readonly namespace?: string;
+  /** Default: the partition of the client. A service of another partition must be exported to this one. */
+  readonly partition?: string;
   readonly signal?: AbortSignal;
 }
 
@@ -43,8 +47,9 @@ export class Services {
 }
 
 function instancesRequest(name: string, query: InstanceQuery): [path: ApiPath, request: Request] {
-  const { passing = true, tags: tag, near, datacenter: dc, signal } = query;
-  return [`/v1/health/service/${pathOf(name)}`, { query: { passing, tag, near, ...(dc && { dc }) }, signal }];
+  const { passing = true, tags: tag, near, datacenter: dc, namespace: ns, partition, signal } = query;
+  const place = { ...(dc && { dc }), ...(ns && { ns }), ...(partition && { partition }) };
+  return [`/v1/health/service/${pathOf(name)}`, { query: { passing, tag, near, ...place }, signal }];
 }
 
 const instancesFrom = (answer: Answer): Instance[] => answer.json<ServiceHealth[]>().map(instanceFrom);

@@ -73,9 +73,9 @@ export class Transport {
   }
 
   private async exchange(address: string, path: ApiPath, request: Request): Promise<Answer> {
-    const { addresses, datacenter: dc, token, fetch, timeoutMs } = this.settings;
+    const { addresses, datacenter: dc, namespace: ns, partition, token, fetch, timeoutMs } = this.settings;
     const { method = 'GET', query, waitMs, body, signal: outer, accepts = [] } = request;
-    const url = `${address}${path}${queryOf({ dc, ...query, wait: waitMs && `${waitMs}ms` })}`;
+    const url = `${address}${path}${queryOf({ dc, ns, partition, ...query, wait: waitMs && `${waitMs}ms` })}`;
     const headers: Record<string, string> = token ? { 'X-Consul-Token': token } : {};
     // An address that does not answer leaves time for the others.
     const limitMs = timeoutMs / addresses.length + longestWaitMs(request);

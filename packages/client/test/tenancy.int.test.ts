@@ -1,0 +1,47 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Tribune } from '../src';
+import { connectGrpc } from '../src/grpc-api';
+import { startTribune } from '../src/testing';
+import { TRIBUNE, until } from './servers';
+
+let agent;
+const clientOf = (namespace) => new Tribune({ address: agent.address, namespace });
+const put = (path, body) => fetch(agent.address + path, { method: 'PUT', body: JSON.stringify(body) });
+
+beforeAll(async () => void (agent = await startTribune({ binary: TRIBUNE })));
+afterAll(() => agent.stop());
+
+test('a cluster without namespaces refuses a client that names one', async () => {
+  await expect(clientOf('shop').kv.set('a', '1')).rejects.toMatchObject({ code: 'REFUSED' });
+  const grpc = connectGrpc({ address: agent.grpcAddress, namespace: 'shop' });
+  await expect(grpc.kv.put({ key: 'a' })).rejects.toThrow(/namespace/i);
+  grpc.close();
+  expect(await clientOf('').kv.get('a')).toBeUndefined();
+});
+
+describe('with namespaces', () => {
+  beforeAll(async () => {
+    while (!(await put('/v1/operator/tenancy', { Enabled: true })).ok) await sleep(50);
+    for (const Name of ['shop', 'billing']) await put('/v1/namespace', { Name });
+  });
+
+  test('keys, transactions and locks stay in the namespace of the client, by HTTP and gRPC', async () => {
+    const [shop, billing] = [clientOf('shop'), clientOf('billing')];
+    await shop.kv.transaction([{ verb: 'set', key: 'color', value: 'blue' }]);
+    const grpc = connectGrpc({ address: agent.grpcAddress, namespace: 'billing' });
+    await grpc.kv.put({ key: 'color', value: Buffer.from('green') });
+    grpc.close();
+    const colors = await Promise.all([shop, billing, clientOf('')].map(({ kv }) => kv.get('color')));
+    expect(colors.map((entry) => entry?.text)).toEqual(['blue', 'green', undefined]);
+    const locks = await Promise.all([shop.lock('job'), billing.lock('job')]);
+    await Promise.all(locks.map((lock) => lock.release()));
+  });
+
+  test('a service of another namespace is found only by naming that', async () => {
+    const registration = await clientOf('billing').services.register({ name: 'db', port: 5432 });
+    const { services } = clientOf('shop');
+    const found = await until(services.watch('db', { namespace: 'billing' }), ({ length }) => length > 0);
+    expect([found.map(({ port }) => port), await services.instances('db')]).toEqual([[5432], []]);
+    await registration.release();
+  });
+});
