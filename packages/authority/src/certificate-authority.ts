@@ -1,6 +1,6 @@
 import { write, type Grant, type Requirement } from '@tribune/acl';
 import type { Clock, Logger, Random, Security } from '@tribune/platform';
-import type { AuthorityConfiguration } from '@tribune/model';
+import { localName, type AuthorityConfiguration } from '@tribune/model';
 import {
   ApiError,
   type AuthorityApi,
@@ -73,7 +73,10 @@ export class CertificateAuthority implements ServerAuthority {
 
   async signLeaf(request: LeafRequest, token: string): Promise<IssuedLeaf> {
     const { service } = request;
-    const { signer } = await this.allowed(token, service === '' ? write('mesh') : write('service', service));
+    const { signer } = await this.allowed(
+      token,
+      localName(service) === '' ? write('mesh', service) : write('service', service),
+    );
     return signer.signLeaf(request);
   }
 

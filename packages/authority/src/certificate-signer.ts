@@ -1,12 +1,18 @@
 import { createPublicKey } from 'node:crypto';
-import { formatTime } from '@tribune/http-api';
+import { formatTime, quoteGo } from '@tribune/http-api';
 import { TransportSecurity, type Clock, type Random, type Security } from '@tribune/platform';
 import type { CertificateContent } from '@tribune/platform/x509';
 import {
   agentIdentity,
   authoritySettings,
+  displayName,
   gatewayIdentity,
+  isQualified,
+  localName,
+  partitionOfName,
+  qualify,
   serviceIdentity,
+  tenantOf,
   trustDomainOf,
   type AuthorityConfiguration,
   type AuthoritySettings,
@@ -20,7 +26,7 @@ import {
   type IssuedLeaf,
   type LeafRequest,
 } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
+import { hasTenants, namespaceOf, type View } from '@tribune/state-store';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { isRoot } from './root-id';
@@ -78,7 +84,11 @@ export class CertificateSigner {
   /** Throws if the request (PKCS #10, PEM) is for no identity of this datacenter. */
   identityIn(request: string): RequestedIdentity {
     const trustDomain = trustDomainOf(this.chain().root);
-    const identity = requestedIdentity(request, { datacenter: this.options.datacenter, trustDomain });
+    const identity = requestedIdentity(request, {
+      datacenter: this.options.datacenter,
+      trustDomain,
+      hasTenants: hasTenants(this.collaborators.view.tables),
+    });
     this.checkNames(identity.dnsNames);
     return identity;
   }
@@ -141,6 +151,14 @@ export class CertificateSigner {
     return withIntermediates(issued, chain, this.collaborators.clock.wallMs());
   }
 
+  /** The tenant becomes a part of the URI, so it must not be text of the caller's choice. */
+  private checkTenant(service: string): void {
+    const { tables } = this.collaborators.view;
+    const tenant = tenantOf(service);
+    if (!hasTenants(tables) || !namespaceOf(tables, tenant) || qualify(tenant, localName(service)) !== service)
+      throw invalidArgument('service', `${quoteGo(displayName(service))} is in no existing namespace`);
+  }
+
   private checkNames(dnsNames: readonly string[]): void {
     const { security } = this.collaborators;
     const ownName = security instanceof TransportSecurity ? security.settings.serverName : '';
@@ -165,7 +183,11 @@ export class CertificateSigner {
   private identity({ service, dnsNames }: LeafRequest, { root }: IssuingChain) {
     const { datacenter } = this.options;
     const domain = trustDomainOf(root);
-    const uri = service === '' ? gatewayIdentity(domain, datacenter) : serviceIdentity(domain, datacenter, service);
+    if (isQualified(service)) this.checkTenant(service);
+    const uri =
+      localName(service) === ''
+        ? gatewayIdentity(domain, datacenter, partitionOfName(service))
+        : serviceIdentity(domain, datacenter, service);
     return { uri, dnsNames, ipAddresses: [] };
   }
 }

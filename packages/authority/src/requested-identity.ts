@@ -4,6 +4,9 @@ import type { RequestedCertificate } from '@tribune/platform/x509';
 import {
   agentIdentity,
   gatewayIdentity,
+  identifiedName,
+  isQualified,
+  partitionOfName,
   readIdentity,
   serverIdentity,
   serviceIdentity,
@@ -23,6 +26,8 @@ export interface RequestedIdentity extends MeshIdentity {
 interface Place {
   readonly datacenter: string;
   readonly trustDomain: string;
+  /** Whether namespaces and admin partitions are enabled. */
+  readonly hasTenants?: boolean;
 }
 
 /** Reads a request for a certificate (PKCS #10, PEM). The errors are Consul's. */
@@ -47,12 +52,16 @@ function read(request: string): RequestedCertificate {
   }
 }
 
-function identityOf(id: SpiffeId, { datacenter, trustDomain }: Place): Pick<RequestedIdentity, 'uri' | 'requirement'> {
+function identityOf(id: SpiffeId, place: Place): Pick<RequestedIdentity, 'uri' | 'requirement'> {
+  const { datacenter, trustDomain, hasTenants = false } = place;
+  const name = hasTenants ? identifiedName(id) : id.name;
+  if (name === undefined || isQualified(id.name))
+    throw refused('SPIFFE ID in CSR has an invalid partition, namespace or name');
   // Agents ask before they know the trust domain.
   if (id.kind === 'agent')
-    return { uri: agentIdentity(trustDomain, id.datacenter, id.name), requirement: write('node', id.name) };
+    return { uri: agentIdentity(trustDomain, id.datacenter, name), requirement: write('node', name) };
   if (id.kind === 'authority') throw refused('SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID');
-  if (id.namespace !== 'default' || id.partition !== 'default')
+  if (!hasTenants && (id.namespace !== 'default' || id.partition !== 'default'))
     throw refused(
       `Non default partition or namespace is supported in Enterprise only. Provided namespace is ${id.namespace} and partition is ${id.partition}`,
     );
@@ -62,9 +71,9 @@ function identityOf(id: SpiffeId, { datacenter, trustDomain }: Place): Pick<Requ
     throw refused(`SPIFFE ID in CSR from a different trust domain: ${id.trustDomain}, we are ${trustDomain}`);
   switch (id.kind) {
     case 'service':
-      return { uri: serviceIdentity(trustDomain, datacenter, id.name), requirement: write('service', id.name) };
+      return { uri: serviceIdentity(trustDomain, datacenter, name), requirement: write('service', name) };
     case 'mesh-gateway':
-      return { uri: gatewayIdentity(trustDomain, datacenter), requirement: write('mesh') };
+      return { uri: gatewayIdentity(trustDomain, datacenter, partitionOfName(name)), requirement: write('mesh', name) };
     case 'server':
       return { uri: serverIdentity(trustDomain, datacenter), requirement: write('acl') };
   }

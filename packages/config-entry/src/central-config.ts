@@ -1,7 +1,16 @@
 import type { Type } from '@tribune/http-api';
-import { namedPort, portNameOf } from '@tribune/model';
+import {
+  isQualified,
+  localName,
+  namedPort,
+  partitionOfName,
+  portNameOf,
+  qualifyLike,
+  referredName,
+  tenantOf,
+} from '@tribune/model';
 import type { Entries } from './entries';
-import { GLOBAL, proxyDefaults } from './kinds/proxy-defaults';
+import { proxyDefaultsFor } from './kinds/proxy-defaults';
 import {
   envoyExtension,
   expose,
@@ -28,6 +37,8 @@ export interface Proxy extends Json {
 export interface ProxyUpstream extends Json {
   readonly DestinationType?: string;
   readonly DestinationName?: string;
+  readonly DestinationNamespace?: string;
+  readonly DestinationPartition?: string;
   readonly DestinationPeer?: string;
   readonly DestinationPort?: string;
   readonly MeshGateway?: { readonly Mode?: string };
@@ -42,7 +53,7 @@ const ALL = '*';
  * `service-defaults` of its service. `service` is the one that the proxy stands for.
  */
 export function withCentralConfig(service: string, proxy: Proxy, entries: Entries): Proxy {
-  const globals = entries.get(proxyDefaults, GLOBAL);
+  const globals = proxyDefaultsFor(entries, service);
   const defaults = entries.get(serviceDefaults, service);
   const both = [defaults, globals].filter((entry) => entry !== undefined);
   const mode = proxy.Mode || firstText(both.map(({ Mode }) => Mode));
@@ -53,7 +64,7 @@ export function withCentralConfig(service: string, proxy: Proxy, entries: Entrie
     EnvoyExtensions: extensions.length > 0 ? extensions.map((one) => envoyExtension.print(one)) : undefined,
     Mode: mode,
     Config: given(filled(proxy.Config, { ...globals?.Config, ...configOf(defaults) })),
-    Upstreams: given(new Upstreams(entries, defaults, proxy, mode === 'transparent').all()),
+    Upstreams: given(new Upstreams(entries, service, proxy, mode === 'transparent').all()),
     MeshGateway: gatewayMode === '' ? {} : { Mode: gatewayMode },
     Expose: filled(chosen(proxy.Expose), ...both.map(({ Expose }) => printed(expose, Expose))),
     TransparentProxy: given(
@@ -66,9 +77,20 @@ export function withCentralConfig(service: string, proxy: Proxy, entries: Entrie
   };
 }
 
+/** Returns the stored name of the service that an upstream of `owner` leads to. Without tenants, its namespace means nothing. */
+export function upstreamName(
+  owner: string,
+  upstream: Pick<ProxyUpstream, 'DestinationName' | 'DestinationNamespace' | 'DestinationPartition'>,
+  entries: Entries,
+): string {
+  const { DestinationName: name = '', DestinationNamespace: Namespace, DestinationPartition: Partition } = upstream;
+  const stored = referredName(owner, name, { Namespace, Partition });
+  return stored === name || isQualified(owner) || entries.hasTenants ? stored : name;
+}
+
 /** Whether connections without a certificate of the mesh are allowed, too (`permissive`). */
 export const mutualTlsMode = (service: string, entries: Entries): string =>
-  entries.get(serviceDefaults, service)?.MutualTLSMode || (entries.get(proxyDefaults, GLOBAL)?.MutualTLSMode ?? '');
+  entries.get(serviceDefaults, service)?.MutualTLSMode || (proxyDefaultsFor(entries, service)?.MutualTLSMode ?? '');
 
 /** How many requests each instance of the service accepts. */
 export const rateLimitsOf = (service: string, entries: Entries): InstanceRateLimits | undefined =>
@@ -139,11 +161,12 @@ class Upstreams {
 
   constructor(
     private readonly entries: Entries,
-    service: ServiceDefaults | undefined,
+    private readonly owner: string,
     private readonly proxy: Proxy,
     private readonly isTransparent: boolean,
   ) {
-    const globals = entries.get(proxyDefaults, GLOBAL);
+    const globals = proxyDefaultsFor(entries, owner);
+    const service = entries.get(serviceDefaults, owner);
     const mode = service?.MeshGateway.Mode || globals?.MeshGateway.Mode || '';
     this.gateway = gatewayJson(mode);
     const { Defaults, Overrides } = service?.UpstreamConfig ?? {};
@@ -159,10 +182,10 @@ class Upstreams {
   }
 
   private merged(upstream: ProxyUpstream): ProxyUpstream {
-    const { DestinationType = '', DestinationName = '', DestinationPort = '', DestinationPeer = '' } = upstream;
+    const { DestinationType = '', DestinationPort = '', DestinationPeer = '' } = upstream;
     if (DestinationType !== '' && DestinationType !== 'service') return upstream;
     const { mesh_gateway: gateway, ...central } = this.settings(
-      portNameOf(DestinationName, DestinationPort),
+      portNameOf(upstreamName(this.owner, upstream, this.entries), DestinationPort),
       DestinationPeer,
     );
     // The other cluster decides which protocol its services speak.
@@ -190,15 +213,17 @@ class Upstreams {
 
   private central(): readonly ProxyUpstream[] {
     const own = new Set(
-      (this.proxy.Upstreams ?? []).map(({ DestinationName = '', DestinationPeer = '' }) =>
-        idOf(DestinationName, DestinationPeer),
+      (this.proxy.Upstreams ?? []).map((one) =>
+        idOf(upstreamName(this.owner, one, this.entries), one.DestinationPeer ?? ''),
       ),
     );
     const forAll = { ...this.defaults, ...gatewayJson(this.proxy.MeshGateway?.Mode ?? '') };
     const named = [...this.overrides.values()]
       .filter(({ Name, Peer }) => !own.has(idOf(Name, Peer)))
       .map(({ Name, Peer }) => centralUpstream(Name, Peer, this.settings(Name, Peer)));
-    return Object.keys(forAll).length === 0 ? named : [...named, centralUpstream(ALL, '', forAll)];
+    return Object.keys(forAll).length === 0
+      ? named
+      : [...named, centralUpstream(qualifyLike(this.owner, ALL), '', forAll)];
   }
 }
 
@@ -206,10 +231,10 @@ const gatewayJson = (mode: string): Json => (mode === '' ? {} : { mesh_gateway: 
 
 const centralUpstream = (name: string, peer: string, config: Json): ProxyUpstream => ({
   DestinationType: '',
-  DestinationNamespace: 'default',
-  DestinationPartition: 'default',
+  DestinationNamespace: tenantOf(name).namespace,
+  DestinationPartition: partitionOfName(name),
   ...(peer === '' ? {} : { DestinationPeer: peer }),
-  DestinationName: name,
+  DestinationName: localName(name),
   Datacenter: '',
   Config: config,
   MeshGateway: (config.mesh_gateway as Json | undefined) ?? {},

@@ -1,17 +1,22 @@
 import { quoteGo } from '@tribune/http-api';
+import { displayName, inPartitionOf, isWildcard, localName, partitionOfName } from '@tribune/model';
 import { ChainError, type DiscoveryChain } from './chain/chain';
 import { compileChain } from './chain/compile';
 import { isHttpLike } from './settings/protocol';
 import { ROUTING_KINDS, servicesLinkedTo } from './chain/sources';
 import type { Entries } from './entries';
-import { firstProblem, listOf, WILDCARD, type Entry, type Kind } from './kind';
+import { firstProblem, listOf, type Entry, type Kind } from './kind';
+import { kindNamed } from './kinds';
+import { exportedServices } from './kinds/exported-services';
 import { isSameName, nameKey } from './name';
 import { ingressGateway, type IngressGateway } from './kinds/ingress-gateway';
 import { jwtProvider } from './kinds/jwt-provider';
-import { mesh } from './kinds/mesh';
+import { meshOf } from './kinds/mesh';
 import { proxyDefaults } from './kinds/proxy-defaults';
+import { samenessGroup } from './kinds/sameness-group';
 import { serviceDefaults } from './kinds/service-defaults';
 import { serviceIntentions, type ServiceIntentions } from './kinds/service-intentions';
+import { serviceResolver } from './kinds/service-resolver';
 import { terminatingGateway } from './kinds/terminating-gateway';
 
 /** An entry that is about to be written, or deleted: undefined. */
@@ -30,6 +35,7 @@ export function inconsistency(change: Change, previous: Entry | undefined, entri
     () => gatewayClash(change, entries),
     () => missingProvider(change, entries),
     () => usedProvider(change, entries),
+    () => samenessProblem(change, entries),
     () => chainsProblem(services, chains),
     () => ingressProblem(change, entries, chains),
     () => permissionsProblem(change, entries, chains),
@@ -65,11 +71,15 @@ class Chains {
 const PERMISSIVE = 'permissive';
 
 /** An entry that was permissive before may stay so. */
-function mutualTlsProblem({ kind, entry }: Change, previous: Entry | undefined, entries: Entries): string | undefined {
+function mutualTlsProblem(
+  { kind, name, entry }: Change,
+  previous: Entry | undefined,
+  entries: Entries,
+): string | undefined {
   if (kind !== proxyDefaults.kind && kind !== serviceDefaults.kind) return undefined;
   const modeOf = (one: Entry | undefined): unknown => (one as { MutualTLSMode?: string } | undefined)?.MutualTLSMode;
   if (modeOf(entry) !== PERMISSIVE || modeOf(previous) === PERMISSIVE) return undefined;
-  if (entries.get(mesh, mesh.kind)?.AllowEnablingPermissiveMutualTLS) return undefined;
+  if (meshOf(entries, partitionOfName(name))?.AllowEnablingPermissiveMutualTLS) return undefined;
   return 'cannot set MutualTLSMode=permissive because AllowEnablingPermissiveMutualTLS=false in the mesh config entry';
 }
 
@@ -90,7 +100,9 @@ function providersOf({ JWT, Sources }: ServiceIntentions): ReadonlySet<string> {
 
 function missingProvider({ kind, entry }: Change, entries: Entries): string | undefined {
   if (kind !== serviceIntentions.kind || !entry) return undefined;
-  const missing = [...providersOf(entry as ServiceIntentions)].filter((name) => !entries.get(jwtProvider, name));
+  const missing = [...providersOf(entry as ServiceIntentions)].filter(
+    (name) => !entries.get(jwtProvider, inPartitionOf(entry.Name, name)),
+  );
   return listOf(missing.map((name) => `Referenced JWT Provider does not exist. Provider Name: ${name}`));
 }
 
@@ -98,9 +110,33 @@ function usedProvider({ kind, name, entry }: Change, entries: Entries): string |
   if (kind !== jwtProvider.kind || entry) return undefined;
   const user = entries
     .ofKind(serviceIntentions)
-    .find((one) => [...providersOf(one)].some((provider) => isSameName(provider, name)));
+    .find((one) => [...providersOf(one)].some((provider) => isSameName(inPartitionOf(one.Name, provider), name)));
   if (!user) return undefined;
   return `cannot delete jwt provider config entry referenced by an intention. Provider name: ${name}, intention name: ${user.Name}`;
+}
+
+/** Entries refer only to sameness groups that exist, and a partition has at most one default group. */
+function samenessProblem({ kind, name, entry }: Change, entries: Entries): string | undefined {
+  const groupsOf = (one: Entry): readonly string[] =>
+    (kindNamed(one.Kind)!.relatedGroups?.(one) ?? []).flatMap((group) => (group ? inPartitionOf(one.Name, group) : []));
+  const missing = entry && groupsOf(entry).find((group) => !entries.get(samenessGroup, group));
+  if (missing) return `sameness group ${quoteGo(localName(missing))} does not exist`;
+  if (kind !== samenessGroup.kind) return undefined;
+  if (entry) return defaultGroupsProblem(partitionOfName(name), entries);
+  const user = [serviceResolver, serviceIntentions, exportedServices]
+    .flatMap((one: Kind) => entries.ofKind(one))
+    .find((one) => groupsOf(one).some((group) => isSameName(group, name)));
+  return (
+    user &&
+    `cannot delete a sameness group that the ${user.Kind} config entry ${quoteGo(displayName(user.Name))} refers to`
+  );
+}
+
+function defaultGroupsProblem(partition: string, entries: Entries): string | undefined {
+  const groups = entries.ofKind(samenessGroup).filter(({ Name }) => partitionOfName(Name) === partition);
+  return groups.filter(({ DefaultForFailover }) => DefaultForFailover).length > 1
+    ? 'only one sameness group of a partition can have DefaultForFailover'
+    : undefined;
 }
 
 /** The changed service first: its problem is the one that the writer can solve. */
@@ -138,7 +174,7 @@ type Listener = NonNullable<IngressGateway['Listeners']>[number];
 /** A TCP listener can lead to any service whose requests are not routed or split. */
 function listenerProblem({ Protocol, Services }: Listener, chains: Chains, isChanged: boolean): string | undefined {
   for (const { Name } of Services ?? []) {
-    if (Name === WILDCARD || !(isChanged || chains.isAffected(Name))) continue;
+    if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
     const { protocol, start } = chains.of(Name);
     if (protocol === Protocol || (Protocol === 'tcp' && start.startsWith('resolver:'))) continue;
     return `service ${quoteGo(Name)} has protocol ${quoteGo(protocol)}, which does not match defined listener protocol ${quoteGo(Protocol)}`;
@@ -149,7 +185,7 @@ function listenerProblem({ Protocol, Services }: Listener, chains: Chains, isCha
 function permissionsProblem({ kind, name }: Change, entries: Entries, chains: Chains): string | undefined {
   for (const { Name, Sources } of entries.ofKind(serviceIntentions)) {
     const isChanged = kind === serviceIntentions.kind && isSameName(name, Name);
-    if (Name === WILDCARD || !(isChanged || chains.isAffected(Name))) continue;
+    if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
     if (!Sources?.some(({ Permissions }) => Permissions?.length)) continue;
     const { protocol } = chains.of(Name);
     if (!isHttpLike(protocol))

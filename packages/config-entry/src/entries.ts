@@ -2,6 +2,8 @@ import type { Entry, Kind } from './kind';
 
 /** The entries of a datacenter. */
 export interface Entries {
+  /** Whether namespaces and admin partitions are enabled. */
+  readonly hasTenants?: boolean | undefined;
   get<E extends Entry>(kind: Kind<E>, name: string): E | undefined;
   ofKind<E extends Entry>(kind: Kind<E>): readonly E[];
 }

@@ -1,5 +1,4 @@
 import { importedServices, resolvedExports } from './exports';
-import { exportedServices } from './kinds/exported-services';
 import { serviceIntentions } from './kinds/service-intentions';
 import { entriesOf } from './testing/entries';
 
@@ -13,7 +12,7 @@ test('a wildcard exports all services, and peers are named once', () => {
       { Name: 'db', Consumers: [{ Partition: 'team' }] },
     ],
   } as never);
-  expect(resolvedExports(entries.get(exportedServices, 'default'), ['consul', 'web', 'api'])).toEqual([
+  expect(resolvedExports(entries, 'default', ['consul', 'web', 'api'])).toEqual([
     { Service: 'api', Consumers: { Peers: ['west'] } },
     { Service: 'db', Consumers: {} },
     { Service: 'web', Consumers: { Peers: ['east', 'west'] } },
@@ -37,4 +36,5 @@ test('services are imported from the peers of their intentions', () => {
   ]);
 });
 
-test('nothing is exported without an entry', () => expect(resolvedExports(undefined, ['web'])).toEqual([]));
+test('nothing is exported without an entry', () =>
+  expect(resolvedExports(entriesOf(), 'default', ['web'])).toEqual([]));

@@ -1,34 +1,75 @@
-import { WILDCARD } from './kind';
-import type { ExportedServices } from './kinds/exported-services';
+import { CONSUL_SERVICE_NAME, inPartition, isCoveredBy, isWildcard, namedPort, partitionOfName } from '@tribune/model';
+import type { Entries } from './entries';
+import { exportedServices, type ExportedServices } from './kinds/exported-services';
 import type { ServiceIntentions } from './kinds/service-intentions';
 import { isSameName, nameKey } from './name';
+import { groupNamed, memberOf, type GroupMember } from './sameness';
 
-/** A service with the peers that may use it, as `/v1/exported-services` shows it. */
+/** A service with the peers and partitions that may use it, as `/v1/exported-services` shows it. */
 export interface ResolvedExport {
   readonly Service: string;
-  readonly Consumers: { readonly Peers?: readonly string[] };
+  readonly Consumers: { readonly Peers?: readonly string[]; readonly Partitions?: readonly string[] };
 }
 
-/** The exported services by name. `services` are those of the catalog that are neither proxies nor gateways. */
+type Exported = NonNullable<ExportedServices['Services']>[number];
+
+export const exportsOf = (entries: Entries, partition: string): ExportedServices | undefined =>
+  entries.get(exportedServices, inPartition(partition, partition));
+
+/** Whether the partition of a service exports it to a peer or to another partition. */
+export function isExported(entries: Entries, service: string, { peer, partition }: GroupMember): boolean {
+  if (isSameName(service, CONSUL_SERVICE_NAME)) return false;
+  const isConsumer = (one: GroupMember): boolean => one.peer === peer && one.partition === partition;
+  return (exportsOf(entries, partitionOfName(service))?.Services ?? []).some(
+    (one) =>
+      (isSameName(one.Name, service) || isCoveredBy(one.Name, service)) && consumersOf(one, entries).some(isConsumer),
+  );
+}
+
+/** A partition uses its own services and those that are exported to it. The export of a service includes its named ports. */
+export function isUsableIn(entries: Entries, service: string, partition: string): boolean {
+  if (partitionOfName(service) === partition || isExported(entries, service, { partition })) return true;
+  const port = namedPort(service);
+  return port !== undefined && isExported(entries, port.service, { partition });
+}
+
+/** A sameness group stands for its members. */
+const consumersOf = ({ Name, Consumers }: Exported, entries: Entries): readonly GroupMember[] =>
+  (Consumers ?? []).flatMap((one) =>
+    one.SamenessGroup === ''
+      ? [memberOf(one)]
+      : (groupNamed(entries, partitionOfName(Name), one.SamenessGroup)?.members ?? []),
+  );
+
+/** The exported services of a partition by name. `services` are those of the catalog that are neither proxies nor gateways. */
 export function resolvedExports(
-  entry: ExportedServices | undefined,
+  entries: Entries,
+  partition: string,
   services: readonly string[],
 ): readonly ResolvedExport[] {
-  const peersOf = new Map<string, Set<string>>();
-  const spelled = new Map<string, string>();
-  for (const { Name, Consumers } of entry?.Services ?? [])
-    for (const name of Name === WILDCARD ? services : [Name]) {
-      if (isSameName(name, 'consul')) continue;
-      if (!spelled.has(nameKey(name))) spelled.set(nameKey(name), name);
-      const shown = spelled.get(nameKey(name))!;
-      const peers = peersOf.get(shown) ?? new Set();
-      peersOf.set(shown, peers);
-      for (const { Peer } of Consumers ?? []) if (Peer !== '') peers.add(Peer);
+  const byName = new Map<string, { readonly name: string; readonly consumers: GroupMember[] }>();
+  for (const exported of exportsOf(entries, partition)?.Services ?? []) {
+    const { Name } = exported;
+    const consumers = consumersOf(exported, entries);
+    for (const name of isWildcard(Name) ? services.filter((one) => isCoveredBy(Name, one)) : [Name]) {
+      if (isSameName(name, CONSUL_SERVICE_NAME)) continue;
+      if (!byName.has(nameKey(name))) byName.set(nameKey(name), { name, consumers: [] });
+      byName.get(nameKey(name))!.consumers.push(...consumers);
     }
-  return [...peersOf.keys()].sort().map((name) => {
-    const peers = [...peersOf.get(name)!].sort();
-    return { Service: name, Consumers: peers.length > 0 ? { Peers: peers } : {} };
-  });
+  }
+  return [...byName.values()]
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, consumers }) => {
+      const Peers = sortedNames(consumers.map(({ peer }) => peer));
+      const others = entries.hasTenants ? consumers.filter((one) => one.partition !== partition) : [];
+      const Partitions = sortedNames(others.map((one) => one.partition));
+      return { Service: name, Consumers: { ...(Peers && { Peers }), ...(Partitions && { Partitions }) } };
+    });
+}
+
+function sortedNames(given: readonly (string | undefined)[]): readonly string[] | undefined {
+  const names = [...new Set(given.flatMap((name) => name || []))].sort();
+  return names.length > 0 ? names : undefined;
 }
 
 /** A service that a peer may use, as `/v1/imported-services` shows it. */

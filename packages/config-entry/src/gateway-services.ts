@@ -1,23 +1,35 @@
-import { bool, int, list, omitEmpty, record, safeUint64, text, unselected, type ValueOf } from '@tribune/http-api';
-import { namedPort } from '@tribune/model';
+import {
+  bool,
+  int,
+  list,
+  localText,
+  omitEmpty,
+  record,
+  safeUint64,
+  tenantFields,
+  text,
+  unselected,
+  type ValueOf,
+} from '@tribune/http-api';
+import { isCoveredBy, isWildcard, namedPort } from '@tribune/model';
 import type { Entries } from './entries';
 import { boundRoutes, servicesOfRoute } from './api-gateway/services-of-route';
-import { WILDCARD, type Stored } from './kind';
+import { type Stored } from './kind';
 import type { ApiGateway } from './kinds/api-gateway';
 import { boundApiGateway } from './kinds/bound-api-gateway';
 import type { IngressGateway } from './kinds/ingress-gateway';
-import { defaultProtocol, GLOBAL, proxyDefaults } from './kinds/proxy-defaults';
+import { defaultProtocol, proxyDefaultsFor } from './kinds/proxy-defaults';
 import { defaultsOf } from './named-ports';
 import { serviceDefaults } from './kinds/service-defaults';
 import type { TerminatingGateway } from './kinds/terminating-gateway';
 import { nameKey } from './name';
 
-const serviceName = record('ServiceName', { Name: text });
+export const serviceNameRecord = record('ServiceName', { Name: localText, ...tenantFields('Name') });
 
 /** A service behind a gateway, as `/v1/catalog/gateway-services` shows it. */
 export const gatewayServiceRecord = record('GatewayService', {
-  Gateway: serviceName,
-  Service: serviceName,
+  Gateway: serviceNameRecord,
+  Service: serviceNameRecord,
   GatewayKind: text,
   Port: omitEmpty(int),
   Protocol: omitEmpty(text),
@@ -128,7 +140,7 @@ function apiRows(
 /** The protocol that a service speaks. Defaults of the service count even if they name none. */
 export function protocolOf(entries: Entries, service: string): string {
   const defaults = defaultsOf(entries, service);
-  const proxies = entries.get(proxyDefaults, GLOBAL);
+  const proxies = proxyDefaultsFor(entries, service);
   return (defaults ? defaults.Protocol : proxies && defaultProtocol(proxies))?.toLowerCase() || 'tcp';
 }
 
@@ -142,8 +154,8 @@ function terminatingRows(
     if (isAmong(registered, name)) return 'service';
     return entries.get(serviceDefaults, name)?.Destination ? 'destination' : '';
   };
-  const rows = (gateway.entry.Services ?? []).map(({ Name, DisableAutoHostRewrite, ...tls }) =>
-    rowOf(gateway, { Service: { Name }, ...tls, AutoHostRewrite: !DisableAutoHostRewrite }),
+  const rows = (gateway.entry.Services ?? []).map(({ Name, CAFile, CertFile, KeyFile, SNI, DisableAutoHostRewrite }) =>
+    rowOf(gateway, { Service: { Name }, CAFile, CertFile, KeyFile, SNI, AutoHostRewrite: !DisableAutoHostRewrite }),
   );
   const external = (): Services =>
     entries
@@ -158,16 +170,15 @@ function terminatingRows(
 
 /** A service that is named itself takes nothing from the wildcard. */
 function withoutWildcard(rows: readonly GatewayService[], servicesOf: () => Services): readonly GatewayService[] {
-  const named = rows.filter(({ Service }) => Service.Name !== WILDCARD);
-  const wildcard = rows.find(({ Service }) => Service.Name === WILDCARD);
-  if (!wildcard) return named;
+  const named = rows.filter(({ Service }) => !isWildcard(Service.Name));
+  const wildcards = rows.filter(({ Service }) => isWildcard(Service.Name));
+  if (wildcards.length === 0) return named;
   const names = new Set(named.map(({ Service }) => nameKey(Service.Name)));
-  const matched = servicesOf().filter(({ name }) => !names.has(nameKey(name)));
-  return [
-    ...named,
-    ...matched.map(({ name, createIndex }) => {
-      const index = Math.max(createIndex, wildcard.CreateIndex);
-      return { ...wildcard, Service: { Name: name }, FromWildcard: true, CreateIndex: index, ModifyIndex: index };
-    }),
-  ];
+  const matched = servicesOf().flatMap(({ name, createIndex }) => {
+    const wildcard = wildcards.find(({ Service }) => isCoveredBy(Service.Name, name));
+    if (!wildcard || names.has(nameKey(name))) return [];
+    const index = Math.max(createIndex, wildcard.CreateIndex);
+    return { ...wildcard, Service: { Name: name }, FromWildcard: true, CreateIndex: index, ModifyIndex: index };
+  });
+  return [...named, ...matched];
 }

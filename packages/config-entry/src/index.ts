@@ -1,7 +1,7 @@
 export { API_GATEWAY_KINDS, bindApiGateways } from './api-gateway/controller';
 export { hostChains, type HostChain } from './api-gateway/host-chains';
 export { boundRoutes, type Route as BoundRoute } from './api-gateway/services-of-route';
-export { mutualTlsMode, rateLimitsOf, withCentralConfig, type Proxy } from './central-config';
+export { mutualTlsMode, rateLimitsOf, upstreamName, withCentralConfig, type Proxy } from './central-config';
 export {
   isUnlimited,
   serviceRateLimits,
@@ -21,7 +21,7 @@ export {
 } from './chain/chain';
 export { isNearestFirstFor } from './chain/nearest-first';
 export { fixedChain, type FixedTarget } from './chain/fixed-chain';
-export { targetName, type Target } from './chain/target';
+export type { Target } from './chain/target';
 export { defaultsOf, resolverOf } from './named-ports';
 export { isHttpLike } from './settings/protocol';
 export { isHashBased } from './kinds/load-balancer';
@@ -35,11 +35,15 @@ export { fieldsOf, type Field } from './extensions/envoy-messages';
 export { extensionsFor, type Extension, type ExtensionNamed } from './extensions/extension';
 export { PATCHED_MESSAGES, type Patch } from './extensions/property-override';
 export { fitsConstraints } from './extensions/version-constraint';
-export { importedServices, resolvedExports, type ResolvedExport } from './exports';
+export { exportsOf, importedServices, isExported, isUsableIn, resolvedExports, type ResolvedExport } from './exports';
+export { groupNamed, type Group, type GroupMember } from './sameness';
+export { tenantProblem } from './tenancy/qualified-entry';
+export { isListedIn, scopeProblem, storedEntryName } from './tenancy/scope';
 export {
   gatewayServiceRecord,
   gatewayServices,
   protocolOf,
+  serviceNameRecord,
   type GatewayService,
   type LinkedGateway,
   type RegisteredService,
@@ -54,7 +58,7 @@ export {
   type Stamp,
 } from './intentions/change';
 export { Decisions, type Decision } from './intentions/decision';
-export { decodeIntention, intentionText, type Intention } from './intentions/intention';
+export { decodeIntention, intentionText, shownIntention, type Intention } from './intentions/intention';
 export {
   exactIntention,
   intentionById,
@@ -83,9 +87,9 @@ export { ingressGateway, type IngressGateway } from './kinds/ingress-gateway';
 export { serviceIntentions, source as intentionSource, type ServiceIntentions } from './kinds/service-intentions';
 export { terminatingGateway, type TerminatingGateway } from './kinds/terminating-gateway';
 export { readEntry, type ReadEntry } from './read-entry';
-export { decodeEntry } from './schema/decode-entry';
+export { decodeEntry, entryRequest } from './schema/decode-entry';
 export { entrySchema } from './schema/entry-schema';
-export { entriesIn, entryOf, textOf } from './stored-rows';
+export { containsQualified, entriesIn, entryOf, textOf } from './stored-rows';
 export { proxyDefaults } from './kinds/proxy-defaults';
 export { destination, serviceDefaults, type ServiceDefaults } from './kinds/service-defaults';
 export {
@@ -110,7 +114,7 @@ export {
 } from './kinds/proxy-settings';
 export { jwtProvider, type JwtProvider } from './kinds/jwt-provider';
 export { concernsKey, keyRules, type KeyRules } from './kinds/key-rules';
-export { mesh, type Mesh } from './kinds/mesh';
+export { mesh, meshOf, type Mesh } from './kinds/mesh';
 export { GLOBAL } from './kinds/proxy-defaults';
 export type { LoadBalancer } from './kinds/service-resolver';
 export type { Route } from './kinds/service-router';

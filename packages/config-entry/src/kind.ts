@@ -20,16 +20,20 @@ export interface Stored<E extends Entry = Entry> {
 export interface Kind<E extends Entry = Entry> {
   readonly kind: string;
   readonly type: Type<E>;
+  /** An entry holds for its whole `partition`, or for the `cluster`. Without a scope, it belongs to a namespace. */
+  readonly scope?: 'partition' | 'cluster';
   /** Fills in what can be left out. */
   normalize?(entry: E): E;
   /** What is wrong with an entry by itself, in Consul's words. */
-  problemOf(entry: E, filterProblem: FilterProblem): string | undefined;
+  problemOf(entry: E, filterProblem: FilterProblem, hasTenants?: boolean): string | undefined;
   /** Why clients can neither write nor delete entries of this kind. */
   readonly refusal?: string;
   /** The entry to store when a client writes `entry` over `previous`. Without it: `entry`. */
   replace?(entry: E, previous: E | undefined): E;
   /** Members that are shown but not stored while they have no value: servers of earlier versions do not know them. */
   readonly added?: readonly string[];
+  /** Sameness groups of its partition that the entry refers to. Empty names mean none. */
+  relatedGroups?(entry: E): readonly string[];
   /** Services that the entry refers to. */
   relatedServices?(entry: E): readonly string[];
 }

@@ -37,7 +37,12 @@ describe('an entry for `Web` counts for the service `web`', () => {
       { Name: 'Web', Consumers: [{ Peer: 'east' }] },
       { Name: '*', Consumers: [{ Peer: 'west' }] },
     ];
-    expect(resolvedExports({ Services } as never, ['web', 'api'])).toEqual([
+    expect(
+      resolvedExports(entriesOf({ Kind: 'exported-services', Name: 'default', Services } as never), 'default', [
+        'web',
+        'api',
+      ]),
+    ).toEqual([
       { Service: 'Web', Consumers: { Peers: ['east', 'west'] } },
       { Service: 'api', Consumers: { Peers: ['west'] } },
     ]);

@@ -1,4 +1,5 @@
-import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { showsTenants } from '@tribune/http-api';
+import { hasTenants, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { entryOf, unsetMembers } from './stored-rows';
 import { hash64 } from './hash';
 import { isSameName } from './name';
@@ -6,13 +7,20 @@ import { KIND_NAMES, kindNamed } from './kinds';
 import { serviceDefaults } from './kinds/service-defaults';
 import type { Change } from './consistency';
 import type { Entries } from './entries';
+import { isUsableIn } from './exports';
 import type { Entry, Kind, Stored } from './kind';
 import type { MatchOptions } from './intentions/match';
+import { exportedServices } from './kinds/exported-services';
+import { samenessGroup } from './kinds/sameness-group';
+import { groupNamed, type Group } from './sameness';
+import { printedWithTenants } from './tenancy/qualified-entry';
 
 /** The entry as Consul prints it. Entries of its controllers have no hash. */
 export const entryJson = (row: EntryRow): Record<string, unknown> => ({
   ...unsetMembers(row.kind),
-  ...(JSON.parse(row.value) as Record<string, unknown>),
+  ...(showsTenants()
+    ? printedWithTenants(kindNamed(row.kind)!, entryOf(row))
+    : (JSON.parse(row.value) as Record<string, unknown>)),
   Hash: kindNamed(row.kind)?.refusal === undefined ? hash64(row.value) : undefined,
   CreateIndex: row.createIndex,
   ModifyIndex: row.modifyIndex,
@@ -24,6 +32,10 @@ export class StoredEntries implements Entries {
     private readonly tables: ReadTables,
     private readonly change?: Change,
   ) {}
+
+  get hasTenants(): boolean {
+    return hasTenants(this.tables);
+  }
 
   get<E extends Entry>({ kind }: Kind<E>, name: string): E | undefined {
     if (this.change?.kind === kind && isSameName(this.change.name, name)) return this.change.entry as E | undefined;
@@ -55,10 +67,22 @@ export class StoredEntries implements Entries {
   }
 }
 
-/** Destinations outside of the mesh. */
+/** What matching intentions needs to know of other entries: destinations outside of the mesh, and sameness groups. */
 export const externalIn = (entries: StoredEntries): MatchOptions => ({
   isExternal: (service) => Boolean(entries.get(serviceDefaults, service)?.Destination),
+  membersOf: (partition, group) => groupNamed(entries, partition, group)?.members,
 });
+
+/** Returns undefined if the partition has no such sameness group. */
+export const samenessMembers = (tables: ReadTables, partition: string, group: string): Group | undefined =>
+  groupNamed(new StoredEntries(tables), partition, group);
+
+/** Whether a partition may use a service: it is its own, or the service's partition exports it there. */
+export const isExportedTo = (tables: ReadTables, service: string, partition: string): boolean =>
+  isUsableIn(new StoredEntries(tables), service, partition);
+
+/** The two functions above read entries of these kinds. */
+export const EXPORT_KINDS: readonly string[] = [exportedServices.kind, samenessGroup.kind];
 
 export const ENTRY_TOPICS = KIND_NAMES.map((of) => ({ kind: 'entries', of }) as const);
 

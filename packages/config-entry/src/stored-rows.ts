@@ -1,7 +1,10 @@
 import { MapReading } from '@tribune/http-api';
+import { isQualified, QUALIFIED_RANGE, TENANCY } from '@tribune/model';
 import type { Entries } from './entries';
 import type { Entry, Kind } from './kind';
 import { kindNamed } from './kinds';
+import { printedWithTenants, qualifiedEntry } from './tenancy/qualified-entry';
+import { TenantReading } from './tenancy/tenant-reading';
 
 /** An entry as it is stored: `value` is its JSON. */
 export interface EntryText {
@@ -16,19 +19,35 @@ const known = new WeakMap<EntryText, Entry>();
 export function entryOf(row: EntryText): Entry {
   let entry = known.get(row);
   if (!entry) {
-    const reading = new MapReading();
+    const kind = kindNamed(row.kind)!;
+    const stored = JSON.parse(row.value) as object;
+    // Entries from before the switch can have members such as `Namespace` in their references, which mean nothing.
+    const namesTenants = isQualified(row.name) || 'Partition' in stored;
+    const reading = namesTenants ? new TenantReading() : new MapReading();
     // Members that only later versions know are left out.
-    const read = kindNamed(row.kind)!.type.read(JSON.parse(row.value), reading);
+    const read = kind.type.read(stored, reading);
     if (reading.summary !== undefined)
       throw new Error(`stored entry ${row.kind}/${row.name} is invalid: ${reading.summary}`);
-    known.set(row, (entry = { ...read, Kind: row.kind }));
+    known.set(row, (entry = { ...(namesTenants ? qualifiedEntry(kind, read, row.name) : read), Kind: row.kind }));
   }
   return entry;
 }
 
+/** An entry that concerns only the default tenant is stored without tenants, as earlier versions store it. */
 export function textOf(entry: Entry): string {
-  const printed = kindNamed(entry.Kind)!.type.print(entry) as Readonly<Record<string, unknown>>;
-  const unset = unsetMembers(entry.Kind);
+  const kind = kindNamed(entry.Kind)!;
+  const plain = storedText(entry.Kind, kind.type.print(entry) as Readonly<Record<string, unknown>>);
+  const namesTenants = isQualified(entry.Name) || containsQualified(plain);
+  return namesTenants ? storedText(entry.Kind, printedWithTenants(kind, entry)) : plain;
+}
+
+/** Whether a string in this JSON text begins with the marker of qualified names. */
+export const containsQualified = (json: string): boolean => json.includes(QUALIFIED_STRING);
+
+const QUALIFIED_STRING = JSON.stringify(QUALIFIED_RANGE[0]).slice(0, -1);
+
+function storedText(kind: string, printed: Readonly<Record<string, unknown>>): string {
+  const unset = unsetMembers(kind);
   const isStored = ([name, value]: readonly [string, unknown]): boolean =>
     !(name in unset) || JSON.stringify(value) !== JSON.stringify(unset[name]);
   return JSON.stringify(Object.fromEntries(Object.entries(printed).filter(isStored)));
@@ -49,6 +68,9 @@ export const entriesIn = (rows: {
   get(kind: string, name: string): EntryText | undefined;
   ofKind(kind: string): readonly EntryText[];
 }): Entries => ({
+  get hasTenants() {
+    return rows.get(TENANCY.kind, TENANCY.name) !== undefined;
+  },
   get: <E extends Entry>({ kind }: Kind<E>, name: string) => {
     const row = rows.get(kind, name);
     return row && (entryOf(row) as E);

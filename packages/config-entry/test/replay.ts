@@ -15,7 +15,6 @@ import {
   putIntention,
   resolvedExports,
   type Entry,
-  type ExportedServices,
   type IngressGateway,
   type Intention,
   type IntentionChange,
@@ -78,8 +77,14 @@ export class Replay {
   }
 
   private exports(): Answer {
-    const [entry] = this.ofKind('exported-services');
-    return { json: resolvedExports(entry as ExportedServices | undefined, []) };
+    return { json: resolvedExports(this.all, 'default', []) };
+  }
+
+  private get all() {
+    return {
+      get: <E extends Entry>({ kind }: Kind<E>, key: string) => this.entries.get(`${kind}/${key}`) as E | undefined,
+      ofKind: <E extends Entry>({ kind }: Kind<E>) => this.ofKind(kind) as E[],
+    };
   }
 
   private gateway(name: string): Answer | undefined {
@@ -87,12 +92,10 @@ export class Replay {
       .map((kind) => this.entries.get(`${kind}/${name}`))
       .find((one) => one !== undefined);
     if (!entry) return undefined;
-    const entries = {
-      get: <E extends Entry>({ kind }: Kind<E>, key: string) => this.entries.get(`${kind}/${key}`) as E | undefined,
-      ofKind: <E extends Entry>({ kind }: Kind<E>) => this.ofKind(kind) as E[],
-    };
     return {
-      json: gatewayServices(stored(entry as IngressGateway), entries, []).map((one) => gatewayServiceRecord.print(one)),
+      json: gatewayServices(stored(entry as IngressGateway), this.all, []).map((one) =>
+        gatewayServiceRecord.print(one),
+      ),
     };
   }
 

@@ -1,4 +1,4 @@
-import { extensionsFor, jwtProvider, mesh, type Extension, type Mesh } from '@tribune/config-entry';
+import { extensionsFor, jwtProvider, meshOf, type Extension, type Mesh } from '@tribune/config-entry';
 import type { Locality, ServiceInstance } from '@tribune/model';
 import { ownHosts, type OwnHosts } from './own-hosts';
 import type { AccessLogs, Registration } from './registration/registration';
@@ -13,6 +13,8 @@ export interface CommonState extends Trust {
   /** The service that its certificate names. */
   readonly identity: string;
   readonly datacenter: string;
+  /** Whether namespaces and admin partitions are enabled. */
+  readonly hasTenants: boolean;
   /** Where it runs, if that is known. */
   readonly locality: Locality | null;
   /** Where it accepts connections. An empty address stands for all. */
@@ -53,11 +55,12 @@ export function sharedState(registration: Registration, place: Place, surroundin
       revision: {},
       identity,
       datacenter: sources.datacenter,
+      hasTenants: configuration.entries.hasTenants === true,
       protocol: settings.Protocol.toLowerCase() || 'tcp',
       settings,
       accessLogs,
       extensions: extensionsFor(identity, configuration.entries),
-      mesh: configuration.entries.get(mesh, mesh.type.zero.Name),
+      mesh: meshOf(configuration.entries, configuration.partition),
       isAllowedByDefault: sources.isAllowedByDefault,
     };
   });

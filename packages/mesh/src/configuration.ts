@@ -1,6 +1,20 @@
 import { entriesIn, entryOf, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
-import { CERTIFICATE_ROOT, FEATURE_GATE_SETTING, gateChoices } from '@tribune/model';
-import { entryWatch, latestEntryIndex, settingWatch, type EntryRow, type ReadTables } from '@tribune/state-store';
+import {
+  CERTIFICATE_ROOT,
+  DEFAULT_NAME,
+  FEATURE_GATE_SETTING,
+  gateChoices,
+  PARTITION,
+  partitionOfName,
+} from '@tribune/model';
+import {
+  entryWatch,
+  latestEntryIndex,
+  partitionOf,
+  settingWatch,
+  type EntryRow,
+  type ReadTables,
+} from '@tribune/state-store';
 import { Recorder, SharedResults, type ReadSources, type ResultKey } from './results';
 
 /** Reads everything that is not about single instances: configuration entries, trusted certificates and virtual addresses. */
@@ -10,6 +24,8 @@ export class Configuration {
   constructor(
     private readonly tables: ReadTables,
     private readonly recorder: Recorder,
+    /** The partition of the proxies. Each partition has results of its own, so their keys need not name it. */
+    readonly partition: string,
   ) {
     this.entries = entriesIn({
       get: (kind, name) => this.row(kind, name),
@@ -22,6 +38,19 @@ export class Configuration {
     const { tables } = this;
     const gates = this.recorder.read(settingWatch(FEATURE_GATE_SETTING), gatesIn(tables));
     return gates !== undefined && gateChoices(gates)[gate]?.enabled === true;
+  }
+
+  /** The partitions other than that of the proxies. */
+  get otherPartitions(): readonly string[] {
+    return this.once('other partitions', () => {
+      const names = new Set([DEFAULT_NAME, ...this.rows(PARTITION).map(({ name }) => name)]);
+      return [...names].filter((name) => name !== this.partition);
+    });
+  }
+
+  /** Whether a stored name belongs to the partition of the proxies. */
+  isOwn(name: string): boolean {
+    return partitionOfName(name) === this.partition;
   }
 
   /** See {@link Recorder.once}. */
@@ -80,17 +109,27 @@ function namesByWatch(tables: ReadTables, kind: string): ReadonlyMap<string, rea
   });
 }
 
-const known = new WeakMap<ReadTables, { readonly rootsIndex: number; readonly results: SharedResults }>();
+const known = new WeakMap<
+  ReadTables,
+  { readonly rootsIndex: number; readonly byPartition: Map<string, SharedResults> }
+>();
 
 /** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change. */
-export function readingOf(sources: ReadSources): {
+export function readingOf(
+  sources: ReadSources,
+  partition = DEFAULT_NAME,
+): {
   readonly recorder: Recorder;
   readonly configuration: Configuration;
 } {
   const { tables } = sources;
   const rootsIndex = latestEntryIndex(tables, [CERTIFICATE_ROOT]);
-  if (known.get(tables)?.rootsIndex !== rootsIndex)
-    known.set(tables, { rootsIndex, results: new SharedResults(tables) });
-  const recorder = new Recorder(sources, known.get(tables)!.results);
-  return { recorder, configuration: new Configuration(tables, recorder) };
+  if (known.get(tables)?.rootsIndex !== rootsIndex) known.set(tables, { rootsIndex, byPartition: new Map() });
+  const { byPartition } = known.get(tables)!;
+  if (!byPartition.has(partition)) {
+    for (const name of byPartition.keys()) if (!partitionOf(tables, name)) byPartition.delete(name);
+    byPartition.set(partition, new SharedResults(tables));
+  }
+  const recorder = new Recorder(sources, byPartition.get(partition)!);
+  return { recorder, configuration: new Configuration(tables, recorder, partition) };
 }

@@ -17,7 +17,7 @@ export type { IngressGatewayState, IngressListener, IngressUpstream } from './in
 export type { ListenerTls, SecretSource } from './gateway/listener-tls';
 export type { GatewayedService, MeshGatewayState, RemoteDatacenter } from './mesh-gateway/mesh-gateway';
 export type { NamedServers } from './mesh-gateway/federated-servers';
-export { peeredServerName, type Peer } from './peering/peers';
+export { nameAtPeer, type Peer } from './peering/peers';
 export { ExportedMesh } from './peering/exported-mesh';
 export type { ExportedService, ImportedService } from './mesh-gateway/peered-services';
 export type { TerminatedService, TerminatingGatewayState } from './terminating/terminating-gateway';

@@ -1,23 +1,45 @@
 import {
+  groupNamed,
+  isUsableIn,
   matchIntentions,
   serviceIntentions,
   type Intention,
+  type MatchOptions,
   type ServiceIntentions,
   type Stored,
 } from '@tribune/config-entry';
-import { namedPort } from '@tribune/model';
+import { intentionRecord } from '@tribune/http-api';
+import { movedTo, namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
 import type { Configuration } from './configuration';
-
-const ALL = '*';
+import type { Surroundings } from './surroundings';
 
 /** Who may connect to a service. The first one that matches decides. */
-export const intentionsFor = (service: string, configuration: Configuration): readonly Intention[] =>
-  configuration.once(`intentions for ${service}`, () => {
-    const entries = [...withService(service), ALL].flatMap(
+export function intentionsFor(
+  service: string,
+  { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
+): readonly Intention[] {
+  const intentions = configuration.once(`intentions for ${service}`, () => {
+    const entries = [...withService(service), ...wildcardsOf(service)].flatMap(
       (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
     );
-    return matchIntentions([...new Set(entries)], 'destination', service);
+    return matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
   });
+  // Another partition needs an export, whatever the intentions and their default say.
+  const closed = configuration.otherPartitions.filter((one) => !isUsableIn(configuration.entries, service, one));
+  if (closed.length === 0) return intentions;
+  const open = intentions.filter((one) => one.SourcePeer !== '' || !closed.includes(partitionOfName(one.SourceName)));
+  return sources.isAllowedByDefault ? [...open, ...closed.map(denialOf)] : open;
+}
+
+const denialOf = (partition: string): Intention => ({
+  ...intentionRecord.zero,
+  SourceName: partitionWildcard(partition),
+  Action: 'deny',
+});
+
+export const groupsIn = ({ entries }: Configuration): MatchOptions => ({
+  membersOf: (partition, group) => groupNamed(entries, partition, group)?.members,
+});
 
 function withService(name: string): readonly string[] {
   const port = namedPort(name);
@@ -29,8 +51,12 @@ export function entriesWithSource(service: string, configuration: Configuration)
   const bySource = configuration.once('intentions by source', () => {
     const found = new Map<string, Stored<ServiceIntentions>[]>();
     for (const stored of configuration.stored(serviceIntentions))
-      for (const { Name } of stored.entry.Sources ?? []) if (!found.get(Name)?.push(stored)) found.set(Name, [stored]);
+      for (const { Name, SamenessGroup } of stored.entry.Sources ?? []) {
+        // The members of a group are not known here, so its source is listed as one of this partition.
+        const source = SamenessGroup === '' ? Name : movedTo(configuration.partition, Name);
+        if (!found.get(source)?.push(stored)) found.set(source, [stored]);
+      }
     return found;
   });
-  return [...new Set([...(bySource.get(service) ?? []), ...(bySource.get(ALL) ?? [])])];
+  return [...new Set([service, ...wildcardsOf(service)].flatMap((name) => bySource.get(name) ?? []))];
 }

@@ -1,4 +1,4 @@
-import type { ServiceInstance } from '@tribune/model';
+import { partitionOfName, type ServiceInstance } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
 import { apiGatewayState, type ApiGatewayState } from './api-gateway/api-gateway';
 import { readingOf } from './configuration';
@@ -27,8 +27,8 @@ export interface ProxyResult {
 
 /** @param id of the instance that is the proxy: `web-sidecar-proxy` */
 export function proxyState(sources: Sources, node: string, id: string): ProxyResult {
-  const { recorder, configuration } = readingOf(sources);
-  const catalog = new RecordedCatalog(sources.tables, recorder);
+  const { recorder, configuration } = readingOf(sources, partitionOfName(node));
+  const catalog = new RecordedCatalog(sources, recorder, configuration.partition);
   const instance = catalog.instance(node, id);
   const trust = trustIn(configuration);
   const state = instance && stateOf(instance, { configuration, catalog, sources, trust });

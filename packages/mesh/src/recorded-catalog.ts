@@ -1,5 +1,5 @@
 import type { RegisteredService } from '@tribune/config-entry';
-import type { CheckServiceNode, Node, ServiceInstance } from '@tribune/model';
+import { partitionOfName, type CheckServiceNode, type Node, type ServiceInstance } from '@tribune/model';
 import {
   instanceWatch,
   maxIndex,
@@ -11,7 +11,7 @@ import {
 } from '@tribune/state-store';
 import { registeredServices } from './gateway/registered-services';
 import type { Recorder } from './results';
-import { GATEWAYS, type RemoteQuestion } from './sources';
+import { GATEWAYS, type RemoteQuestion, type Sources } from './sources';
 
 export type KnownServices = Pick<RecordedCatalog, 'instances' | 'registeredService'>;
 
@@ -19,10 +19,22 @@ const MESH_GATEWAY = 'mesh-gateway';
 
 /** Reads instances and records which, so that one can wait for a change of exactly those. */
 export class RecordedCatalog {
+  private readonly tables: ReadTables;
+  private readonly allTables: ReadTables;
+
+  /** @param partition of the proxy. Callers ask for a service of another partition only if it is exported. */
   constructor(
-    private readonly tables: ReadTables,
+    { tables, allTables = tables }: Pick<Sources, 'tables' | 'allTables'>,
     private readonly recorder: Recorder,
-  ) {}
+    private readonly partition: string,
+  ) {
+    this.tables = tables;
+    this.allTables = allTables;
+  }
+
+  private tablesFor(partition: string): ReadTables {
+    return partition === this.partition ? this.tables : this.allTables;
+  }
 
   instance(node: string, id: string): ServiceInstance | undefined {
     return this.recorder.read(instanceWatch(node, id), instanceIn(this.tables, node, id));
@@ -42,7 +54,7 @@ export class RecordedCatalog {
   }
 
   private health(service: string, connect: boolean): readonly CheckServiceNode[] {
-    const { tables } = this;
+    const tables = this.tablesFor(partitionOfName(service));
     const { value, watch } = serviceHealth(tables, service, { connect, withoutGateways: true });
     for (const key of watch) this.recorder.read(key, healthIndexIn(tables, service, connect));
     return value;
@@ -66,12 +78,15 @@ export class RecordedCatalog {
     return this.recorder.once('registered services', () => registeredServices(this.allInstances(), this.tables));
   }
 
-  /** Gateways of this datacenter to the others. */
-  meshGateways(): readonly CheckServiceNode[] {
+  /** Gateways of a partition of this datacenter to the others. */
+  meshGateways(partition = this.partition): readonly CheckServiceNode[] {
     const names = JSON.parse(
-      this.recorder.read(serviceKindWatch(MESH_GATEWAY), gatewayNamesIn(this.tables)),
+      this.recorder.read(serviceKindWatch(MESH_GATEWAY), gatewayNamesIn(this.tablesFor(partition))),
     ) as string[];
-    return names.flatMap((name) => this.instances(name)).filter(({ service }) => service.kind === MESH_GATEWAY);
+    return names
+      .filter((name) => partitionOfName(name) === partition)
+      .flatMap((name) => this.instances(name))
+      .filter(({ service }) => service.kind === MESH_GATEWAY);
   }
 
   private allInstances(): Iterable<ServiceInstance> {

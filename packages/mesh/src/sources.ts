@@ -4,6 +4,8 @@ import type { ReadTables } from '@tribune/state-store';
 /** What the state of a proxy is made from. */
 export interface Sources {
   readonly tables: ReadTables;
+  /** A proxy reads the exported services and the gateways of other partitions here, whatever its token may read. @default `tables` */
+  readonly allTables?: ReadTables;
   /** A number that changes with every change of the tables. With it, shared results are checked once for all proxies. */
   readonly revision?: number;
   /** Of the tables. */

@@ -1,13 +1,30 @@
-/** The name in the certificate of a service of the mesh (SPIFFE). The community edition has one namespace. */
-export const serviceIdentity = (trustDomain: string, datacenter: string, service: string): string =>
-  `spiffe://${trustDomain}/ns/default/dc/${datacenter}/svc/${encodeURIComponent(service)}`;
+// Not from the index of the package: each sidecar without Envoy is a process that loads this file.
+import {
+  DEFAULT_NAME,
+  isQualified,
+  localName,
+  qualify,
+  tenant,
+  tenantNameProblem,
+  tenantOf,
+} from '@tribune/http-api/tenant';
 
-/** All mesh gateways of a datacenter have the same. */
-export const gatewayIdentity = (trustDomain: string, datacenter: string): string =>
-  `spiffe://${trustDomain}/gateway/mesh/dc/${datacenter}`;
+/** The name in the certificate of a service of the mesh (SPIFFE). `service` is its stored name. */
+export function serviceIdentity(trustDomain: string, datacenter: string, service: string): string {
+  const { partition, namespace } = tenantOf(service);
+  const name = encodeURIComponent(localName(service));
+  return `${partitionUri(trustDomain, partition)}/ns/${namespace}/dc/${datacenter}/svc/${name}`;
+}
+
+/** All mesh gateways of a partition have the same. */
+export const gatewayIdentity = (trustDomain: string, datacenter: string, partition = DEFAULT_NAME): string =>
+  `${partitionUri(trustDomain, partition)}/gateway/mesh/dc/${datacenter}`;
 
 export const agentIdentity = (trustDomain: string, datacenter: string, node: string): string =>
-  `spiffe://${trustDomain}/agent/client/dc/${datacenter}/id/${encodeURIComponent(node)}`;
+  `${partitionUri(trustDomain, tenantOf(node).partition)}/agent/client/dc/${datacenter}/id/${encodeURIComponent(localName(node))}`;
+
+const partitionUri = (trustDomain: string, partition: string): string =>
+  `spiffe://${trustDomain}${partition === DEFAULT_NAME ? '' : `/ap/${partition}`}`;
 
 export const trustDomainOf = ({ clusterId }: { readonly clusterId: string }): string => `${clusterId}.consul`;
 
@@ -50,10 +67,16 @@ export function readIdentity(uri: string): SpiffeId | undefined {
   return undefined;
 }
 
-/** The service that an identity names; '' for the identity of something else. Undefined if the text is no identity of the mesh. */
+/** Returns the stored name of the identity's service or node, or undefined if its tenant or name cannot exist. */
+export function identifiedName({ partition, namespace, name }: SpiffeId): string | undefined {
+  const isValid = !isQualified(name) && [partition, namespace].every((one) => tenantNameProblem(one) === undefined);
+  return isValid ? qualify(tenant(partition, namespace), name) : undefined;
+}
+
+/** The stored name of the service that an identity names; '' for the identity of something else. Undefined if the text is no identity of the mesh. */
 export function identifiedService(uri: string): string | undefined {
   const identity = readIdentity(uri);
-  return identity?.kind === 'service' ? identity.name : identity && '';
+  return identity?.kind === 'service' ? identifiedName(identity) : identity && '';
 }
 
 const withoutUndefined = (groups: Readonly<Record<string, string | undefined>>): Partial<SpiffeId> =>

@@ -150,6 +150,7 @@ export {
 export {
   agentIdentity,
   gatewayIdentity,
+  identifiedName,
   identifiedService,
   readIdentity,
   serverIdentity,
@@ -267,3 +268,28 @@ export {
   type Quota,
 } from './tenancy';
 export { nodeOfMember, PARTITION_TAG, partitionOfMember, partitionOfPool, partitionPool } from './partition-pool';
+export {
+  chainNodeName,
+  chainTargetId,
+  ingressHost,
+  partitionServerName,
+  peerClusterName,
+  peeredServerName,
+  peerStatisticsName,
+  queryServerName,
+  peerInServerName,
+  resourceName,
+  serviceServerName,
+  statisticsName,
+} from './mesh-names';
+export {
+  inPartitionOf,
+  isCoveredBy,
+  isWildcard,
+  movedTo,
+  partitionOfName,
+  partitionWildcard,
+  referredName,
+  wildcardsOf,
+  type ReferredTenant,
+} from './service-reference';

@@ -28,6 +28,8 @@ export const peerInstances = (peer: string, service = ''): string =>
 /** The service mesh of a peered cluster. */
 export interface PeerMesh {
   readonly datacenter: string;
+  /** The partition of the other cluster that has the peering. @default default */
+  readonly partition?: string;
   readonly trustDomain: string;
   /** Certificates in PEM. */
   readonly roots: readonly string[];

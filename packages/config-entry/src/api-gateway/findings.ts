@@ -1,4 +1,5 @@
 import type { ValueOf } from '@tribune/http-api';
+import { readable } from '@tribune/model';
 import { reference, type Reference, type status } from '../settings/resource';
 
 export type Status = ValueOf<typeof status>;
@@ -14,7 +15,7 @@ export class Findings {
   /** Replaces an earlier finding of the same type about the same resource. */
   set([Type, Status, Reason, Message]: Finding, Resource: Reference = reference.zero): void {
     const place = [Type, Resource.Kind, Resource.Name, Resource.SectionName].join('\0');
-    this.byPlace.set(place, { Type, Status, Reason, Message, Resource, LastTransitionTime: null });
+    this.byPlace.set(place, { Type, Status, Reason, Message: readable(Message), Resource, LastTransitionTime: null });
   }
 
   /** Findings that were made before keep their time. */

@@ -1,10 +1,12 @@
-import { formatGoDuration } from '@tribune/http-api';
+import { formatGoDuration, showsTenants, type Type } from '@tribune/http-api';
+import { localName, tenantOf } from '@tribune/model';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
 import { route } from '../kinds/service-router';
 import { split } from '../kinds/service-splitter';
+import { printedReferences } from '../tenancy/qualified-entry';
 import type { ChainNode, DiscoveryChain, ResolverNode } from './chain';
-import { DEFAULT, type Target } from './target';
+import { type Target } from './target';
 
 interface VirtualAddresses {
   readonly own: string;
@@ -18,9 +20,8 @@ export const chainJson = (
   chain: DiscoveryChain,
   virtualAddresses: VirtualAddresses | undefined,
 ): Record<string, unknown> => ({
-  ServiceName: chain.service,
-  Namespace: DEFAULT,
-  Partition: DEFAULT,
+  ServiceName: localName(chain.service),
+  ...tenantJson(chain.service),
   Datacenter: chain.datacenter,
   CustomizationHash: given(chain.customizationHash),
   Default: given(chain.isDefault),
@@ -28,12 +29,20 @@ export const chainJson = (
   ServiceMeta: chain.serviceMeta && Object.keys(chain.serviceMeta).length > 0 ? chain.serviceMeta : undefined,
   EnvoyExtensions: chain.extensions.length > 0 ? chain.extensions.map((one) => envoyExtension.print(one)) : undefined,
   StartNode: chain.start,
-  Nodes: byKey(chain.nodes, nodeJson),
+  Nodes: byKey(chain.nodes, (node) => nodeJson(node, chain.service)),
   Targets: byKey(chain.targets, targetJson),
   AutoVirtualIPs: virtualAddresses ? [virtualAddresses.own] : null,
   AutoPortVirtualIPs: virtualAddresses?.ports ?? null,
   ManualVirtualIPs: virtualAddresses?.chosen ?? null,
 });
+
+function tenantJson(name: string): Record<string, string> {
+  const { partition, namespace } = tenantOf(name);
+  return { Namespace: namespace, Partition: partition };
+}
+
+const definitionJson = (type: Type<unknown>, definition: object, service: string): unknown =>
+  showsTenants() ? printedReferences(type, definition, service) : type.print(definition);
 
 const given = <T extends string | number | boolean>(value: T): T | undefined => value || undefined;
 const durationJson = (ns: number): string | undefined => (ns === 0 ? undefined : formatGoDuration(ns));
@@ -41,15 +50,18 @@ const durationJson = (ns: number): string | undefined => (ns === 0 ? undefined :
 const byKey = <T>(map: ReadonlyMap<string, T>, print: (one: T) => unknown): Record<string, unknown> =>
   Object.fromEntries([...map.keys()].sort().map((key) => [key, print(map.get(key)!)]));
 
-const nodeJson = (node: ChainNode): Record<string, unknown> => ({
+const nodeJson = (node: ChainNode, service: string): Record<string, unknown> => ({
   Type: node.type,
   Name: node.name,
   ...(node.type === 'router' && {
-    Routes: node.routes.map(({ definition, next }) => ({ Definition: route.print(definition), NextNode: next })),
+    Routes: node.routes.map(({ definition, next }) => ({
+      Definition: definitionJson(route, definition, service),
+      NextNode: next,
+    })),
   }),
   ...(node.type === 'splitter' && {
     Splits: node.splits.map(({ definition, weight, next }) => ({
-      Definition: split.print(definition),
+      Definition: definitionJson(split, definition, service),
       Weight: given(weight),
       NextNode: next,
     })),
@@ -75,10 +87,9 @@ const resolverJson = (node: ResolverNode): Record<string, unknown> => ({
 const targetJson = (target: Target): Record<string, unknown> => ({
   ConnectTimeout: durationJson(target.connectTimeoutNs),
   ID: target.id,
-  Service: target.service,
+  Service: localName(target.service),
   ServiceSubset: given(target.subset),
-  Namespace: DEFAULT,
-  Partition: DEFAULT,
+  ...tenantJson(target.service),
   Datacenter: given(target.datacenter),
   Peer: given(target.peer),
   MeshGateway: { Mode: given(target.meshGatewayMode) },

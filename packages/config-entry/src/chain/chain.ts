@@ -45,6 +45,8 @@ export interface ResolverNode {
   /** Targets to use when no instance is healthy, in this order unless the policy says something else. */
   failover: readonly string[];
   failoverPolicy?: FailoverPolicy | null;
+  /** The service is redirected to a sameness group, whose members in `failover` get all requests. */
+  skipsTarget?: boolean;
 }
 
 export const keyOf = ({ type, name }: ChainNode): string => `${type}:${name}`;

@@ -1,24 +1,31 @@
 import { MapReading } from '@tribune/http-api';
+import { chainNodeName, movedTo, partitionOfName, tenantOf } from '@tribune/model';
 import { isHashBased } from '../kinds/load-balancer';
 import { protocolOf } from '../gateway-services';
-import { GLOBAL, proxyDefaults, type ProxyDefaults } from '../kinds/proxy-defaults';
 import { isHttpLike } from '../settings/protocol';
-import { hasSubset, serviceResolver, type Failover, type ServiceResolver } from '../kinds/service-resolver';
+import { hasSubset, serviceResolver, type ServiceResolver } from '../kinds/service-resolver';
 import { defaultsOf, resolverOf } from '../named-ports';
 import { route as routeType, serviceRouter, type Route } from '../kinds/service-router';
 import { serviceSplitter } from '../kinds/service-splitter';
 import { ChainError, keyOf, type ChainNode, type DiscoveryChain, type ResolverNode, type SplitterNode } from './chain';
 import type { Entries } from '../entries';
+import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import { isSameName } from '../name';
+import type { GroupMember } from '../sameness';
 import { customizationHash } from './customization-hash';
+import { failoverOf, samenessOf, type Sameness } from './failover';
 import { localityPriority } from './nearest-first';
 import { flattenSplitters, reachableFrom, refuseCycles } from './graph';
-import { createTarget, DEFAULT, idOf, type Destination, type Target } from './target';
+import { createTarget, idOf, type Destination, type Target } from './target';
 
 export interface ChainRequest {
   readonly service: string;
   /** Where the chain will be used. */
   readonly datacenter: string;
+  /** The partition of the callers. @default that of the service */
+  readonly partition?: string | undefined;
+  /** Callers from other clusters get only the instances of the service's own partition. */
+  readonly ignoresGroups?: boolean | undefined;
   readonly trustDomain: string;
   /** Replace what the entries say. */
   readonly overrides?: ChainOverrides;
@@ -75,7 +82,10 @@ class Compilation {
       isDefault: this.isDefault(nodes.get(start)!),
       customizationHash: Object.keys(this.customized).length === 0 ? '' : customizationHash(this.customized),
       serviceMeta: defaults?.Meta ?? null,
-      extensions: [...(this.proxies?.EnvoyExtensions ?? []), ...(defaults?.EnvoyExtensions ?? [])],
+      extensions: [
+        ...(proxyDefaultsFor(this.entries, service)?.EnvoyExtensions ?? []),
+        ...(defaults?.EnvoyExtensions ?? []),
+      ],
       start,
       nodes,
       targets: new Map([...this.targets].filter(([id]) => this.retained.has(id))),
@@ -96,7 +106,10 @@ class Compilation {
   /** Only the service's own name: a redirect to another service without settings is no default. */
   private isDefault(start: ChainNode): boolean {
     return (
-      start.type === 'resolver' && start.isDefault && this.targets.get(start.target)!.service === this.request.service
+      start.type === 'resolver' &&
+      start.isDefault &&
+      start.failover.length === 0 &&
+      this.targets.get(start.target)!.service === this.request.service
     );
   }
 
@@ -111,7 +124,7 @@ class Compilation {
       const { Service, ServiceSubset } = definition.Destination ?? { Service: '', ServiceSubset: '' };
       return { definition, next: keyOf(this.next(Service || service, ServiceSubset)) };
     });
-    return this.record({ type: 'router', name: nodeName(service), routes });
+    return this.record({ type: 'router', name: chainNodeName(service), routes });
   }
 
   private record(node: ChainNode): string {
@@ -128,7 +141,7 @@ class Compilation {
   }
 
   private splitter(service: string): SplitterNode | undefined {
-    const name = nodeName(service);
+    const name = chainNodeName(service);
     const known = this.nodes.get(`splitter:${name}`);
     if (known) return known as SplitterNode;
     const entry = this.entries.get(serviceSplitter, service);
@@ -168,9 +181,26 @@ class Compilation {
     if (known) return known as ResolverNode;
     const node = this.resolverNode(target, entry);
     this.record(node);
-    node.failover = this.failoverTargets(target, entry).map((other) => this.failoverTarget(other));
-    node.failoverPolicy = failoverOf(target, entry)?.Policy ?? this.proxies?.FailoverPolicy ?? null;
+    const sameness = samenessOf(target, entry, this.request, this.entries);
+    if (sameness) this.addMembers(node, target, sameness);
+    else node.failover = this.failoverTargets(target, entry).map((other) => this.failoverTarget(other));
+    node.failoverPolicy =
+      failoverOf(target, entry)?.Policy ?? proxyDefaultsFor(this.entries, target.service)?.FailoverPolicy ?? null;
     return node;
+  }
+
+  private addMembers(node: ResolverNode, target: Target, { service, members, isRedirect }: Sameness): void {
+    const ids = [...new Set(members.map((member) => this.memberTarget(target, service, member)))];
+    node.skipsTarget = isRedirect && ids[0] !== target.id;
+    node.failover = node.skipsTarget ? ids : ids.filter((id) => id !== target.id);
+  }
+
+  /** Each member writes its own entries, so one with another protocol must not break the chains of the others. */
+  private memberTarget(own: Target, service: string, { partition, peer }: GroupMember): string {
+    if (peer !== undefined) return this.resolverNode(this.target({ service, peer }), serviceResolver.type.zero).target;
+    const wanted = this.rewritten(own, movedTo(partition, service), '', '', '');
+    const { target, entry } = this.resolved(wanted, partition === partitionOfName(own.service));
+    return this.resolverNode(target, entry).target;
   }
 
   /** Redirects and failover of the other service apply, its own failover does not. */
@@ -180,10 +210,13 @@ class Compilation {
   }
 
   /** Follows redirects and default subsets. */
-  private resolved(wanted: Target): { readonly target: Target; readonly entry: ServiceResolver } {
+  private resolved(
+    wanted: Target,
+    checksProtocol = true,
+  ): { readonly target: Target; readonly entry: ServiceResolver } {
     const passed: string[] = [];
     for (let target = wanted; ;) {
-      if (target.peer === '') this.checkProtocol(target.service);
+      if (checksProtocol && target.peer === '') this.checkProtocol(target.service);
       const entry = resolverOf(this.entries, target.service) ?? serviceResolver.type.zero;
       const isRepeated = passed.includes(target.id);
       passed.push(target.id);
@@ -195,7 +228,7 @@ class Compilation {
   }
 
   private redirected(target: Target, { Redirect, DefaultSubset }: ServiceResolver): Target {
-    if (Redirect) {
+    if (Redirect?.SamenessGroup === '') {
       const { Service, ServiceSubset, Datacenter, Peer } = Redirect;
       const other = this.rewritten(target, Service, ServiceSubset, Datacenter, Peer);
       if (other.id !== target.id) return other;
@@ -236,7 +269,7 @@ class Compilation {
   private configure(target: Target, entry: ServiceResolver): void {
     target.connectTimeoutNs = this.connectTimeout(entry);
     target.filter = entry.Subsets?.[target.subset] ?? target.filter;
-    if (target.peer === '') target.prioritizeByLocality = localityPriority(entry, this.entries);
+    if (target.peer === '') target.prioritizeByLocality = localityPriority(target.service, entry, this.entries);
     const defaults = defaultsOf(this.entries, target.service);
     if (defaults && defaults.ExternalSNI !== '') {
       target.sni = defaults.ExternalSNI;
@@ -244,7 +277,7 @@ class Compilation {
       refuseForExternal(target.service, entry);
       return;
     }
-    const { proxies } = this;
+    const proxies = proxyDefaultsFor(this.entries, target.service);
     target.meshGatewayMode = defaults?.MeshGateway.Mode || proxies?.MeshGateway.Mode || '';
     target.isDialedDirectly =
       (defaults?.TransparentProxy.DialedDirectly || proxies?.TransparentProxy.DialedDirectly) ?? false;
@@ -252,10 +285,6 @@ class Compilation {
     if (mode === '' || mode === target.meshGatewayMode) return;
     target.meshGatewayMode = mode;
     this.customize({ meshGatewayMode: mode });
-  }
-
-  private get proxies(): ProxyDefaults | undefined {
-    return this.entries.get(proxyDefaults, GLOBAL);
   }
 
   private connectTimeout({ ConnectTimeout }: ServiceResolver): number {
@@ -289,11 +318,6 @@ class Compilation {
   }
 }
 
-const failoverOf = ({ subset }: Target, { Failover }: ServiceResolver): Failover | undefined =>
-  Failover?.[subset] ?? Failover?.['*'];
-
-const nodeName = (service: string): string => `${service}.${DEFAULT}.${DEFAULT}`;
-
 function isDefaultResolver(entry: ServiceResolver): boolean {
   const {
     Kind: _kind,
@@ -318,7 +342,7 @@ const routeToAll = (service: string): Route =>
   routeType.read(
     {
       Match: { HTTP: { PathPrefix: '/' } },
-      Destination: { Service: service, Namespace: DEFAULT, Partition: DEFAULT },
+      Destination: { Service: service, Namespace: tenantOf(service).namespace, Partition: partitionOfName(service) },
     },
     new MapReading(),
   );

@@ -1,5 +1,5 @@
 import type { Entries } from '../entries';
-import { GLOBAL, proxyDefaults } from '../kinds/proxy-defaults';
+import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import {
   isNearestFirst,
   serviceResolver,
@@ -9,10 +9,13 @@ import {
 
 /** The entry of the service decides, then that of all proxies. */
 export const localityPriority = (
+  service: string,
   { PrioritizeByLocality: own }: ServiceResolver,
   entries: Entries,
-): PrioritizeByLocality | null => own ?? entries.get(proxyDefaults, GLOBAL)?.PrioritizeByLocality ?? null;
+): PrioritizeByLocality | null => own ?? proxyDefaultsFor(entries, service)?.PrioritizeByLocality ?? null;
 
 /** Whether proxies use the instances of a service that are near them first. */
 export const isNearestFirstFor = (service: string, entries: Entries): boolean =>
-  isNearestFirst(localityPriority(entries.get(serviceResolver, service) ?? serviceResolver.type.zero, entries));
+  isNearestFirst(
+    localityPriority(service, entries.get(serviceResolver, service) ?? serviceResolver.type.zero, entries),
+  );

@@ -28,6 +28,6 @@ export function servicesLinkedTo(service: string, entries: Entries): readonly st
 
 /** Whether requests for `name` can reach instances of `service`. */
 export function leadsTo(name: string, service: string, datacenter: string, entries: Entries): boolean {
-  const { targets } = compileChain({ service: name, datacenter, trustDomain: 'consul' }, entries);
+  const { targets } = compileChain({ service: name, datacenter, trustDomain: 'consul', ignoresGroups: true }, entries);
   return [...targets.values()].some((target) => isSameName(target.service, service) && target.peer === '');
 }

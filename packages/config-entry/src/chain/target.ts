@@ -1,4 +1,5 @@
 import type { ValueOf } from '@tribune/http-api';
+import { chainTargetId, serviceServerName } from '@tribune/model';
 import type { PrioritizeByLocality, subset } from '../kinds/service-resolver';
 
 /** Which instances are meant. Empty parts have not been decided yet. */
@@ -13,7 +14,7 @@ export interface Destination {
 /** Instances that a chain can lead to. */
 export interface Target extends Destination {
   readonly id: string;
-  /** `<subset>.<service>.<namespace>.<datacenter>.internal.<trust domain>`; empty for services of a peer. */
+  /** Its server name in the mesh; empty for services of a peer. */
   readonly name: string;
   sni: string;
   isExternal: boolean;
@@ -25,11 +26,8 @@ export interface Target extends Destination {
   prioritizeByLocality?: PrioritizeByLocality | null;
 }
 
-/** The community edition has one namespace and one partition. */
-export const DEFAULT = 'default';
-
 export function createTarget(destination: Destination, trustDomain: string): Target {
-  const name = destination.peer === '' ? targetName(destination, trustDomain) : '';
+  const name = destination.peer === '' ? serviceServerName(destination, trustDomain) : '';
   return {
     ...destination,
     id: idOf(destination),
@@ -43,13 +41,4 @@ export function createTarget(destination: Destination, trustDomain: string): Tar
   };
 }
 
-export function idOf({ service, subset, datacenter, peer }: Destination): string {
-  if (peer !== '') return `${service}.${DEFAULT}.${DEFAULT}.external.${peer}`;
-  return `${withSubset(service, subset)}.${DEFAULT}.${DEFAULT}.${datacenter}`;
-}
-
-/** `<subset>.<service>.<namespace>.<datacenter>.internal.<trust domain>` */
-export const targetName = ({ service, subset, datacenter }: Omit<Destination, 'peer'>, trustDomain: string): string =>
-  `${withSubset(service, subset)}.${DEFAULT}.${datacenter}.internal.${trustDomain}`;
-
-const withSubset = (service: string, subset: string): string => (subset === '' ? service : `${subset}.${service}`);
+export const idOf = (destination: Destination): string => chainTargetId(destination, destination.peer);

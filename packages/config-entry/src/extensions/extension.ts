@@ -1,7 +1,7 @@
 import { MapReading, type ValueOf } from '@tribune/http-api';
 import { CONSUL_VERSION } from '@tribune/platform';
 import type { Entries } from '../entries';
-import { GLOBAL, proxyDefaults } from '../kinds/proxy-defaults';
+import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import type { EnvoyExtension } from '../kinds/proxy-settings';
 import { serviceDefaults } from '../kinds/service-defaults';
 import { accessLogging } from './access-logging';
@@ -40,7 +40,7 @@ export type Extension = { readonly [N in Name]: ExtensionNamed<N> }[Name];
 
 /** For the proxies of a service: first the extensions of all services, then its own. */
 export function extensionsFor(service: string, entries: Entries): readonly Extension[] {
-  const globals = entries.get(proxyDefaults, GLOBAL)?.EnvoyExtensions ?? [];
+  const globals = proxyDefaultsFor(entries, service)?.EnvoyExtensions ?? [];
   const own = entries.get(serviceDefaults, service)?.EnvoyExtensions ?? [];
   return [...globals, ...own].flatMap((one) => extensionOf(one) ?? []);
 }

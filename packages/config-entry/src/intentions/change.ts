@@ -1,9 +1,10 @@
 import { quoteGo } from '@tribune/http-api';
-import { listOf, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Entry } from '../kind';
+import { listOf, META_VALUE_LENGTH_MAX, metaProblems, type Entry } from '../kind';
 import {
   emptySource,
   legacyEntryProblem,
   serviceIntentions,
+  wildcardProblem,
   withPrecedence,
   type ServiceIntentions,
   type Source,
@@ -57,7 +58,8 @@ const sourceOf = (given: Intention): Source => ({
 });
 
 /** Unlike in Consul, the intention of a peer's service with the same name stays. */
-const isSame = (a: Source, b: Source): boolean => a.Name === b.Name && a.Peer === b.Peer;
+const isSame = (a: Source, b: Source): boolean =>
+  a.Name === b.Name && a.Peer === b.Peer && a.SamenessGroup === b.SamenessGroup;
 
 const withSource = (sources: readonly Source[], source: Source): readonly Source[] =>
   sources.some((one) => isSame(one, source))
@@ -66,7 +68,8 @@ const withSource = (sources: readonly Source[], source: Source): readonly Source
 
 function written(changed: ServiceIntentions): IntentionChange {
   const entry = serviceIntentions.normalize!(changed);
-  const problem = serviceIntentions.problemOf(entry, () => undefined);
+  // A change adds no sameness group, so any that the entry names were allowed.
+  const problem = serviceIntentions.problemOf(entry, () => undefined, true);
   return problem === undefined ? { type: 'write', entry } : refused(problem);
 }
 
@@ -155,9 +158,7 @@ function intentionProblem(given: Intention): string | undefined {
   const names = Object.entries({ SourceName, DestinationName });
   return listOf([
     ...names.filter(([, name]) => name === '').map(([title]) => `${title} must be set`),
-    ...names
-      .filter(([, name]) => name !== WILDCARD && name.includes(WILDCARD))
-      .map(([title]) => `${title}: wildcard character '*' cannot be used with partial values`),
+    ...names.flatMap(([title, name]) => wildcardProblem(title, name) ?? []),
     ...(Buffer.byteLength(Description) > META_VALUE_LENGTH_MAX
       ? [`Description exceeds maximum length ${META_VALUE_LENGTH_MAX}`]
       : []),

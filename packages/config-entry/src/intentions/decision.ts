@@ -1,5 +1,4 @@
-import { namedPort } from '@tribune/model';
-import { WILDCARD } from '../kind';
+import { isWildcard, namedPort, wildcardsOf } from '@tribune/model';
 import { nameKey } from '../name';
 import type { Intention } from './intention';
 
@@ -44,7 +43,7 @@ export class Decisions {
       Allowed: found ? found.Action === 'allow' && !isRequestBased : this.isAllowedByDefault,
       HasPermissions: isRequestBased,
       ExternalSource: found?.Meta?.['external-source'] ?? '',
-      HasExact: found !== undefined && found.SourceName !== WILDCARD && found.DestinationName !== WILDCARD,
+      HasExact: found !== undefined && !isWildcard(found.SourceName) && !isWildcard(found.DestinationName),
       DefaultAllow: this.isAllowedByDefault,
     };
   }
@@ -62,6 +61,8 @@ export class Decisions {
       this.places.get(this.keyOf(other)) ??
       (port && this.places.get(this.keyOf(port.service))) ??
       this.intentions.length;
-    return this.intentions[Math.min(exact, this.places.get(WILDCARD) ?? this.intentions.length)];
+    let first = exact;
+    for (const wildcard of wildcardsOf(other)) first = Math.min(first, this.places.get(wildcard) ?? first);
+    return this.intentions[first];
   }
 }

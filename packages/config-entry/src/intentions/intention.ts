@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
-import { intentionRecord, MapReading, type ValueOf } from '@tribune/http-api';
+import { intentionRecord, MapReading, showsTenants, type ValueOf } from '@tribune/http-api';
+import { DEFAULT_NAME, displayName, isQualified, localName, partitionOfName, tenantOf } from '@tribune/model';
 import type { Stored } from '../kind';
 import type { ServiceIntentions, Source } from '../kinds/service-intentions';
 
-/** A single source and destination. */
+/** A single source and destination. Both names are qualified; {@link shownIntention} makes them local. */
 export type Intention = ValueOf<typeof intentionRecord>;
 
 /** Reads the body of a request. Unknown members are ignored. A text is the problem. */
@@ -15,16 +16,29 @@ export function decodeIntention(given: unknown): Intention | string {
 
 /** One line for people, as Consul writes it. */
 export function intentionText(intention: Intention): string {
-  const { ID, SourcePeer, SourceNS, SourceName, DestinationNS, DestinationName, Permissions } = intention;
+  const { ID, SourcePeer, SourceName, DestinationName, Permissions } = intention;
   const peer = SourcePeer === '' ? '' : `peer(${SourcePeer})/`;
   const id = ID === '' ? '' : `ID: ${ID}, `;
   const detail = Permissions?.length
     ? `Permissions: ${Permissions.length}`
     : `Action: ${intention.Action.toUpperCase()}`;
-  return `${peer}${SourceNS}/${SourceName} => ${DestinationNS}/${DestinationName} (${id}Precedence: ${intention.Precedence}, ${detail})`;
+  return `${peer}${pathOf(SourceName)} => ${pathOf(DestinationName)} (${id}Precedence: ${intention.Precedence}, ${detail})`;
 }
 
-const NAMESPACE = 'default';
+const pathOf = (name: string): string => (isQualified(name) ? displayName(name) : `${DEFAULT_NAME}/${name}`);
+
+/** Returns the intention as clients see it. */
+export function shownIntention(intention: Intention): Intention {
+  if (!showsTenants()) return intention;
+  const { SourceName, DestinationName, SourcePeer, SourceSamenessGroup } = intention;
+  return {
+    ...intention,
+    SourceName: localName(SourceName),
+    DestinationName: localName(DestinationName),
+    SourcePartition: SourcePeer || SourceSamenessGroup ? '' : partitionOfName(SourceName),
+    DestinationPartition: partitionOfName(DestinationName),
+  };
+}
 
 /** The intentions of an entry, in its order. */
 export const intentionsOf = (stored: Stored<ServiceIntentions>): readonly Intention[] =>
@@ -37,11 +51,12 @@ function intentionOf({ entry, createIndex, modifyIndex }: Stored<ServiceIntentio
     UpdatedAt: source.LegacyUpdateTime,
     ID: source.LegacyID,
     Description: source.Description,
-    SourceNS: NAMESPACE,
+    SourceNS: tenantOf(source.Name).namespace,
     SourceName: source.Name,
-    DestinationNS: NAMESPACE,
+    DestinationNS: tenantOf(entry.Name).namespace,
     DestinationName: entry.Name,
     SourcePeer: source.Peer,
+    SourceSamenessGroup: source.SamenessGroup,
     SourceType: source.Type,
     Action: source.Action,
     Permissions: source.Permissions,

@@ -1,7 +1,8 @@
-import { namedPort } from '@tribune/model';
-import { WILDCARD, type Stored } from '../kind';
-import type { ServiceIntentions } from '../kinds/service-intentions';
+import { isCoveredBy, movedTo, namedPort, partitionOfName, wildcardsOf } from '@tribune/model';
+import { type Stored } from '../kind';
+import type { ServiceIntentions, Source } from '../kinds/service-intentions';
 import { oneNamed } from '../name';
+import type { GroupMember } from '../sameness';
 import { intentionsOf, type Intention } from './intention';
 
 type Entries = readonly Stored<ServiceIntentions>[];
@@ -14,6 +15,7 @@ export const listIntentions = (entries: Entries): readonly Intention[] =>
 function byPrecedence(a: Intention, b: Intention): number {
   return (
     b.Precedence - a.Precedence ||
+    byText(a.SourceSamenessGroup, b.SourceSamenessGroup) ||
     byText(a.SourcePeer, b.SourcePeer) ||
     byText(a.SourceName, b.SourceName) ||
     byText(a.DestinationName, b.DestinationName)
@@ -45,11 +47,13 @@ export const exactIntention = (
 ): Intention | undefined =>
   entriesFor(entries, destination)
     .flatMap(intentionsOf)
-    .find(({ SourceName, SourcePeer }) => SourceName === source && SourcePeer === sourcePeer);
+    .find((one) => one.SourceName === source && one.SourcePeer === sourcePeer && one.SourceSamenessGroup === '');
 
 export interface MatchOptions {
   /** Names outside the mesh, as `service-defaults` with a `Destination` define them: a source cannot match them. */
   isExternal?(service: string): boolean;
+  /** An intention whose source is a sameness group stands for one intention for each member. */
+  readonly membersOf?: MembersOf | undefined;
 }
 
 /**
@@ -60,23 +64,39 @@ export function matchIntentions(
   entries: Entries,
   by: 'source' | 'destination',
   name: string,
-  { isExternal = () => false }: MatchOptions = {},
+  { isExternal = () => false, membersOf }: MatchOptions = {},
 ): readonly Intention[] {
-  if (by === 'destination') return intentionsTo(entries, name);
-  const covers = (pattern: string): boolean => pattern === name || pattern === WILDCARD;
-  const concerned = entries.filter(({ entry }) => entry.Sources?.some((source) => covers(source.Name)));
-  return listIntentions(concerned).filter(
+  if (by === 'destination') return forMembers(intentionsTo(entries, name), membersOf);
+  const isConcerned = (source: Source): boolean => source.SamenessGroup !== '' || coversSource(source.Name, name);
+  const concerned = entries.filter(({ entry }) => entry.Sources?.some(isConcerned));
+  return forMembers(listIntentions(concerned), membersOf).filter(
     ({ SourceName, SourcePeer, DestinationName }) =>
-      covers(SourceName) && SourcePeer === '' && !isExternal(DestinationName),
+      coversSource(SourceName, name) && SourcePeer === '' && !isExternal(DestinationName),
   );
 }
+
+export const coversSource = (pattern: string, name: string): boolean => pattern === name || isCoveredBy(pattern, name);
 
 /** Those of a port come first, then those of its service, then those for all. */
 function intentionsTo(entries: Entries, name: string): readonly Intention[] {
   const port = namedPort(name);
   if (port) return [...listIntentions(entriesFor(entries, name)), ...intentionsTo(entries, port.service)];
-  return listIntentions([...new Set([...entriesFor(entries, name), ...entriesFor(entries, WILDCARD)])]);
+  return listIntentions([...new Set([name, ...wildcardsOf(name)].flatMap((one) => entriesFor(entries, one)))]);
 }
+
+type MembersOf = (partition: string, group: string) => readonly GroupMember[] | undefined;
+
+const forMembers = (intentions: readonly Intention[], membersOf: MembersOf | undefined): readonly Intention[] =>
+  intentions.flatMap((one) => {
+    if (!one.SourceSamenessGroup) return one;
+    const members = membersOf?.(partitionOfName(one.DestinationName), one.SourceSamenessGroup) ?? [];
+    return members.map(({ partition, peer = '' }) => ({
+      ...one,
+      SourceName: partition ? movedTo(partition, one.SourceName) : one.SourceName,
+      SourcePeer: peer,
+      SourceSamenessGroup: '',
+    }));
+  });
 
 export interface CheckOptions extends MatchOptions {
   /** Whether a service may connect when no intention says anything. @default true */
@@ -94,11 +114,11 @@ export interface ConnectionDecision {
 export function decideConnection(
   entries: Entries,
   { source, destination }: Pair,
-  { isAllowedByDefault = true, isExternal = () => false }: CheckOptions = {},
+  { isAllowedByDefault = true, isExternal = () => false, membersOf }: CheckOptions = {},
 ): ConnectionDecision {
-  const intention = matchIntentions(entries, 'destination', destination).find(
+  const intention = matchIntentions(entries, 'destination', destination, { membersOf }).find(
     ({ SourceName, SourcePeer, DestinationName }) =>
-      (SourceName === source || SourceName === WILDCARD) && SourcePeer === '' && !isExternal(DestinationName),
+      coversSource(SourceName, source) && SourcePeer === '' && !isExternal(DestinationName),
   );
   return { isAllowed: intention ? intention.Action === 'allow' : isAllowedByDefault, intention };
 }

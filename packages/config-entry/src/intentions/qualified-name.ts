@@ -36,13 +36,13 @@ interface Location {
 }
 
 /** What the endpoints for intentions with ids refuse as a bad request. */
-export function locationProblem(intention: Location): string | undefined {
+export function locationProblem(intention: Location, hasTenants = false): string | undefined {
   for (const [title, partition] of [
     ['destination', intention.DestinationPartition],
     ['source', intention.SourcePartition],
   ])
     if (partition !== '' && partition !== 'default') return `Cannot specify a ${title} partition with this endpoint`;
   for (const title of ['SourceNS', 'DestinationNS'] as const)
-    if (!isDefault(intention[title])) return `Invalid ${title}(${intention[title]}): ${ENTERPRISE}`;
+    if (!hasTenants && !isDefault(intention[title])) return `Invalid ${title}(${intention[title]}): ${ENTERPRISE}`;
   return undefined;
 }

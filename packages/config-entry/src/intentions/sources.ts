@@ -1,5 +1,6 @@
-import { WILDCARD } from '../kind';
+import { isCoveredBy, isWildcard } from '@tribune/model';
 import type { Intention } from './intention';
+import { coversSource } from './match';
 
 /** An intention and which sources it decides about: those that it names, without `exceptions`. */
 export interface DecidingIntention {
@@ -20,9 +21,12 @@ export function decidingIntentions(intentions: readonly Intention[]): readonly D
     const earlier = deciding
       .map((one) => one.intention)
       .filter(({ SourcePeer }) => SourcePeer === intention.SourcePeer);
-    const isDecided = earlier.some(({ SourceName }) => [WILDCARD, intention.SourceName].includes(SourceName));
+    const isDecided = earlier.some(({ SourceName }) => coversSource(SourceName, intention.SourceName));
     if (isDecided) continue;
-    deciding.push({ intention, exceptions: intention.SourceName === WILDCARD ? earlier.reverse() : [] });
+    const exceptions = isWildcard(intention.SourceName)
+      ? earlier.filter(({ SourceName }) => isCoveredBy(intention.SourceName, SourceName)).reverse()
+      : [];
+    deciding.push({ intention, exceptions });
   }
   return deciding;
 }

@@ -34,6 +34,7 @@ const SOURCES = ['', 'address', 'token'];
 /** How many requests each client may send, of all kinds together and of single ones. */
 export const controlPlaneRequestLimit: Kind<ControlPlaneRequestLimit> = {
   kind: 'control-plane-request-limit',
+  scope: 'cluster',
   type,
   normalize: (entry) => ({ ...entry, Mode: entry.Mode === '' ? 'permissive' : entry.Mode.toLowerCase() }),
   problemOf: (entry) =>

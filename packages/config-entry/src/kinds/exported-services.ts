@@ -1,5 +1,7 @@
-import { list, omitEmpty, record, text, type ValueOf } from '@tribune/http-api';
+import { list, omitEmpty, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
+import { localName, partitionOfName } from '@tribune/model';
 import { firstProblem, head, listOf, meta, metaProblems, WILDCARD, type Kind } from '../kind';
+import { tenantProblem } from '../tenancy/qualified-entry';
 
 const consumer = record(
   'ServiceConsumer',
@@ -19,16 +21,33 @@ export type ExportedServices = ValueOf<typeof type>;
 /** Services that other clusters may use. */
 export const exportedServices: Kind<ExportedServices> = {
   kind: 'exported-services',
+  scope: 'partition',
   type,
+  // The namespace is a part of the qualified name, and means nothing without tenants.
   normalize: (entry) => ({ ...entry, Services: entry.Services?.map((one) => ({ ...one, Namespace: '' })) ?? null }),
-  problemOf: (entry) =>
+  problemOf: (entry, _, hasTenants) =>
     firstProblem(
-      () => (entry.Name === 'default' ? undefined : 'exported-services Name must be "default"'),
+      () => nameProblem(entry),
       () => listOf(metaProblems(entry.Meta)),
-      () => consumersProblem(entry, ({ SamenessGroup }) => groupProblem(SamenessGroup)),
+      () => (hasTenants ? undefined : consumersProblem(entry, ({ SamenessGroup }) => groupProblem(SamenessGroup))),
       () => servicesProblem(entry),
+      () => (hasTenants ? consumersProblem(entry, tenantConsumerProblem) : undefined),
     ),
+  relatedGroups: ({ Services }) =>
+    (Services ?? []).flatMap(({ Consumers }) => (Consumers ?? []).map(({ SamenessGroup }) => SamenessGroup)),
 };
+
+/** Each partition has one entry, which is named like it. */
+function nameProblem({ Name }: ExportedServices): string | undefined {
+  const partition = partitionOfName(Name);
+  return localName(Name) === partition ? undefined : `exported-services Name must be ${quoteGo(partition)}`;
+}
+
+function tenantConsumerProblem({ Peer, Partition, SamenessGroup }: Consumer): string | undefined {
+  const count = [Peer, Partition, SamenessGroup].filter(Boolean).length;
+  if (count === 1) return tenantProblem({ Partition }, false);
+  return `must define at ${count === 0 ? 'least' : 'most'} one of Peer, Partition, or SamenessGroup`;
+}
 
 const groupProblem = (group: string): string | undefined =>
   group === '' ? undefined : 'sameness-groups are an enterprise-only feature';

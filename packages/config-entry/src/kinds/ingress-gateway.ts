@@ -1,5 +1,6 @@
 import { int, list, omitEmpty, optional, quoteGo, record, text, uint32, type ValueOf } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, WILDCARD, type Kind } from '../kind';
+import { isWildcard } from '@tribune/model';
+import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { hasInnerWildcard, isDomainName } from '../settings/host-name';
 import { gatewayTls, gatewayTlsProblem, secretDiscovery, serviceTls, type GatewayTls } from '../settings/gateway-tls';
 import { isHttpLike } from '../settings/protocol';
@@ -63,7 +64,7 @@ export const ingressGateway: Kind<IngressGateway> = {
     ),
   relatedServices: (entry) =>
     (entry.Listeners ?? []).flatMap(({ Services }) =>
-      (Services ?? []).map(({ Name }) => Name).filter((name) => name !== WILDCARD),
+      (Services ?? []).map(({ Name }) => Name).filter((name) => !isWildcard(name)),
     ),
 };
 
@@ -115,12 +116,12 @@ function serviceProblem({ Port, Protocol }: Listener, one: Service): string | un
   for (const [title, headers] of Object.entries({ request: one.RequestHeaders, response: one.ResponseHeaders }))
     if (hasRules(headers) && !isHttpLike(Protocol))
       return `${title} headers only valid for http, http2 and grpc protocols${where}`;
-  if (Protocol === 'tcp' && one.Name === WILDCARD)
+  if (Protocol === 'tcp' && isWildcard(one.Name))
     return `Wildcard service name is only valid for protocol = 'http'${onPort(Port)}`;
   if (Protocol === 'tcp' && hasHosts)
     return `Associating hosts to a service is not supported for the ${Protocol} protocol${onPort(Port)}`;
   if (one.Name === '') return `Service name cannot be blank${onPort(Port)}`;
-  return one.Name === WILDCARD && hasHosts
+  return isWildcard(one.Name) && hasHosts
     ? `Associating hosts to a wildcard service is not supported${onPort(Port)}`
     : undefined;
 }

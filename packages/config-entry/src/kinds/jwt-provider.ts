@@ -68,6 +68,7 @@ const CLOCK_SKEW_SECONDS = 30;
 /** Who signs the JSON web tokens of requests, and where proxies find the keys. */
 export const jwtProvider: Kind<JwtProvider> = {
   kind: 'jwt-provider',
+  scope: 'partition',
   type,
   normalize: (entry) => ({ ...entry, ClockSkewSeconds: entry.ClockSkewSeconds || CLOCK_SKEW_SECONDS }),
   problemOf: ({ Name, Meta, JSONWebKeySet, Locations, Forwarding }) =>

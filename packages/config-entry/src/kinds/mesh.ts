@@ -1,4 +1,6 @@
 import { bool, list, omitEmpty, optional, record, text, type Type, type ValueOf } from '@tribune/http-api';
+import { inPartition } from '@tribune/model';
+import type { Entries } from '../entries';
 import { firstProblem, listOf, meta, metaProblems, type Kind } from '../kind';
 import { tlsProblem, curvesProblem } from '../settings/tls';
 
@@ -45,6 +47,7 @@ const type: Type<Mesh> = {
 /** Settings of the whole mesh. */
 export const mesh: Kind<Mesh> = {
   kind: 'mesh',
+  scope: 'partition',
   type,
   problemOf: ({ Meta, TLS, HTTP }) =>
     firstProblem(
@@ -85,3 +88,6 @@ function normalizationProblem(given: ValueOf<typeof requestNormalization> | null
   }
   return undefined;
 }
+
+export const meshOf = (entries: Entries, partition: string): Mesh | undefined =>
+  entries.get(mesh, inPartition(partition, NAME));

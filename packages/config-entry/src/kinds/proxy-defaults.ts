@@ -1,4 +1,6 @@
 import { anything, list, map, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
+import { inPartitionOf, localName } from '@tribune/model';
+import type { Entries } from '../entries';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { extensionProblems } from './envoy-extensions';
 import {
@@ -39,17 +41,18 @@ export const GLOBAL = 'global';
 /** Paths of sockets have at most 104 characters on some systems, and the file's name needs 32 of them. */
 const SOCKET_FOLDER_LENGTH_MAX = 70;
 
-/** Settings of all proxies of the datacenter. */
+/** Settings of all proxies of a partition. */
 export const proxyDefaults: Kind<ProxyDefaults> = {
   kind: 'proxy-defaults',
+  scope: 'partition',
   type,
   normalize: (entry) => ({ ...entry, Name: entry.Name || GLOBAL }),
   problemOf: (entry) =>
     firstProblem(
       () =>
-        entry.Name === GLOBAL
+        localName(entry.Name) === GLOBAL
           ? undefined
-          : `invalid name (${JSON.stringify(entry.Name)}), only ${JSON.stringify(GLOBAL)} is supported`,
+          : `invalid name (${JSON.stringify(localName(entry.Name))}), only ${JSON.stringify(GLOBAL)} is supported`,
       () => accessLogsProblem(entry.AccessLogs),
       () => listOf(metaProblems(entry.Meta)),
       () => socketFolderProblem(entry.Config?.envoy_hcp_metrics_bind_socket_dir),
@@ -68,3 +71,7 @@ function socketFolderProblem(folder: unknown): string | undefined {
 /** The protocol of services that set none of their own. */
 export const defaultProtocol = ({ Config }: ProxyDefaults): string =>
   typeof Config?.protocol === 'string' ? Config.protocol : '';
+
+/** Returns the entry of the service's partition. */
+export const proxyDefaultsFor = (entries: Entries, service: string): ProxyDefaults | undefined =>
+  entries.get(proxyDefaults, inPartitionOf(service, GLOBAL));

@@ -15,6 +15,7 @@ export type GlobalRateLimit = ValueOf<typeof type>;
 /** How many requests all clients together may send to each server. */
 export const rateLimit: Kind<GlobalRateLimit> = {
   kind: 'rate-limit',
+  scope: 'cluster',
   type,
   problemOf: ({ Name, config, Meta }) =>
     firstProblem(

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { float32, int, list, omitEmpty, optional, record, text, uint32, type ValueOf } from '@tribune/http-api';
+import { isWildcard } from '@tribune/model';
 import { head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { isDomainName } from '../settings/host-name';
 import { extensionProblems } from './envoy-extensions';
@@ -64,7 +65,7 @@ export const serviceDefaults: Kind<ServiceDefaults> = {
   }),
   problemOf(entry) {
     if (entry.Name === '') return 'Name is required';
-    if (entry.Name === '*') return 'service-defaults name must be the name of a service, and not a wildcard';
+    if (isWildcard(entry.Name)) return 'service-defaults name must be the name of a service, and not a wildcard';
     const problems = [...metaProblems(entry.Meta), ...valueProblems(entry)];
     // As in Consul, the rest is only checked when the two are not mixed.
     if (entry.UpstreamConfig && entry.Destination)
@@ -102,7 +103,7 @@ function upstreamProblems(config: ServiceDefaults['UpstreamConfig']): readonly s
 
 function nameProblem({ Name }: UpstreamConfig): string | undefined {
   if (Name === '') return 'Name is required';
-  return Name === '*' ? 'Wildcard name is not supported' : undefined;
+  return isWildcard(Name) ? 'Wildcard name is not supported' : undefined;
 }
 
 function destinationProblems(destination: ServiceDefaults['Destination']): readonly string[] {

@@ -12,6 +12,7 @@ import {
   time,
   type ValueOf,
 } from '@tribune/http-api';
+import { ANY_NAMESPACE, isWildcard, tenantOf } from '@tribune/model';
 import { firstProblem, head, listOf, meta, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Kind } from '../kind';
 import { jwtProblem, permissionProblem } from '../settings/permission';
 
@@ -50,11 +51,13 @@ export const serviceIntentions: Kind<ServiceIntentions> = {
       Sources:
         entry.Sources?.map((one) => ({ ...one, LegacyID: '', LegacyCreateTime: null, LegacyUpdateTime: null })) ?? null,
     }),
-  problemOf: (entry) => problemOf(entry, modernProblem),
+  problemOf: (entry, _, hasTenants = false) => problemOf(entry, modernProblem, hasTenants),
+  relatedGroups: ({ Sources }) => (Sources ?? []).map(({ SamenessGroup }) => SamenessGroup),
 };
 
 /** What is wrong with an entry whose intentions have ids, as the old endpoints make them. */
-export const legacyEntryProblem = (entry: ServiceIntentions): string | undefined => problemOf(entry, legacyProblem);
+export const legacyEntryProblem = (entry: ServiceIntentions): string | undefined =>
+  problemOf(entry, legacyProblem, false);
 
 /** The most exact sources come first. */
 export function withPrecedence(entry: ServiceIntentions): ServiceIntentions {
@@ -67,7 +70,10 @@ export function withPrecedence(entry: ServiceIntentions): ServiceIntentions {
   return { ...entry, Sources: sources?.sort((a, b) => b.Precedence - a.Precedence) ?? null };
 }
 
-const precedenceOf = (from: string, to: string): number => (to === WILDCARD ? 6 : 9) - (from === WILDCARD ? 1 : 0);
+const precedenceOf = (from: string, to: string): number => 9 - 3 * wildcardCount(to) - wildcardCount(from);
+
+const wildcardCount = (name: string): number =>
+  Number(isWildcard(name)) + Number(tenantOf(name).namespace === ANY_NAMESPACE);
 
 type Permission = ValueOf<typeof permission>;
 
@@ -79,7 +85,7 @@ const withUpperCaseMethods = (one: Permission): Permission => ({
 /** What is wrong with a source. The text continues its place. */
 type SourceCheck = (one: Source) => string | undefined;
 
-function problemOf(entry: ServiceIntentions, editionProblem: SourceCheck): string | undefined {
+function problemOf(entry: ServiceIntentions, editionProblem: SourceCheck, hasTenants: boolean): string | undefined {
   const { Name, JWT, Meta, Sources } = entry;
   return firstProblem(
     () => (Name === '' ? 'Name is required' : undefined),
@@ -87,24 +93,32 @@ function problemOf(entry: ServiceIntentions, editionProblem: SourceCheck): strin
     () => jwtProblem(JWT),
     () => listOf(metaProblems(Meta)),
     () => (Sources?.length ? undefined : 'At least one source is required'),
-    () => sourcesProblem(entry, editionProblem),
+    () => sourcesProblem(entry, editionProblem, hasTenants),
   );
 }
 
-const wildcardProblem = (title: string, name: string): string | undefined =>
-  name !== WILDCARD && name.includes(WILDCARD)
-    ? `${title}: wildcard character '*' cannot be used with partial values`
-    : undefined;
+export function wildcardProblem(title: string, name: string): string | undefined {
+  if (isWildcard(name)) return undefined;
+  if (tenantOf(name).namespace === ANY_NAMESPACE) return `${title}: exact value cannot follow wildcard namespace`;
+  return name.includes(WILDCARD) ? `${title}: wildcard character '*' cannot be used with partial values` : undefined;
+}
 
-function sourcesProblem({ Name, Sources }: ServiceIntentions, editionProblem: SourceCheck): string | undefined {
+function sourcesProblem(
+  { Name, Sources }: ServiceIntentions,
+  editionProblem: SourceCheck,
+  hasTenants: boolean,
+): string | undefined {
   const found = new Set<string>();
   for (const [index, one] of (Sources ?? []).entries()) {
     const problem =
-      sourceProblem(one) ?? editionProblem(one) ?? actionProblem(one, Name === WILDCARD) ?? permissionsProblem(one);
+      sourceProblem(one, hasTenants) ??
+      editionProblem(one) ??
+      actionProblem(one, isWildcard(Name)) ??
+      permissionsProblem(one);
     if (problem !== undefined) return `Sources[${index}]${problem}`;
     const tokenProblem = firstProblem(...(one.Permissions ?? []).map((given) => () => jwtProblem(given.JWT)));
     if (tokenProblem !== undefined) return tokenProblem;
-    const key = JSON.stringify([one.Peer, one.Name]);
+    const key = JSON.stringify([one.Peer, one.SamenessGroup, one.Name]);
     const who = `${one.Peer === '' ? '' : `peer(${quoteGo(one.Peer)}) `}${quoteGo(one.Name)}`;
     if (found.has(key)) return `Sources[${index}] defines ${who} more than once`;
     found.add(key);
@@ -112,9 +126,10 @@ function sourcesProblem({ Name, Sources }: ServiceIntentions, editionProblem: So
   return undefined;
 }
 
-function sourceProblem({ Name, SamenessGroup, Peer, Description }: Source): string | undefined {
+function sourceProblem({ Name, SamenessGroup, Peer, Description }: Source, hasTenants: boolean): string | undefined {
   if (Name === '') return '.Name is required';
-  if (SamenessGroup !== '') return '.SamenessGroup: Sameness groups are a Consul Enterprise feature. ';
+  if (SamenessGroup !== '' && !hasTenants) return '.SamenessGroup: Sameness groups are a Consul Enterprise feature. ';
+  if (SamenessGroup !== '' && Peer !== '') return ' cannot define both Peer and SamenessGroup';
   const problem = wildcardProblem('Name', Name);
   if (problem !== undefined) return `.${problem}`;
   if (Peer.includes(WILDCARD)) return ".Peer: cannot use wildcard '*' in peer";

@@ -13,6 +13,7 @@ import {
   uint32,
   type ValueOf,
 } from '@tribune/http-api';
+import { DEFAULT_NAME, partitionOfName } from '@tribune/model';
 import { firstProblem, head, listOf, meta, metaProblems, type FilterProblem, type Kind } from '../kind';
 import { loadBalancerProblem } from './load-balancer';
 
@@ -101,18 +102,20 @@ export type Failover = ValueOf<typeof failover>;
 export const serviceResolver: Kind<ServiceResolver> = {
   kind: 'service-resolver',
   type,
-  problemOf: (entry, filterProblem) =>
+  problemOf: (entry, filterProblem, hasTenants = false) =>
     firstProblem(
       () => (entry.Name === '' ? 'Name is required' : undefined),
       () => listOf(metaProblems(entry.Meta)),
       () => subsetsProblem(entry, filterProblem),
       () => prioritizeByLocalityProblem(entry.PrioritizeByLocality),
-      () => entry.Redirect && redirectProblem(entry, entry.Redirect),
-      () => failoversProblem(entry),
+      () => entry.Redirect && redirectProblem(entry, entry.Redirect, hasTenants),
+      () => failoversProblem(entry, hasTenants),
       () => timeoutProblem('ConnectTimeout', entry.ConnectTimeout),
       () => timeoutProblem('RequestTimeout', entry.RequestTimeout),
       () => entry.LoadBalancer && loadBalancerProblem(entry.LoadBalancer),
     ),
+  relatedGroups: ({ Redirect, Failover }) =>
+    [Redirect, ...Object.values(Failover ?? {})].map((one) => one?.SamenessGroup ?? ''),
   relatedServices: ({ Name, Redirect, Failover }) =>
     [Redirect?.Service ?? '', ...Object.values(Failover ?? {}).flatMap(failoverServices)].filter(
       (service) => service !== '' && service !== Name,
@@ -146,13 +149,31 @@ function subsetNameProblem(name: string): string | undefined {
   return "must be 63 characters or fewer, begin or end with lower case alphanumeric characters, and contain lower case alphanumeric characters or '-' in between";
 }
 
-const enterprise = (field: string): string => `Setting ${field} requires Consul Enterprise`;
+/** Names the first of these members that is set, although the cluster has no tenants. */
+function editionProblem(members: Readonly<Record<string, string>>, hasTenants: boolean): string | undefined {
+  const field = hasTenants ? undefined : Object.keys(members).find((name) => members[name] !== '');
+  return field && `Setting ${field} requires Consul Enterprise`;
+}
 
-function redirectProblem(entry: ServiceResolver, redirect: Redirect): string | undefined {
+/** Only the partition `default` takes part in federation. */
+const federationProblem = (entry: ServiceResolver, service: string, isElsewhere: boolean): string | undefined =>
+  isElsewhere && [entry.Name, service].some((name) => partitionOfName(name) !== DEFAULT_NAME)
+    ? 'other datacenters can be reached only from and in the default partition'
+    : undefined;
+
+/** A sameness group says itself where the instances are. */
+function groupProblem(group: string, others: Readonly<Record<string, unknown>>): string | undefined {
+  const field = group === '' ? undefined : Object.keys(others).find((name) => others[name]);
+  return field && `SamenessGroup cannot be set with ${field}`;
+}
+
+function redirectProblem(entry: ServiceResolver, redirect: Redirect, hasTenants: boolean): string | undefined {
   const { Service, ServiceSubset, Partition, Namespace, SamenessGroup, Datacenter, Peer } = redirect;
-  if (Partition !== '') return `Redirect: ${enterprise('Partition')}`;
-  if (Namespace !== '') return `Redirect: ${enterprise('Namespace')}`;
-  if (SamenessGroup !== '') return `Redirect: ${enterprise('SamenessGroup')}`;
+  const problem =
+    editionProblem({ Partition, Namespace, SamenessGroup }, hasTenants) ??
+    groupProblem(SamenessGroup, { ServiceSubset, Partition, Datacenter, Peer }) ??
+    federationProblem(entry, Service, Datacenter !== '');
+  if (problem !== undefined) return `Redirect: ${problem}`;
   if (Object.keys(entry.Failover ?? {}).length > 0) return 'Redirect and Failover cannot both be set';
   if (Object.values(redirect).every((value) => value === '')) return 'Redirect is empty';
   if (Peer !== '' && ServiceSubset !== '') return 'Redirect.Peer cannot be set with Redirect.ServiceSubset';
@@ -163,22 +184,33 @@ function redirectProblem(entry: ServiceResolver, redirect: Redirect): string | u
   return `Redirect.ServiceSubset ${JSON.stringify(ServiceSubset)} is not a valid subset of ${JSON.stringify(entry.Name)}`;
 }
 
-function failoversProblem(entry: ServiceResolver): string | undefined {
+function failoversProblem(entry: ServiceResolver, hasTenants: boolean): string | undefined {
   for (const [name, one] of Object.entries(entry.Failover ?? {})) {
-    const problem = failoverProblem(entry, name, one) ?? targetsProblem(entry, one);
+    const problem =
+      placeProblem(entry, one, hasTenants) ??
+      failoverProblem(entry, name, one) ??
+      targetsProblem(entry, one, hasTenants);
     if (problem !== undefined) return `Bad Failover[${JSON.stringify(name)}]${problem}`;
   }
   return undefined;
+}
+
+function placeProblem(entry: ServiceResolver, one: Failover, hasTenants: boolean): string | undefined {
+  const { Namespace, SamenessGroup, ServiceSubset, Datacenters, Targets } = one;
+  const problem =
+    editionProblem({ Namespace, SamenessGroup }, hasTenants) ??
+    groupProblem(SamenessGroup, { ServiceSubset, Datacenters: Datacenters?.length, Targets: Targets?.length }) ??
+    federationProblem(entry, '', Boolean(Datacenters?.length));
+  return problem && `: ${problem}`;
 }
 
 /** The text continues the name of the failover. */
 function failoverProblem(entry: ServiceResolver, name: string, one: Failover): string | undefined {
   const datacenters = one.Datacenters ?? [];
   const targets = one.Targets ?? [];
-  if (one.Namespace !== '') return `: ${enterprise('Namespace')}`;
-  if (one.SamenessGroup !== '') return `: ${enterprise('SamenessGroup')}`;
   if (name !== '*' && !hasSubset(entry, name)) return ': not a valid subset subset';
-  if (one.Service === '' && one.ServiceSubset === '' && datacenters.length === 0 && targets.length === 0)
+  const named = one.Service + one.ServiceSubset + one.Namespace + one.SamenessGroup;
+  if (named === '' && datacenters.length === 0 && targets.length === 0)
     return ': one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is required';
   const policyProblem = failoverPolicyProblem(one.Policy);
   if (policyProblem !== undefined) return `: ${policyProblem}`;
@@ -191,17 +223,18 @@ function failoverProblem(entry: ServiceResolver, name: string, one: Failover): s
   return one.Service === '' ? undefined : ': Targets cannot be set with Service';
 }
 
-function targetsProblem(entry: ServiceResolver, { Targets }: Failover): string | undefined {
+function targetsProblem(entry: ServiceResolver, { Targets }: Failover, hasTenants: boolean): string | undefined {
   for (const [index, one] of (Targets ?? []).entries()) {
-    const problem = targetProblem(entry, one);
+    const problem =
+      editionProblem({ Partition: one.Partition, Namespace: one.Namespace }, hasTenants) ??
+      federationProblem(entry, one.Service, one.Datacenter !== '') ??
+      targetProblem(entry, one);
     if (problem !== undefined) return `.Targets[${index}]: ${problem}`;
   }
   return undefined;
 }
 
 function targetProblem(entry: ServiceResolver, one: ValueOf<typeof failoverTarget>): string | undefined {
-  if (one.Partition !== '') return enterprise('Partition');
-  if (one.Namespace !== '') return enterprise('Namespace');
   if (one.Peer !== '' && one.ServiceSubset !== '') return 'Peer cannot be set with ServiceSubset';
   if (one.Peer !== '' && one.Datacenter !== '') return 'Peer cannot be set with Datacenter';
   const isOwn = one.Service === '' || one.Service === entry.Name;

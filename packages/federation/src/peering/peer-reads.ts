@@ -2,7 +2,17 @@ import { forbidden, type Authorizer } from '@tribune/acl';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { HttpError, serverError } from '@tribune/platform/http-error';
-import type { CheckServiceNode } from '@tribune/model';
+import {
+  ANY_NAMESPACE,
+  DEFAULT_TENANT,
+  inPartitionOf,
+  isDefaultTenant,
+  isQualified,
+  localName,
+  tenantOf,
+  type CheckServiceNode,
+  type Tenant,
+} from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { Asker, PassedAnswer, PassedCall } from '../relay/passed-call';
 import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
@@ -32,6 +42,8 @@ interface Read extends PassedCall {
   readonly reach: KnownReach;
   readonly query: Query;
   readonly layout: JsonLayout;
+  /** @default the default tenant */
+  readonly tenant?: Tenant;
 }
 
 /** Reads of services that a peer exports (`?peer=`): the peer answers. Without a connection, its last answer stays valid. */
@@ -48,20 +60,22 @@ export class PeerReads {
   answer(call: Read): Promise<PassedAnswer> | undefined {
     if (!asksForPeer(call.reach, call.query)) return undefined;
     const peer = this.connected(call.query.get('peer'));
-    return peer && this.read(call, peer);
+    // A peer of an earlier version has no namespaces, and is known only to the default partition.
+    return peer && isDefaultTenant(call.tenant ?? DEFAULT_TENANT) ? this.read(call, peer) : undefined;
   }
 
-  /** What a peer exports of a service; nothing for an unknown peer. */
+  /** What a peer exports of a service; nothing for an unknown peer. The service is qualified with the partition of the peering. */
   async instances(
-    name: string,
+    given: string,
     { service, connect }: { readonly service: string; readonly connect: boolean },
     caller: Asker,
   ): Promise<readonly CheckServiceNode[]> {
+    const name = inPartitionOf(service, localName(given));
     const servers = this.remote.peersFor?.(() => caller.token);
-    if (servers) return (await servers.instances({ peer: name, service, connect })).value;
+    if (servers) return (await servers.instances({ peer: localName(name), service, connect })).value;
     if (importedNames(this.view.tables, name)) return this.stored(name, connect ? sidecarOf(service) : service, caller);
     const peer = this.connected(name);
-    if (!peer) return [];
+    if (!peer || isQualified(service)) return [];
     const path: ApiPath = `/v1/health/${connect ? 'connect' : 'service'}/${encodeURIComponent(service)}`;
     const { body } = await this.ask(peer, path, caller, AbortSignal.timeout(ANSWER_MS));
     return instancesIn(body);
@@ -69,7 +83,7 @@ export class PeerReads {
 
   private async stored(peer: string, service: string, caller: Asker): Promise<readonly CheckServiceNode[]> {
     const { authorizer } = await caller.grant();
-    if (!mayReadImported(authorizer)) throw forbidden();
+    if (!mayReadImported(authorizer, tenantOf(service))) throw forbidden();
     return importedInstances(this.view.tables, peer, service);
   }
 
@@ -118,8 +132,9 @@ export class PeerReads {
 }
 
 /** As in Consul: for applications, and for those who see all services here. */
-export const mayReadImported = (authorizer: Authorizer): boolean =>
-  authorizer.allowsAny('service', 'write') || authorizer.allowsAll('service', 'read');
+export const mayReadImported = (authorizer: Authorizer, tenant: Tenant = DEFAULT_TENANT): boolean =>
+  authorizer.allowsAny('service', 'write', { partition: tenant.partition, namespace: ANY_NAMESPACE }) ||
+  authorizer.allowsAll('service', 'read', tenant);
 
 function unreachable(peer: string, error: unknown): never {
   throw serverError(`peer ${JSON.stringify(peer)} cannot be reached: ${(error as Error).message}`);
@@ -129,7 +144,7 @@ function unreachable(peer: string, error: unknown): never {
 function pathAt(url: string): ApiPath {
   const mark = url.indexOf('?');
   const parameters = new URLSearchParams(mark < 0 ? '' : url.slice(mark));
-  for (const own of ['peer', 'token', 'dc', 'datacenter', 'pretty']) parameters.delete(own);
+  for (const own of ['peer', 'token', 'dc', 'datacenter', 'pretty', 'ns', 'partition']) parameters.delete(own);
   const text = parameters.toString();
   return ((mark < 0 ? url : url.slice(0, mark)) + (text === '' ? '' : `?${text}`)) as ApiPath;
 }

@@ -1,10 +1,12 @@
-import type { peeringRecord, ValueOf } from '@tribune/http-api';
+import { showsTenants, type peeringRecord, type ValueOf } from '@tribune/http-api';
 import { PEER_STREAMS, PEERING } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { exportedName } from './stream/exported-name';
 
 /** Another cluster that exchanges services with this one. */
 export interface Peering {
   readonly ID: string;
+  /** It is qualified with the partition that has the peering. */
   readonly Name: string;
   readonly Meta: Readonly<Record<string, string>> | null;
   /** `TERMINATED`: the other cluster has deleted the peering. */
@@ -76,6 +78,8 @@ export interface PeerStatus {
   readonly heardMs: number;
 }
 
+const shownService = (name: string): string => (showsTenants() ? exportedName(name) : name);
+
 /** What its users see, without secrets. */
 export function shownPeering(
   row: EntryRow,
@@ -84,7 +88,8 @@ export function shownPeering(
 ): ValueOf<typeof peeringRecord> {
   const { ID, Name, Meta, State, Remote, contact } = peeringOf(row);
   const time = status?.heardMs ? new Date(status.heardMs).toISOString() : null;
-  const names = (list: readonly string[] = []): readonly string[] | null => (list.length > 0 ? list : null);
+  const names = (list: readonly string[] = []): readonly string[] | null =>
+    list.length > 0 ? list.map(shownService) : null;
   return {
     ID,
     Name,

@@ -15,13 +15,18 @@ const chain = {
   query: [...READ, parameter('compile-dc', 'The datacenter from which requests come')],
   answer: json(schema.object({ Chain: schema.record('DiscoveryChain') })),
 };
-const exported = schema.object({
-  Service: schema.string,
-  Consumers: schema.object({}, { Peers: schema.list(schema.string) }),
-});
+const TENANT = { Partition: schema.string, Namespace: schema.string };
+const exported = schema.object(
+  {
+    Service: schema.string,
+    Consumers: schema.object({}, { Peers: schema.list(schema.string), Partitions: schema.list(schema.string) }),
+  },
+  TENANT,
+);
 
 const entries = operations({
   'PUT /v1/config': {
+    hasAnyNamespace: true,
     shared: 'configuration',
     summary: 'Writes a configuration entry; false if the condition does not hold',
     needs: 'varies',
@@ -30,6 +35,7 @@ const entries = operations({
     answer: json(schema.boolean),
   },
   'GET /v1/config/{kind}': {
+    hasAnyNamespace: true,
     limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
@@ -39,6 +45,7 @@ const entries = operations({
     answer: json(schema.list(entry)),
   },
   'GET /v1/config/{kind}/{name}': {
+    hasAnyNamespace: true,
     limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
     refusesWithoutIndex: true,
@@ -52,6 +59,7 @@ const entries = operations({
     },
   },
   'PUT /v1/config/{kind}/{name}': {
+    hasAnyNamespace: true,
     shared: 'configuration',
     summary: 'Brings a configuration entry back to an earlier version; false if the condition does not hold',
     needs: 'varies',
@@ -67,6 +75,7 @@ const entries = operations({
     others: { 409: { description: 'It was written again after the change that is undone' } },
   },
   'DELETE /v1/config/{kind}/{name}': {
+    hasAnyNamespace: true,
     shared: 'configuration',
     summary: 'Deletes a configuration entry; with `cas`, tells whether the condition held',
     needs: 'varies',
@@ -98,12 +107,20 @@ const entries = operations({
     summary: 'Services that other clusters let this one use',
     needs: ['mesh:read'],
     query: READ,
-    answer: json(schema.list(schema.object({ Service: schema.string, SourcePeer: schema.string }))),
+    answer: json(
+      schema.list(
+        schema.object(
+          { Service: schema.string },
+          { ...TENANT, SourcePeer: schema.string, SourcePartition: schema.string },
+        ),
+      ),
+    ),
   },
 });
 
 const intentions = operations({
   'GET /v1/connect/intentions': {
+    hasAnyNamespace: true,
     limitedAs: 'Intention',
     summary: 'All intentions: which services may connect to which',
     needs: ['intention:read'],

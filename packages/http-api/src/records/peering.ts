@@ -1,3 +1,4 @@
+import { localText, partitionField } from '../tenancy/fields';
 import { index, list, map, nullable, omitEmpty, oneOf, record, text, unselected } from '../type';
 
 /** A peered cluster. */
@@ -5,7 +6,8 @@ export const peeringRecord = record(
   'Peering',
   {
     ID: text,
-    Name: text,
+    Name: localText,
+    Partition: partitionField('Name'),
     Meta: omitEmpty(map(text)),
     State: oneOf('PENDING', 'ESTABLISHING', 'ACTIVE', 'FAILING', 'TERMINATED'),
     PeerServerName: omitEmpty(text),

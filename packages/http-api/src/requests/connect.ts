@@ -1,10 +1,13 @@
+import { withTenantsOnly } from '../tenancy/fields';
 import { list, record, text } from '../type';
+import { maybe } from '../type/composed';
 
 export const authorizeRequest = record('ConnectAuthorizeRequest', {
   Target: text,
   ClientCertURI: text,
   ClientCertSerial: text,
   Namespace: text,
+  Partition: withTenantsOnly(maybe(text)),
 });
 
 export const chosenAddressesRequest = record('AssignServiceManualVIPsRequest', {
@@ -12,6 +15,8 @@ export const chosenAddressesRequest = record('AssignServiceManualVIPsRequest', {
   ManualVIPs: list(text),
   Datacenter: text,
   Token: text,
+  Namespace: withTenantsOnly(maybe(text)),
+  Partition: withTenantsOnly(maybe(text)),
 });
 
 export const intermediateRequest = record('IntermediateRequest', { Datacenter: text, PublicKey: text });

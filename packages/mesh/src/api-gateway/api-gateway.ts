@@ -5,17 +5,17 @@ import {
   ChainError,
   hostChains,
   isHttpLike,
-  jwtProvider,
   type ApiGateway,
   type BoundApiGateway,
   type BoundRoute,
   type HostChain,
   type JwtProvider,
 } from '@tribune/config-entry';
-import type { ServiceInstance } from '@tribune/model';
+import { resourceName, type ServiceInstance } from '@tribune/model';
 import { dnsNames } from '../gateway/dns-names';
 import { listenerTls, type ListenerTls } from '../gateway/listener-tls';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
+import { jwtProvidersIn } from '../jwt-providers';
 import { upstreamSettings, type UpstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
 import { resolveUpstream } from '../upstream/resolve-upstream';
@@ -76,7 +76,7 @@ export function apiGatewayState(instance: ServiceInstance, surroundings: Surroun
     ...common,
     listeners,
     dnsNames: names,
-    jwtProviders: entries.ofKind(jwtProvider),
+    jwtProviders: jwtProvidersIn(surroundings.configuration),
     problems,
   };
 }
@@ -165,7 +165,7 @@ function httpUpstreams(
   });
   const settings = settingsFor(listener.Protocol);
   const resolve = ({ host, chain }: HostChain): HostUpstream => ({
-    ...upstreamOf({ id: chain.service, settings }, chain, surroundings),
+    ...upstreamOf({ id: resourceName(chain.service), settings }, chain, surroundings),
     hosts: [host],
   });
   return chains.map((one) => configuration.once([one, 'upstream'], () => resolve(one)));
@@ -177,7 +177,7 @@ const tcpUpstreams = (routes: readonly BoundRoute[], surroundings: Surroundings)
     .map(({ Name: service }) => ({
       ...resolveUpstream(
         {
-          id: service,
+          id: resourceName(service),
           service,
           datacenter: surroundings.sources.datacenter,
           settings: settingsFor('tcp'),

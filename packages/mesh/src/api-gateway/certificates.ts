@@ -5,6 +5,7 @@ import {
   type BoundApiGateway,
   type Entries,
 } from '@tribune/config-entry';
+import { resourceName } from '@tribune/model';
 
 type Reference = NonNullable<NonNullable<BoundApiGateway['Listeners']>[number]['Certificates']>[number];
 
@@ -37,11 +38,27 @@ function inline(name: string, entries: Entries): readonly ListenerCertificate[] 
   const entry = entries.get(inlineCertificate, name);
   if (!entry) return [];
   const { Certificate: certificate, PrivateKey: privateKey } = entry;
-  return [{ name, hosts: [...new Set(certificateHosts(entry))], source: 'inline', certificate, privateKey }];
+  return [
+    {
+      name: resourceName(name),
+      hosts: [...new Set(certificateHosts(entry))],
+      source: 'inline',
+      certificate,
+      privateKey,
+    },
+  ];
 }
 
 function inFiles(name: string, entries: Entries): readonly ListenerCertificate[] {
   const entry = entries.get(fileSystemCertificate, name);
   if (!entry) return [];
-  return [{ name, hosts: [], source: 'file', certificate: entry.Certificate, privateKey: entry.PrivateKey }];
+  return [
+    {
+      name: resourceName(name),
+      hosts: [],
+      source: 'file',
+      certificate: entry.Certificate,
+      privateKey: entry.PrivateKey,
+    },
+  ];
 }

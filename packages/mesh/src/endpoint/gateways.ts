@@ -5,7 +5,7 @@ import {
   terminatingGateway,
   type TerminatingGateway,
 } from '@tribune/config-entry';
-import { namedPort, type CheckServiceNode } from '@tribune/model';
+import { namedPort, qualifyLike, type CheckServiceNode } from '@tribune/model';
 import type { Surroundings } from '../surroundings';
 import { linkedPort, portNames, type Linking } from '../terminating/outside-ports';
 import { acceptingAt, type Accepting } from './named-port';
@@ -55,7 +55,7 @@ export function terminatingGateways(name: string, linking: Linking): Instances {
 
 /** Otherwise no catalog has to be asked. */
 function mayLeadTo(name: string, { Services }: TerminatingGateway): boolean {
-  const names = ['*', name, namedPort(name)?.service ?? name];
+  const names = [qualifyLike(name, '*'), name, namedPort(name)?.service ?? name];
   return (Services ?? []).some(({ Name }) => names.some((one) => isSameName(Name, one)));
 }
 

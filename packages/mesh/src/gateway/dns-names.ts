@@ -1,10 +1,13 @@
+import { DEFAULT_NAME, tenantOf } from '@tribune/model';
 import type { Sources } from '../sources';
 import type { ListenerTls } from './listener-tls';
 
 interface Encrypted {
   readonly tls: ListenerTls | undefined;
-  readonly upstreams: readonly { readonly hosts: readonly string[] }[];
+  readonly upstreams: readonly { readonly hosts: readonly string[]; readonly chain: { readonly service: string } }[];
 }
+
+const DEFAULT_HOST = /\.ingress\.(?:[a-z0-9-]+\.)?\*$/;
 
 /** The names that DNS has for the services behind a gateway, and those that users have chosen. None without encryption. */
 export function dnsNames(
@@ -16,7 +19,15 @@ export function dnsNames(
   const chosen = listeners
     .flatMap(({ upstreams }) => upstreams.flatMap(({ hosts }) => hosts))
     .map((host) => host.replace(/:\d+$/, ''))
-    .filter((host) => host !== '*' && !host.endsWith('.ingress.*'));
-  const own = dnsDomains.flatMap((domain) => [`*.${label}.${domain}`, `*.${label}.${datacenter}.${domain}`]);
+    .filter((host) => host !== '*' && !DEFAULT_HOST.test(host));
+  const services = listeners.flatMap(({ upstreams }) => upstreams.map(({ chain }) => chain.service));
+  const namespaces = new Set(services.map((service) => tenantOf(service).namespace));
+  namespaces.delete(DEFAULT_NAME);
+  const places = [
+    '',
+    `${datacenter}.`,
+    ...[...namespaces].sort().flatMap((name) => [`${name}.${datacenter}.`, `${name}.ns.`]),
+  ];
+  const own = dnsDomains.flatMap((domain) => places.map((place) => `*.${label}.${place}${domain}`));
   return [...new Set([...own, ...chosen.sort()])];
 }

@@ -1,5 +1,5 @@
 import { ingressGateway, type GatewayService, type IngressGateway, type Stored } from '@tribune/config-entry';
-import { hostNameOf, type ServiceInstance } from '@tribune/model';
+import { ingressHost, isCoveredBy, resourceName, type ServiceInstance } from '@tribune/model';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
 import { upstreamSettings } from '../registration/settings';
@@ -78,16 +78,16 @@ function wantedUpstream(
 ): WantedUpstream & Omit<IngressUpstream, keyof Upstream> {
   const entry = serviceNamed(Service.Name, listener);
   return {
-    id: Service.Name,
+    id: resourceName(Service.Name),
     service: Service.Name,
     datacenter: sources.datacenter,
     settings: { ...upstreamSettings.zero, Protocol: listener.Protocol, ...gatewayLimits(entry, gateway.Defaults) },
     gatewayMode: '',
-    hosts: Hosts?.length ? Hosts : [`${hostNameOf(Service.Name)}.ingress.*`],
+    hosts: Hosts?.length ? Hosts : [ingressHost(Service.Name)],
     headers: entry,
     secret: secretOf(entry, listener, gateway),
   };
 }
 
 const serviceNamed = (name: string, { Services }: IngressEntryListener): IngressEntryService =>
-  Services!.find((service) => service.Name === name) ?? Services!.find((service) => service.Name === '*')!;
+  Services!.find((service) => service.Name === name) ?? Services!.find((service) => isCoveredBy(service.Name, name))!;

@@ -1,5 +1,5 @@
 import { serviceDefaults, serviceResolver, terminatingGateway, type ServiceResolver } from '@tribune/config-entry';
-import { VIRTUAL_ADDRESS, type ServiceInstance } from '@tribune/model';
+import { DEFAULT_NAME, VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere } from '../endpoint/gateways';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
@@ -18,9 +18,10 @@ export interface GatewayedService {
   readonly subsets: readonly InstanceSubset[];
 }
 
-/** Another datacenter, with its mesh gateways. */
+/** Another datacenter, or another partition of this one, with its mesh gateways. */
 export interface RemoteDatacenter {
   readonly name: string;
+  readonly partition: string;
   readonly gateways: readonly Endpoint[];
 }
 
@@ -44,18 +45,20 @@ export function meshGatewayState(instance: ServiceInstance, surroundings: Surrou
   const { configuration } = surroundings;
   const common = gatewayState(instance, surroundings);
   const exported = exportedUpstreams(surroundings);
+  // Servers and other datacenters belong to the default partition.
+  const isFederated = configuration.partition === DEFAULT_NAME;
   return {
     kind: 'mesh-gateway',
     ...common,
     problems: [...common.problems, ...exported.problems],
-    services: [...configuration.rows(VIRTUAL_ADDRESS), ...linkedServices(surroundings)].flatMap(
-      (row) => configuration.once([row, 'gatewayed'], () => gatewayedService(row.name, surroundings)) ?? [],
-    ),
-    datacenters: remoteDatacenters(surroundings),
+    services: [...configuration.rows(VIRTUAL_ADDRESS), ...linkedServices(surroundings)]
+      .filter(({ name }) => configuration.isOwn(name))
+      .flatMap((row) => configuration.once([row, 'gatewayed'], () => gatewayedService(row.name, surroundings)) ?? []),
+    datacenters: [...(isFederated ? remoteDatacenters(surroundings) : []), ...otherPartitions(surroundings)],
     exported: exported.upstreams,
     imported: importedServices(surroundings),
-    servers: ownServers(surroundings),
-    federation: federatedServers(instance, surroundings),
+    servers: isFederated ? ownServers(surroundings) : undefined,
+    federation: isFederated ? federatedServers(instance, surroundings) : [],
     limits: configuration.entries.get(serviceDefaults, instance.service)?.UpstreamConfig?.Defaults?.Limits ?? null,
   };
 }
@@ -63,7 +66,10 @@ export function meshGatewayState(instance: ServiceInstance, surroundings: Surrou
 /** Services outside of the mesh, which are reached through terminating gateways. */
 function linkedServices(surroundings: Surroundings): readonly { readonly name: string }[] {
   const { configuration } = surroundings;
-  const links = configuration.stored(terminatingGateway).flatMap((gateway) => servedBy(gateway, surroundings));
+  const links = configuration
+    .stored(terminatingGateway)
+    .filter(({ entry }) => configuration.isOwn(entry.Name))
+    .flatMap((gateway) => servedBy(gateway, surroundings));
   const names = new Set(links.map(({ Service }) => Service.Name));
   return [...names]
     .filter((name) => !configuration.row(VIRTUAL_ADDRESS, name.toLowerCase()))
@@ -79,11 +85,18 @@ function gatewayedService(service: string, surroundings: Surroundings): Gatewaye
   return { service, resolver, subsets: instanceSubsets(instances, resolver, surroundings) };
 }
 
-/** Those without a gateway cannot be reached. */
 const remoteDatacenters = ({ catalog, sources }: Surroundings): readonly RemoteDatacenter[] =>
-  (sources.remote?.names ?? []).flatMap((name) => {
-    const gateways = catalog.remoteGateways(name) ?? [];
-    return gateways.length === 0
-      ? []
-      : [{ name, gateways: gateways.map((gateway) => endpointOf(gateway, { isRemote: true })) }];
-  });
+  (sources.remote?.names ?? []).flatMap((name) => reachedBy(catalog.remoteGateways(name) ?? [], name, DEFAULT_NAME));
+
+const otherPartitions = ({ catalog, configuration, sources }: Surroundings): readonly RemoteDatacenter[] =>
+  configuration.otherPartitions.flatMap((one) => reachedBy(catalog.meshGateways(one), sources.datacenter, one));
+
+/** Those without a gateway cannot be reached. */
+const reachedBy = (
+  gateways: readonly CheckServiceNode[],
+  name: string,
+  partition: string,
+): readonly RemoteDatacenter[] =>
+  gateways.length === 0
+    ? []
+    : [{ name, partition, gateways: gateways.map((one) => endpointOf(one, { isRemote: true })) }];

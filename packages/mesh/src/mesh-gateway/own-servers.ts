@@ -1,5 +1,5 @@
-import { mesh } from '@tribune/config-entry';
-import { serverNameOf } from '@tribune/model';
+import { meshOf } from '@tribune/config-entry';
+import { DEFAULT_NAME, serverNameOf } from '@tribune/model';
 import type { Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
 
@@ -12,7 +12,7 @@ export interface OwnServers {
 
 /** Whether mesh gateways are between the servers of this cluster and those of peers. */
 export const connectsToPeers = ({ entries }: Pick<Surroundings['configuration'], 'entries'>): boolean =>
-  entries.get(mesh, mesh.type.zero.Name)?.Peering?.PeerThroughMeshGateways === true;
+  meshOf(entries, DEFAULT_NAME)?.Peering?.PeerThroughMeshGateways === true;
 
 export function ownServers({ configuration, catalog, sources, trust }: Surroundings): OwnServers | undefined {
   if (!connectsToPeers(configuration)) return undefined;

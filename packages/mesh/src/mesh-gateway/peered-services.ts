@@ -1,9 +1,9 @@
-import { exportedServices, ROUTING_KINDS, serviceDefaults } from '@tribune/config-entry';
+import { exportsOf, isExported, ROUTING_KINDS, serviceDefaults } from '@tribune/config-entry';
+import { DEFAULT_NAME, isCoveredBy, isWildcard, resourceName } from '@tribune/model';
 import { splitHostPort } from '@tribune/platform';
 import type { Endpoint } from '../endpoint/endpoint';
 import { isInMesh } from '../endpoint/gateways';
-import { isExportedTo } from '../peering/calling-peers';
-import { peeredServerName, peersIn, recognizedPeersIn, type Peer } from '../peering/peers';
+import { allPeers, importedServerName, peersIn, recognizedPeersIn, type Peer } from '../peering/peers';
 import { connectsToPeers } from './own-servers';
 import { upstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
@@ -28,7 +28,11 @@ export function exportedUpstreams(surroundings: Surroundings): Resolved<Exported
   const { configuration, sources } = surroundings;
   const wanted = exportedNames(surroundings).map((service) =>
     configuration.once(`exported service ${service}`, () => ({
-      ...{ id: service, service, datacenter: sources.datacenter, settings: upstreamSettings.zero, gatewayMode: '' },
+      id: resourceName(service),
+      service,
+      datacenter: sources.datacenter,
+      settings: upstreamSettings.zero,
+      gatewayMode: '',
       isExported: true,
       peers: peersOf(service, surroundings),
       maxRequestHeadersKb: configuration.entries.get(serviceDefaults, service)?.MaxRequestHeadersKB ?? null,
@@ -41,31 +45,29 @@ export function exportedUpstreams(surroundings: Surroundings): Resolved<Exported
 }
 
 /** A wildcard stands for all services, also those that only entries define. */
-function exportedNames({ configuration: { entries }, catalog }: Surroundings): readonly string[] {
-  const given = (entries.get(exportedServices, 'default')?.Services ?? []).map(({ Name }) => Name);
+function exportedNames({ configuration: { entries, partition }, catalog }: Surroundings): readonly string[] {
+  const given = (exportsOf(entries, partition)?.Services ?? []).map(({ Name }) => Name);
   const all = (): readonly string[] => [
     ...catalog.registeredServices().map(({ name }) => name),
     ...ROUTING_KINDS.flatMap((kind) => entries.ofKind(kind)).map(({ Name }) => Name),
   ];
-  const names = given.flatMap((name) => (name === '*' ? all() : [name]));
+  const names = given.flatMap((name) => (isWildcard(name) ? all().filter((one) => isCoveredBy(name, one)) : [name]));
   return [...new Set(names)].filter((name) => name !== 'consul').sort();
 }
 
-function peersOf(service: string, { configuration }: Surroundings): readonly Peer[] {
-  const entry = configuration.entries.get(exportedServices, 'default')!;
-  return recognizedPeersIn(configuration).filter((peer) => isExportedTo(peer.name, service, entry));
-}
+const peersOf = (service: string, { configuration }: Surroundings): readonly Peer[] =>
+  recognizedPeersIn(configuration).filter(({ name }) => isExported(configuration.entries, service, { peer: name }));
 
 export const importedServices = ({ configuration }: Surroundings): readonly ImportedService[] =>
-  configuration.once('imported services', () =>
-    peersIn(configuration).flatMap((peer) => [
-      ...peer.services.map(({ name }) => ({
-        serverName: peeredServerName(name, peer.ownName, peer.trustDomain),
-        gateways: peer.gateways,
-      })),
-      ...(connectsToPeers(configuration) ? serversOf(peer) : []),
-    ]),
-  );
+  configuration.once('imported services', () => [
+    ...peersIn(configuration).flatMap((peer) =>
+      peer.services.map(({ name }) => ({ serverName: importedServerName(name, peer), gateways: peer.gateways })),
+    ),
+    // The servers reach the peers of all partitions through the gateways of their own.
+    ...(configuration.partition === DEFAULT_NAME && connectsToPeers(configuration)
+      ? allPeers(configuration).flatMap(serversOf)
+      : []),
+  ]);
 
 /** Servers here connect to those of the peer through the gateway. */
 function serversOf({ servers }: Peer): readonly ImportedService[] {

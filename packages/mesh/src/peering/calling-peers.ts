@@ -1,31 +1,30 @@
 import {
   ChainError,
-  exportedServices,
+  exportsOf,
+  isExported,
   isSameName,
   leadsTo,
   servicesLinkedTo,
   type Entries,
-  type ExportedServices,
 } from '@tribune/config-entry';
 import { namedPort } from '@tribune/model';
 import type { Surroundings } from '../surroundings';
 import { recognizedPeersIn, type Peer } from './peers';
 
-const ENTRY = 'default';
 const NONE: readonly never[] = [];
 
 /** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it. */
 export function callingPeers(service: string, { configuration, sources }: Surroundings): readonly Peer[] {
-  const { entries } = configuration;
-  if (!entries.get(exportedServices, ENTRY)) return NONE;
+  const { entries, partition } = configuration;
+  if (!exportsOf(entries, partition)) return NONE;
   return configuration.once(`peers that call ${service}`, () => {
-    const exported = entries.get(exportedServices, ENTRY)!;
+    const exported = exportsOf(entries, partition)!;
     const names = servicesLinkedTo(service, entries).filter(
       (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
     );
     const ports = (exported.Services ?? []).map(({ Name }) => Name).filter((name) => isPortOf(name, names));
     return recognizedPeersIn(configuration).filter((peer) =>
-      [...names, ...ports].some((name) => isExportedTo(peer.name, name, exported)),
+      [...names, ...ports].some((name) => configuration.isOwn(name) && isExported(entries, name, { peer: peer.name })),
     );
   });
 }
@@ -43,9 +42,3 @@ function reaches(name: string, service: string, datacenter: string, entries: Ent
     throw error;
   }
 }
-
-export const isExportedTo = (peer: string, service: string, { Services }: ExportedServices): boolean =>
-  (Services ?? []).some(
-    ({ Name, Consumers }) =>
-      (Name === '*' || isSameName(Name, service)) && Consumers?.some(({ Peer: name }) => name === peer),
-  );

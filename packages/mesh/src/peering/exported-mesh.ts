@@ -6,7 +6,7 @@ import {
   type DiscoveryChain,
   type Target,
 } from '@tribune/config-entry';
-import type { PeerMesh, PeerService } from '@tribune/model';
+import { DEFAULT_NAME, type PeerMesh, type PeerService } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
 import { readingOf, type Configuration } from '../configuration';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
@@ -23,11 +23,14 @@ export class ExportedMesh {
   private readonly recorder: Recorder;
   private readonly trust: Trust;
 
-  constructor(private readonly sources: Pick<Sources, 'tables' | 'datacenter'>) {
-    const { recorder, configuration } = readingOf({ tables: sources.tables });
+  constructor(
+    private readonly sources: Pick<Sources, 'tables' | 'datacenter'>,
+    partition = DEFAULT_NAME,
+  ) {
+    const { recorder, configuration } = readingOf({ tables: sources.tables }, partition);
     this.recorder = recorder;
     this.configuration = configuration;
-    this.catalog = new RecordedCatalog(sources.tables, recorder);
+    this.catalog = new RecordedCatalog(sources, recorder, partition);
     this.trust = trustIn(this.configuration);
   }
 
@@ -70,8 +73,8 @@ export class ExportedMesh {
 
   /** Whether the gateways have somebody to pass requests to. What is elsewhere counts, as it is not known here. */
   private canAnswer(name: string): boolean {
-    const isElsewhere = ({ datacenter, peer }: Target): boolean =>
-      peer !== '' || datacenter !== this.sources.datacenter;
+    const isElsewhere = ({ service, datacenter, peer }: Target): boolean =>
+      peer !== '' || !this.configuration.isOwn(service) || datacenter !== this.sources.datacenter;
     return [...(this.chain(name)?.targets.values() ?? [])].some(
       (target) =>
         isElsewhere(target) ||
@@ -83,7 +86,10 @@ export class ExportedMesh {
   private chain(service: string): DiscoveryChain | undefined {
     const { datacenter } = this.sources;
     try {
-      return compileChain({ service, datacenter, trustDomain: this.trust.trustDomain }, this.configuration.entries);
+      return compileChain(
+        { service, datacenter, trustDomain: this.trust.trustDomain, ignoresGroups: true },
+        this.configuration.entries,
+      );
     } catch (error) {
       if (error instanceof ChainError) return undefined;
       throw error;
@@ -91,7 +97,9 @@ export class ExportedMesh {
   }
 
   private otherTargets({ targets, service }: DiscoveryChain): readonly string[] {
-    const own = [...targets.values()].filter(({ datacenter }) => datacenter === this.sources.datacenter);
+    const own = [...targets.values()].filter(
+      (one) => one.datacenter === this.sources.datacenter && this.configuration.isOwn(one.service),
+    );
     const answering = own.map((target) => acceptingHere(target.service, this).service);
     return [...new Set(answering)].filter((name) => name !== service);
   }

@@ -1,10 +1,10 @@
 import type { Target } from '@tribune/config-entry';
-import { gatewayIdentity, namedPort, serviceIdentity, type PeerService } from '@tribune/model';
+import { gatewayIdentity, namedPort, peerClusterName, serviceIdentity, type PeerService } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
 import { regionsOf } from '../upstream/failover-order';
 import type { UpstreamTarget } from '../upstream/upstream';
-import { peeredServerName, peersIn, type Peer } from './peers';
+import { importedServerName, nameAtPeer, peersIn, type Peer } from './peers';
 
 /** A service of a peered cluster; undefined unless the peer exports it. */
 export function importedService(
@@ -21,18 +21,19 @@ export function peerTarget(target: Target, surroundings: Surroundings): Upstream
   const found = importedService(target, surroundings);
   if (!found) return unknownTarget(target, surroundings);
   const { peer, exported } = found;
-  const { datacenter, trustDomain, roots, ownName } = peer;
+  const { datacenter, trustDomain, roots } = peer;
+  const identity = (service: string): string => serviceIdentity(trustDomain, datacenter, nameAtPeer(service, peer));
   const gateways = target.meshGatewayMode === 'local' ? ownGateways(surroundings) : peer.gateways;
   // The other cluster then names the service among those that answer.
   const port = namedPort(target.service);
   return {
-    name: clusterName(target, trustDomain),
-    sni: peeredServerName(target.service, ownName, trustDomain),
+    name: peerClusterName(target.service, target.peer, trustDomain),
+    sni: importedServerName(target.service, peer),
     spiffeIds: [
-      serviceIdentity(trustDomain, datacenter, target.service),
+      identity(target.service),
       // It answers for services whose single requests it sees.
-      gatewayIdentity(trustDomain, datacenter),
-      ...(exported.others ?? []).map((other) => serviceIdentity(trustDomain, datacenter, other)),
+      gatewayIdentity(trustDomain, datacenter, peer.partition),
+      ...(exported.others ?? []).map(identity),
     ],
     ...(port && exported.others?.includes(port.service) && { port: port.port.toLowerCase() }),
     ...{ peer: peer.name, trustDomain, roots },
@@ -42,13 +43,10 @@ export function peerTarget(target: Target, surroundings: Surroundings): Upstream
 }
 
 function unknownTarget(target: Target, { trust, sources }: Surroundings): UpstreamTarget {
-  const name = clusterName(target, trust.trustDomain);
+  const name = peerClusterName(target.service, target.peer, trust.trustDomain);
   const spiffeIds = [serviceIdentity(trust.trustDomain, sources.datacenter, target.service)];
   return { name, sni: name, spiffeIds, ...trust, endpoints: [] };
 }
-
-const clusterName = ({ service, peer }: Target, trustDomain: string): string =>
-  `${service}.default.${peer}.external.${trustDomain}`;
 
 const ownGateways = ({ catalog }: Surroundings): readonly Endpoint[] =>
   catalog.meshGateways().map((gateway) => endpointOf(gateway));

@@ -1,25 +1,44 @@
-import { hostNameOf, PEER_MESH, recognizedPeers, type PeerMesh } from '@tribune/model';
+import {
+  DEFAULT_NAME,
+  localName,
+  movedTo,
+  PEER_MESH,
+  peeredServerName,
+  recognizedPeers,
+  type PeerMesh,
+} from '@tribune/model';
 import type { Configuration } from '../configuration';
 import { trustIn } from '../trust';
 
 /** A peered cluster, as far as its service mesh is known. */
 export interface Peer extends PeerMesh {
-  /** What this cluster calls it. */
+  /** What its partition of this cluster calls it. */
   readonly name: string;
 }
 
+/** The peers of all partitions, with their stored names. */
+export const allPeers = (configuration: Configuration): readonly Peer[] =>
+  configuration.rows(PEER_MESH).map(({ name, value }) => ({ ...(JSON.parse(value) as PeerMesh), name }));
+
+/** The peers of the proxy's partition. */
 export const peersIn = (configuration: Configuration): readonly Peer[] =>
   configuration.once('peers', () =>
-    configuration.rows(PEER_MESH).map(({ name, value }) => ({ ...(JSON.parse(value) as PeerMesh), name })),
+    allPeers(configuration).flatMap((peer) =>
+      configuration.isOwn(peer.name) ? { ...peer, name: localName(peer.name) } : [],
+    ),
   );
 
 /** Those whose services can be told by their certificates. No other may call. */
 export const recognizedPeersIn = (configuration: Configuration): readonly Peer[] =>
   configuration.once('recognized peers', () => {
-    const rows = recognizedPeers(trustIn(configuration), configuration.rows(PEER_MESH));
-    return peersIn(configuration).filter((peer) => rows.some(({ name }) => name === peer.name));
+    const own = configuration.rows(PEER_MESH).filter(({ name }) => configuration.isOwn(name));
+    const rows = recognizedPeers(trustIn(configuration), own);
+    return peersIn(configuration).filter((peer) => rows.some(({ name }) => localName(name) === peer.name));
   });
 
-/** The server name by which a peered cluster asks for a service. The name of the peer and the trust domain are those of the service's cluster. */
-export const peeredServerName = (service: string, peer: string, trustDomain: string): string =>
-  `${hostNameOf(service)}.default.default.${peer}.external.${trustDomain}`;
+/** A peer's service is stored in the importing partition. This returns the name that it has in its own cluster. */
+export const nameAtPeer = (service: string, { partition = DEFAULT_NAME }: PeerMesh): string =>
+  movedTo(partition, service);
+
+export const importedServerName = (service: string, peer: PeerMesh): string =>
+  peeredServerName(nameAtPeer(service, peer), peer.ownName, peer.trustDomain);

@@ -3,18 +3,23 @@ import {
   expose,
   meshGateway,
   transparentProxy,
+  upstreamName,
   withCentralConfig,
+  type Entries,
   type Proxy,
 } from '@tribune/config-entry';
 import { bool, int, list, MapReading, record, text, type ValueOf } from '@tribune/http-api';
-import type { ServiceInstance } from '@tribune/model';
+import { proxyDestination, type ServiceInstance } from '@tribune/model';
 import type { Configuration } from '../configuration';
 import { proxySettings, upstreamSettings } from './settings';
 
 const upstream = record('Upstream', {
   /** Empty or `service`, or `prepared_query`. */
   DestinationType: text,
+  /** In a {@link Registration}, that of a service is qualified. */
   DestinationName: text,
+  DestinationNamespace: text,
+  DestinationPartition: text,
   DestinationPeer: text,
   /** A named port of the service. */
   DestinationPort: text,
@@ -68,10 +73,20 @@ export function registrationOf(instance: ServiceInstance, configuration: Configu
     const { entries } = configuration;
     const reading = new MapReading();
     const values = type.read(withCentralConfig(identity, proxy, entries), reading);
-    return { ...values, identity, problems: reading.problems };
+    const Upstreams = values.Upstreams && values.Upstreams.map((one) => qualifiedUpstream(one, identity, entries));
+    return { ...values, Upstreams, identity, problems: reading.problems };
   });
 }
 
+/** Prepared queries belong to no tenant, and `*` has the settings of all other upstreams. */
+const qualifiedUpstream = (one: RegisteredUpstream, identity: string, entries: Entries): RegisteredUpstream =>
+  isService(one) && one.DestinationName !== '*'
+    ? { ...one, DestinationName: upstreamName(identity, one, entries) }
+    : one;
+
+export const isService = ({ DestinationType }: RegisteredUpstream): boolean =>
+  ['', 'service'].includes(DestinationType);
+
 /** The service that a proxy or gateway presents itself as. */
 export const identityOf = ({ kind, service, proxy }: ServiceInstance): string =>
-  kind === 'connect-proxy' ? String(proxy?.['DestinationServiceName'] ?? '') : service;
+  kind === 'connect-proxy' ? proxyDestination({ service, proxy }) : service;

@@ -1,3 +1,4 @@
+import { DEFAULT_NAME, localName, tenantOf } from '@tribune/model';
 import type { Surroundings } from '../surroundings';
 import type { WantedUpstream } from '../upstream/upstream';
 
@@ -10,13 +11,15 @@ export function answeredNames(
   { service, peer }: Pick<WantedUpstream, 'service' | 'peer'>,
   { configuration, sources }: Surroundings,
 ): readonly string[] {
-  if (!configuration.isOpen(GATE) || !DNS_NAME.test(service)) return [];
-  const name = `${service.toLowerCase()}.virtual`;
-  const place = `default.ns.default.ap.${sources.datacenter}.dc`;
+  if (!configuration.isOpen(GATE) || !DNS_NAME.test(localName(service))) return [];
+  const { partition, namespace } = tenantOf(service);
+  const name = `${localName(service).toLowerCase()}.virtual`;
+  const place = `${namespace}.ns.${partition}.ap.${sources.datacenter}.dc`;
+  // A short name means the namespace `default` of the proxy's partition.
+  const isShort = namespace === DEFAULT_NAME && configuration.isOwn(service);
+  const [full, short] = peer ? [`${name}.${peer}.peer.${place}`, `${name}.${peer}`] : [`${name}.${place}`, name];
   return (sources.dnsDomains ?? ['consul']).flatMap((domain) =>
-    peer
-      ? [`${name}.${peer}.peer.${place}.${domain}`, `${name}.${peer}.${domain}`]
-      : [`${name}.${place}.${domain}`, `${name}.${domain}`],
+    [full, ...(isShort ? [short] : [])].map((one) => `${one}.${domain}`),
   );
 }
 

@@ -1,4 +1,4 @@
-import type { CheckServiceNode, HealthCheck, ServiceInstance } from '@tribune/model';
+import { proxyDestinationId, type CheckServiceNode, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Registration } from '../registration/registration';
 import type { Surroundings } from '../surroundings';
 
@@ -33,9 +33,7 @@ export function exposedChecks(
   if (!Expose.Checks) return NONE;
   const own = catalog
     .instances(identity)
-    .find(
-      ({ node, service }) => node.node === instance.node && service.id === instance.proxy?.['DestinationServiceID'],
-    );
+    .find(({ node, service }) => node.node === instance.node && service.id === proxyDestinationId(instance));
   return own ? own.checks.flatMap((check) => pathOf(check, own) ?? []) : NONE;
 }
 

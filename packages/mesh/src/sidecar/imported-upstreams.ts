@@ -1,4 +1,4 @@
-import { PEER_ADDRESS, peerAddressName } from '@tribune/model';
+import { inPartition, PEER_ADDRESS, peerAddressName } from '@tribune/model';
 import type { Configuration } from '../configuration';
 import { peersIn } from '../peering/peers';
 import type { Registration } from '../registration/registration';
@@ -13,7 +13,7 @@ export const importedUpstreams = (
 ): readonly (WantedUpstream & { readonly addresses: readonly string[] })[] =>
   peersIn(configuration).flatMap(({ name: peer, services }) =>
     services.flatMap(({ name: service }) => {
-      const row = configuration.row(PEER_ADDRESS, peerAddressName(peer, service));
+      const row = configuration.row(PEER_ADDRESS, peerAddressName(inPartition(configuration.partition, peer), service));
       if (!row) return [];
       const given = registeredFor(service, registration, peer);
       return {

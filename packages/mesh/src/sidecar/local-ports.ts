@@ -19,7 +19,7 @@ export interface LocalPort {
 /** Those besides the default port, which callers reach without a name. */
 export const localPorts = (
   { LocalServicePorts, identity }: Registration,
-  { configuration }: Pick<Surroundings, 'configuration'>,
+  { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
 ): readonly LocalPort[] =>
   (LocalServicePorts ?? [])
     .filter(({ Default }) => !Default)
@@ -29,7 +29,7 @@ export const localPorts = (
         name: Name.toLowerCase(),
         port: Port,
         protocol: protocolOf(configuration.entries, name),
-        intentions: intentionsFor(name, configuration),
+        intentions: intentionsFor(name, { configuration, sources }),
         rateLimits: rateLimitsOf(name, configuration.entries),
       };
     });

@@ -1,6 +1,5 @@
 import {
   isHttpLike,
-  jwtProvider,
   mutualTlsMode,
   rateLimitsOf,
   type InstanceRateLimits,
@@ -11,6 +10,7 @@ import type { ServiceInstance } from '@tribune/model';
 import { placeOf, sharedState, type CommonState, type Place } from '../common-state';
 import { registrationOf, type Registration } from '../registration/registration';
 import { intentionsFor } from '../intentions';
+import { jwtProvidersIn } from '../jwt-providers';
 import type { OwnHosts } from '../own-hosts';
 import { callingPeers } from '../peering/calling-peers';
 import type { Peer } from '../peering/peers';
@@ -99,9 +99,9 @@ function inboundPart(registration: Registration, place: Place, surroundings: Sur
     inboundRevision: {},
     local: localService(registration, shared.hosts),
     ports: localPorts(registration, surroundings),
-    intentions: intentionsFor(defaultPortName(registration), configuration),
+    intentions: intentionsFor(defaultPortName(registration), surroundings),
     callingPeers: callingPeers(registration.identity, surroundings),
-    jwtProviders: entries.ofKind(jwtProvider),
+    jwtProviders: jwtProvidersIn(configuration),
     isPermissive: registration.Mode === 'transparent' && mutualTlsMode(registration.identity, entries) === 'permissive',
     rateLimits,
     problems: rateLimits && !isHttpLike(shared.protocol) ? [WITHOUT_REQUESTS] : NONE,

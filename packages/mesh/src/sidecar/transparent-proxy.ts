@@ -1,13 +1,14 @@
 import { Decisions, matchIntentions, serviceDefaults, type Entries, type ServiceDefaults } from '@tribune/config-entry';
-import { VIRTUAL_ADDRESS } from '@tribune/model';
+import { isWildcard, qualifyLike, resourceName, VIRTUAL_ADDRESS } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { terminatingGateways } from '../endpoint/gateways';
-import { entriesWithSource } from '../intentions';
-import type { Registration, RegisteredUpstream } from '../registration/registration';
+import { entriesWithSource, groupsIn } from '../intentions';
+import { isService, type RegisteredUpstream, type Registration } from '../registration/registration';
 import { upstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
 import type { Upstream, WantedUpstream } from '../upstream/upstream';
-import { isService, registeredFor, resolveAll, type Resolved } from '../upstream/upstreams';
+import { registeredFor, resolveAll, type Resolved } from '../upstream/upstreams';
+import { isUsable } from '../upstream/usable';
 import { virtualAddresses } from '../upstream/virtual-addresses';
 import { answeredNames, askedForOthers } from './answered-names';
 import { importedUpstreams } from './imported-upstreams';
@@ -93,18 +94,25 @@ function reachableServices(
   kind: 'service' | 'destination',
 ): readonly string[] {
   const isDestination = (service: string): boolean => destinationOf(service, configuration.entries) !== undefined;
-  const options = kind === 'service' ? { isExternal: isDestination } : {};
+  const options = { ...groupsIn(configuration), ...(kind === 'service' && { isExternal: isDestination }) };
   const intentions = matchIntentions(entriesWithSource(own, configuration), 'source', own, options);
   const decisions = new Decisions(intentions, 'destination', sources.isAllowedByDefault);
   const listedIn = kind === 'service' ? VIRTUAL_ADDRESS : serviceDefaults.kind;
   // Where intentions name all that is allowed, a new service concerns only the proxies that may call it.
-  const candidates = decisions.mayConnect('*')
-    ? configuration.rows(listedIn).map(({ name }) => name)
-    : [
-        ...new Set(intentions.flatMap(({ DestinationName }) => configuration.namesAround(listedIn, DestinationName))),
-      ].sort();
+  const isOpenElsewhere = (): boolean =>
+    sources.isAllowedByDefault ||
+    intentions.some(({ DestinationName, Action }) => isWildcard(DestinationName) && Action === 'allow');
+  const candidates =
+    decisions.mayConnect(qualifyLike(own, '*')) || (configuration.entries.hasTenants && isOpenElsewhere())
+      ? configuration.rows(listedIn).map(({ name }) => name)
+      : [
+          ...new Set(intentions.flatMap(({ DestinationName }) => configuration.namesAround(listedIn, DestinationName))),
+        ].sort();
   return candidates.filter(
-    (service) => service !== own && decisions.mayConnect(service) && (kind === 'service' || isDestination(service)),
+    (service) =>
+      service !== own &&
+      decisions.mayConnect(service) &&
+      (kind === 'service' ? isUsable(service, configuration) : configuration.isOwn(service) && isDestination(service)),
   );
 }
 
@@ -115,8 +123,10 @@ const isOnlyVirtual = (one: RegisteredUpstream): boolean =>
   `${one.LocalBindSocketPath}${one.DestinationPeer}${one.Datacenter}` === '';
 
 /** Instances can be registered with an address that the platform has given to their service, such as that of Kubernetes. */
-const registeredAddresses = (service: string, { catalog }: Surroundings): readonly string[] =>
-  catalog.meshInstances(service).flatMap((instance) => instance.service.taggedAddresses?.virtual?.address || []);
+const registeredAddresses = (service: string, { catalog, configuration }: Surroundings): readonly string[] =>
+  configuration.isOwn(service)
+    ? catalog.meshInstances(service).flatMap((instance) => instance.service.taggedAddresses?.virtual?.address || [])
+    : [];
 
 const destinationOf = (service: string, entries: Entries): ServiceDefaults['Destination'] | undefined =>
   entries.get(serviceDefaults, service)?.Destination ?? undefined;
@@ -129,7 +139,7 @@ function wanted(
 ): WantedUpstream & Pick<VirtualUpstream, 'addresses'> {
   const given = registeredFor(service, registration) ?? registeredFor('*', registration);
   return {
-    id: service,
+    id: resourceName(service),
     service,
     datacenter: sources.datacenter,
     settings: given?.Config ?? upstreamSettings.zero,

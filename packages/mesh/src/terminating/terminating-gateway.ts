@@ -1,7 +1,6 @@
 import {
   defaultsOf,
   isSameName,
-  jwtProvider,
   protocolOf,
   resolverOf,
   serviceResolver,
@@ -16,6 +15,7 @@ import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
 import { intentionsFor } from '../intentions';
+import { jwtProvidersIn } from '../jwt-providers';
 import { callingPeers } from '../peering/calling-peers';
 import type { Peer } from '../peering/peers';
 import type { Surroundings } from '../surroundings';
@@ -66,7 +66,7 @@ export function terminatingGatewayState(
     services: links.flatMap((link) =>
       configuration.once([link, 'services'], () => linkedBy(link, links, surroundings)),
     ),
-    jwtProviders: configuration.entries.ofKind(jwtProvider),
+    jwtProviders: jwtProvidersIn(configuration),
   };
 }
 
@@ -103,7 +103,7 @@ function terminatedService(
   return {
     ...{ service, identity, port, link, resolver },
     protocol: protocolOf(entries, service),
-    intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), configuration),
+    intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), surroundings),
     callingPeers: callingPeers(service, surroundings),
     function: functionOf(service, surroundings),
     maxRequestHeadersKb: defaults?.MaxRequestHeadersKB ?? null,

@@ -1,15 +1,21 @@
 import { bindApiGateways, entriesIn, readEntry, textOf } from '@tribune/config-entry';
 import {
   CERTIFICATE_ROOT,
+  DEFAULT_TENANT,
+  inPartitionOf,
   LINKED_ADDRESSES,
+  localName,
+  PARTITION,
   PEER_ADDRESSES,
   PEER_MESH,
+  TENANCY,
   VIRTUAL_ADDRESS_POOL,
   type CertificateRoot,
   type CheckServiceNode,
   type HealthCheck,
   type PeerMesh,
   type ServiceInstance,
+  type Tenant,
 } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
@@ -46,6 +52,7 @@ export class TestMesh {
   static readonly trustDomain = `${CLUSTER_ID}.consul`;
   readonly store = harness();
   private readonly sources: Sources;
+  private tenant: Tenant | undefined;
 
   /** @param root the certificate of the root */
   constructor(options: Partial<Sources> = {}, root = ROOT.certificate) {
@@ -63,16 +70,25 @@ export class TestMesh {
     this.put(CERTIFICATE_ROOT, ROOT.id, JSON.stringify({ ...ROOT, certificate: root }));
   }
 
+  /** Enables namespaces, and creates these partitions. The other methods take stored names. */
+  withTenants(...partitions: readonly string[]): this {
+    this.tenant = DEFAULT_TENANT;
+    this.put(TENANCY.kind, TENANCY.name, '{}');
+    for (const name of partitions) this.put(PARTITION, name, '{}');
+    return this;
+  }
+
   /** Writes a configuration entry as clients do. */
   entry(given: Readonly<Record<string, unknown>>): this {
-    const read = readEntry(given, () => undefined);
+    const read = readEntry(given, () => undefined, this.tenant);
     if ('problem' in read) throw new Error(read.problem);
     return this.put(read.entry.Kind, read.entry.Name, textOf(read.entry));
   }
 
   /** A peered cluster has told this of its mesh. It calls this cluster `dc1`. */
   peer(name: string, mesh: Partial<PeerMesh> = {}): this {
-    const usual = { datacenter: `${name}-dc`, trustDomain: `${name}.domain`, roots: [`<roots of ${name}>`] };
+    const local = localName(name);
+    const usual = { datacenter: `${local}-dc`, trustDomain: `${local}.domain`, roots: [`<roots of ${local}>`] };
     const value: PeerMesh = { ...usual, ownName: 'dc1', gateways: [], services: [], ...mesh };
     return this.put(PEER_MESH, name, JSON.stringify(value));
   }
@@ -93,14 +109,19 @@ export class TestMesh {
   register(service: Partial<ServiceInstance>, checks: readonly Partial<HealthCheck>[] = [], node = FIRST_NODE): this {
     const id = service.id ?? service.service ?? '';
     const own = checks.map((check, place) => ({ checkId: `${id}:${place}`, serviceId: id, ...check }));
-    this.store.register(node.node, { node, service: { ...service, id }, checks: own });
+    const name = inPartitionOf(id, node.node);
+    this.store.register(name, { node: { ...node, node: name }, service: { ...service, id }, checks: own });
     return this;
   }
 
   /** Registers a service on port 8080 and its sidecar on port 21000. `proxy` is as in Consul's API. */
   sidecar(service: string, proxy: Readonly<Record<string, unknown>> = {}, status = 'passing'): this {
     this.register({ service, port: 8080 });
-    const target = { DestinationServiceName: service, DestinationServiceID: service, LocalServicePort: 8080 };
+    const target = {
+      DestinationServiceName: localName(service),
+      DestinationServiceID: localName(service),
+      LocalServicePort: 8080,
+    };
     return this.register(
       {
         service: `${service}-sidecar-proxy`,
@@ -123,7 +144,7 @@ export class TestMesh {
   }
 
   result(id: string): ProxyResult {
-    return proxyState(this.sources, FIRST_NODE.node, id);
+    return proxyState(this.sources, inPartitionOf(id, FIRST_NODE.node), id);
   }
 
   /** The state of a proxy that exists. */

@@ -1,5 +1,5 @@
 import { fixedChain } from '@tribune/config-entry';
-import { serviceIdentity, type CheckServiceNode } from '@tribune/model';
+import { queryServerName, serviceIdentity, type CheckServiceNode } from '@tribune/model';
 import { endpointOf } from '../endpoint/endpoint';
 import { importedService } from '../peering/peer-target';
 import { identityOf } from '../registration/registration';
@@ -33,7 +33,7 @@ export function queriedUpstream(wanted: WantedUpstream, surroundings: Surroundin
 /** Instances can be of several services and datacenters. */
 function found({ service, datacenter }: WantedUpstream, { catalog, trust, sources }: Surroundings): UpstreamTarget {
   const { trustDomain, roots } = trust;
-  const name = `${service}.default.${datacenter}.query.${trustDomain}`;
+  const name = queryServerName(service, datacenter, trustDomain);
   const instances = catalog.queriedInstances(datacenter, service);
   const datacenterOf = ({ node }: CheckServiceNode): string => node.datacenter || datacenter;
   const identities = instances?.map((one) => serviceIdentity(trustDomain, datacenterOf(one), identityOf(one.service)));

@@ -1,6 +1,7 @@
 import { extensionsFor, type ExtensionNamed } from '@tribune/config-entry';
 import { terminatingGateways } from '../endpoint/gateways';
 import type { Surroundings } from '../surroundings';
+import { isUsable } from './usable';
 
 /** A function of AWS Lambda that answers the requests for a service. */
 export type LambdaFunction = ExtensionNamed<'builtin/aws/lambda'>['given'];
@@ -10,6 +11,6 @@ export const functionOf = (service: string, { configuration }: Surroundings): La
 
 /** Terminating gateways call the functions that are linked to them. All others are called by the proxies themselves. */
 export function ownFunction(service: string, surroundings: Surroundings): LambdaFunction | undefined {
-  const found = functionOf(service, surroundings);
+  const found = isUsable(service, surroundings.configuration) ? functionOf(service, surroundings) : undefined;
   return found && terminatingGateways(service, surroundings).length === 0 ? found : undefined;
 }

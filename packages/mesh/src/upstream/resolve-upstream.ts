@@ -14,7 +14,7 @@ export function resolveUpstream(wanted: WantedUpstream, surroundings: Surroundin
 }
 
 function chainOf(
-  { service, datacenter, settings, gatewayMode }: WantedUpstream,
+  { service, datacenter, settings, gatewayMode, isExported }: WantedUpstream,
   { configuration, trust }: Surroundings,
 ): DiscoveryChain {
   const overrides = {
@@ -22,6 +22,13 @@ function chainOf(
     connectTimeoutNs: connectTimeoutNs(settings),
     meshGatewayMode: gatewayMode,
   };
-  const request = { service, datacenter, trustDomain: trust.trustDomain, overrides };
+  const request = {
+    service,
+    datacenter,
+    partition: configuration.partition,
+    ignoresGroups: isExported,
+    trustDomain: trust.trustDomain,
+    overrides,
+  };
   return configuration.once(`chain ${JSON.stringify(request)}`, () => compileChain(request, configuration.entries));
 }

@@ -1,5 +1,11 @@
-import { isNearestFirst, targetName, type DiscoveryChain, type Target } from '@tribune/config-entry';
-import { serviceIdentity, type CheckServiceNode } from '@tribune/model';
+import { ChainError, isNearestFirst, type DiscoveryChain, type Target } from '@tribune/config-entry';
+import {
+  DEFAULT_NAME,
+  partitionOfName,
+  serviceIdentity,
+  serviceServerName,
+  type CheckServiceNode,
+} from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingThere } from '../endpoint/gateways';
 import type { Accepting } from '../endpoint/named-port';
@@ -8,6 +14,7 @@ import type { Sources } from '../sources';
 import type { Surroundings } from '../surroundings';
 import { regionsOf } from './failover-order';
 import type { Upstream, UpstreamTarget, WantedUpstream } from './upstream';
+import { isUsable } from './usable';
 
 export function upstreamOf(
   { id, settings }: Pick<WantedUpstream, 'id' | 'settings'>,
@@ -37,7 +44,7 @@ function upstreamTarget(target: Target, surroundings: Surroundings): UpstreamTar
   return {
     name: target.name,
     // Gateways know services. Which port is meant, proxies read from another part of the handshake.
-    sni: port === '' || target.isExternal ? target.sni : targetName({ ...target, service }, trustDomain),
+    sni: port === '' || target.isExternal ? target.sni : serviceServerName({ ...target, service }, trustDomain),
     spiffeIds: [serviceIdentity(trustDomain, target.datacenter, service)],
     ...(port !== '' && { port }),
     ...{ trustDomain, roots },
@@ -51,7 +58,8 @@ function endpointsOf(
   { instances }: Accepting,
   surroundings: Surroundings,
 ): Pick<UpstreamTarget, 'endpoints' | 'regions'> {
-  const isRemote = target.datacenter !== surroundings.sources.datacenter;
+  const isRemote =
+    target.datacenter !== surroundings.sources.datacenter || !surroundings.configuration.isOwn(target.service);
   const options = { onlyPassing: target.filter.OnlyPassing, isRemote };
   const endpoints = instances?.map((instance) => endpointOf(instance, options));
   if (!isRemote || !endpoints) return { endpoints };
@@ -61,19 +69,29 @@ function endpointsOf(
 /** Gateways are as healthy as what is behind them: Envoy then knows when it has to use another target. */
 function throughGateways(
   behind: readonly Endpoint[],
-  { datacenter, meshGatewayMode }: Target,
-  { catalog }: Surroundings,
+  { service, datacenter, meshGatewayMode }: Target,
+  { catalog, sources }: Surroundings,
 ): readonly Endpoint[] | undefined {
   if (meshGatewayMode !== 'local' && meshGatewayMode !== 'remote') return behind;
   const isRemote = meshGatewayMode === 'remote';
-  const gateways = isRemote ? catalog.remoteGateways(datacenter) : catalog.meshGateways();
+  const gateways = !isRemote
+    ? catalog.meshGateways()
+    : datacenter === sources.datacenter
+      ? catalog.meshGateways(partitionOfName(service))
+      : catalog.remoteGateways(datacenter);
   const isHealthy = behind.some((endpoint) => endpoint.isHealthy);
   return gateways?.map((gateway) => ({ ...endpointOf(gateway, { isRemote }), isHealthy }));
 }
 
-/** The proxies of a target's instances, and gateways to those without one. */
+/** The proxies of a target's instances, and gateways to those without one. A service of another partition has none unless it is exported. */
 export function acceptingFor({ service, datacenter, filter }: Target, surroundings: Surroundings): Accepting {
-  const { sources } = surroundings;
+  const { sources, configuration } = surroundings;
+  if (
+    datacenter !== sources.datacenter &&
+    [configuration.partition, partitionOfName(service)].some((one) => one !== DEFAULT_NAME)
+  )
+    throw new ChainError('other datacenters can be reached only from and in the default partition');
+  if (!isUsable(service, configuration)) return { instances: [], service, port: '' };
   const accepting =
     datacenter === sources.datacenter
       ? acceptingHere(service, surroundings)

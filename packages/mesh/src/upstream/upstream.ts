@@ -67,6 +67,8 @@ export interface WantedUpstream {
   readonly peer?: string | undefined;
   /** `service` is the name of a prepared query. @default false */
   readonly isQuery?: boolean | undefined;
+  /** Peered clusters reach it through this gateway. */
+  readonly isExported?: boolean | undefined;
   readonly settings: UpstreamSettings;
   /** Whether connections to other datacenters go through gateways: `local`, `remote`, `none`, or as entries say. */
   readonly gatewayMode: string;

@@ -1,6 +1,6 @@
 import { ChainError } from '@tribune/config-entry';
-import { portNameOf } from '@tribune/model';
-import type { RegisteredUpstream } from '../registration/registration';
+import { portNameOf, resourceName } from '@tribune/model';
+import { isService, type RegisteredUpstream } from '../registration/registration';
 import type { Surroundings } from '../surroundings';
 import { ownFunction } from './function';
 import { resolveUpstream } from './resolve-upstream';
@@ -55,9 +55,6 @@ const resolved = <T extends WantedUpstream>(one: T, surroundings: Surroundings):
   function: one.peer || one.isQuery ? undefined : ownFunction(one.service, surroundings),
 });
 
-export const isService = ({ DestinationType }: RegisteredUpstream): boolean =>
-  ['', 'service'].includes(DestinationType);
-
 const wantedUpstream = (one: RegisteredUpstream, { sources }: Surroundings): WantedUpstream => ({
   id: upstreamId(one),
   service: isService(one) ? portNameOf(one.DestinationName, one.DestinationPort) : one.DestinationName,
@@ -77,9 +74,10 @@ export function upstreamId(one: RegisteredUpstream): string {
 }
 
 export function upstreamIdOf(
-  name: string,
+  service: string,
   { peer = '', datacenter = '' }: Partial<Record<'peer' | 'datacenter', string>>,
 ) {
+  const name = resourceName(service);
   if (peer !== '') return `${name}?peer=${peer}`;
   return datacenter === '' ? name : `${name}?dc=${datacenter}`;
 }

@@ -5,7 +5,8 @@ import type { Configuration } from '../configuration';
 export function virtualAddresses(service: string, configuration: Configuration): readonly string[] {
   const own = configuration.row(VIRTUAL_ADDRESS, service.toLowerCase());
   if (!own) return [];
-  const row = configuration.row(CHOSEN_ADDRESSES, service.toLowerCase());
+  // Chosen addresses are those of the service's own network, and can mean something else in another partition.
+  const row = configuration.isOwn(service) ? configuration.row(CHOSEN_ADDRESSES, service.toLowerCase()) : undefined;
   const chosen = row
     ? (JSON.parse(row.value) as { readonly addresses: readonly string[]; readonly since: number })
     : undefined;

@@ -9,6 +9,7 @@ import {
   VIRTUAL_NETWORK,
   type ServiceInstance,
 } from '@tribune/model';
+import { namedServices } from '../queries/linked-gateways';
 import { entryIndexName } from '../tables/indexes';
 import { connectTarget } from '../tables/services';
 import type { Transaction } from '../transaction/transaction';
@@ -36,22 +37,16 @@ export function addressedBy(
   txn: Transaction,
   { kind, name, value }: Pick<EntryRow, 'kind' | 'name' | 'value'>,
 ): string[] {
-  if (kind === GATEWAY && hasLinkedAddresses(txn)) return linkedServices(value);
+  if (kind === GATEWAY && hasLinkedAddresses(txn)) return linkedServices(name, value);
   return KINDS.includes(kind) && !name.includes('*') ? [name] : [];
 }
 
 const hasLinkedAddresses = ({ read }: Transaction): boolean =>
   read.entries.get(LINKED_ADDRESSES.kind, LINKED_ADDRESSES.name) !== undefined;
 
-/** A wildcard is no service. Entries that are not valid here cannot be refused any more. */
-function linkedServices(value: string): string[] {
-  try {
-    const { Services } = JSON.parse(value) as { readonly Services?: readonly { readonly Name?: unknown }[] };
-    return (Services ?? []).map(({ Name }) => String(Name)).filter((name) => !name.includes('*'));
-  } catch {
-    return [];
-  }
-}
+/** A wildcard is no service. */
+const linkedServices = (gateway: string, value: string): string[] =>
+  namedServices(gateway, value).filter((name) => !name.includes('*'));
 
 export const assignVirtualAddress = (txn: Transaction, service: string): string | undefined =>
   assignAddress(txn, VIRTUAL_ADDRESS, service.toLowerCase());

@@ -1,4 +1,4 @@
-import { CONSUL_SERVICE_NAME } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, qualifyLike, referredName } from '@tribune/model';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 
@@ -32,7 +32,7 @@ export const possibleGateways = ({ entries }: ReadTables, service: string): read
 export function mayLeadTo(row: EntryRow, service: string): boolean {
   if (row.kind !== TERMINATING_GATEWAY) return false;
   const services = servicesBehind(row);
-  return services.has(service.toLowerCase()) || services.has(WILDCARD);
+  return services.has(service.toLowerCase()) || services.has(qualifyLike(service, WILDCARD));
 }
 
 export const isDefaultsOf = (row: EntryRow, service: string): boolean =>
@@ -50,9 +50,20 @@ function fitsWildcard({ services, entries }: ReadTables, service: string): boole
 }
 
 /** Entries that are not valid here cannot be refused any more. */
-function namedServices(value: string): readonly string[] {
-  const services = membersOf(value)['Services'];
-  return Array.isArray(services) ? services.map((one: { readonly Name?: unknown } | null) => String(one?.Name)) : [];
+export function namedServices(gateway: string, value: string): readonly string[] {
+  const { Services: services, Partition: partition } = membersOf(value);
+  if (!Array.isArray(services)) return [];
+  return (services as readonly (LinkedService | null)[]).map((one) =>
+    // Only entries that were written with tenants have a partition.
+    partition
+      ? referredName(gateway, String(one?.Name), { Namespace: typeof one?.Namespace === 'string' ? one.Namespace : '' })
+      : String(one?.Name),
+  );
+}
+
+interface LinkedService {
+  readonly Name?: unknown;
+  readonly Namespace?: unknown;
 }
 
 function membersOf(value: string): Readonly<Record<string, unknown>> {
@@ -69,6 +80,10 @@ const parsed = new WeakMap<EntryRow, ReadonlySet<string>>();
 /** The names in the entry of a gateway, in lower case. */
 export function servicesBehind(gateway: EntryRow): ReadonlySet<string> {
   let names = parsed.get(gateway);
-  if (!names) parsed.set(gateway, (names = new Set(namedServices(gateway.value).map((name) => name.toLowerCase()))));
+  if (!names)
+    parsed.set(
+      gateway,
+      (names = new Set(namedServices(gateway.name, gateway.value).map((name) => name.toLowerCase()))),
+    );
   return names;
 }

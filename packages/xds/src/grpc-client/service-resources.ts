@@ -1,6 +1,20 @@
-import { ChainError, compileChain, entriesIn, type DiscoveryChain, type ResolverNode } from '@tribune/config-entry';
+import {
+  ChainError,
+  compileChain,
+  entriesIn,
+  isUsableIn,
+  type DiscoveryChain,
+  type ResolverNode,
+} from '@tribune/config-entry';
 import type { RemoteQuestion, Sources } from '@tribune/mesh';
-import { CERTIFICATE_ROOT, CONFIG_ENTRY_KINDS, type CheckServiceNode, type Locality } from '@tribune/model';
+import {
+  CERTIFICATE_ROOT,
+  CONFIG_ENTRY_KINDS,
+  partitionOfName,
+  resourceName,
+  type CheckServiceNode,
+  type Locality,
+} from '@tribune/model';
 import { serviceHealth, type WatchKey } from '@tribune/state-store';
 import { clusterName, type NamedChain } from '../resources/cluster/chain-clusters';
 import type { Message } from '../resources/message';
@@ -34,7 +48,7 @@ export function serviceResources(service: string, sources: ClientSources): Servi
     .filter((node) => node.type === 'resolver')
     .map((node) => ({ node, name: clusterName(named(chain), node.target) }));
   const assignments = clusters.map(({ node, name }) => {
-    const targets = [node.target, ...node.failover].map((id) => reads.target(chain, id));
+    const targets = [...(node.skipsTarget ? [] : [node.target]), ...node.failover].map((id) => reads.target(chain, id));
     return [name, loadAssignment(name, targets, { locality: sources.locality, isHashed: isHashed(node) })] as const;
   });
   const resources = {
@@ -42,7 +56,7 @@ export function serviceResources(service: string, sources: ClientSources): Servi
     clusters: new Map(clusters.map(({ node, name }) => [name, cluster(name, node)])),
     endpoints: new Map(assignments),
     listeners: NOTHING,
-    routes: new Map([[service, routes(service, chain)]]),
+    routes: new Map([[resourceName(service), routes(service, chain)]]),
   };
   return { resources, watch: [...ENTRIES, ...reads.watch], asked: reads.asked, problems };
 }
@@ -75,7 +89,7 @@ export const listener = (name: string, service: string): Message => ({
   apiListener: {
     apiListener: {
       '@type': 'type.googleapis.com/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager',
-      rds: { routeConfigName: service, configSource: ADS },
+      rds: { routeConfigName: resourceName(service), configSource: ADS },
       httpFilters: [
         {
           name: 'envoy.filters.http.router',
@@ -99,14 +113,17 @@ const cluster = (name: string, node: ResolverNode): Message => ({
 
 /** The time limit of a call has another name for them. */
 function routes(service: string, chain: DiscoveryChain): Message {
-  const host = virtualHost({ id: service, ...named(chain) }, ['*']);
+  const host = virtualHost({ id: resourceName(service), ...named(chain) }, ['*']);
   const withLimit = (one: Message): Message => {
     const route = one.route as Message;
     return route.timeout === undefined
       ? one
       : { ...one, route: { ...route, maxStreamDuration: { maxStreamDuration: route.timeout } } };
   };
-  return { name: service, virtualHosts: [{ ...host, routes: (host.routes as readonly Message[]).map(withLimit) }] };
+  return {
+    name: resourceName(service),
+    virtualHosts: [{ ...host, routes: (host.routes as readonly Message[]).map(withLimit) }],
+  };
 }
 
 /** Reads the instances of targets and remembers which. */
@@ -121,13 +138,16 @@ class InstanceReads {
     // They can be reached through mesh gateways only, with a proxy.
     if (peer !== '') return { instances: [], onlyPassing: false, isRemote: true };
     const isRemote = datacenter !== this.sources.datacenter;
-    const instances = isRemote ? this.remote(datacenter, service) : this.own(service);
+    const instances = isRemote ? this.remote(datacenter, service) : this.own(service, partitionOfName(chain.service));
     const fits = filter.Filter === '' ? () => true : this.sources.compileFilter(filter.Filter);
     return { instances: instances.filter(fits), onlyPassing: filter.OnlyPassing, isRemote };
   }
 
-  private own(service: string): readonly CheckServiceNode[] {
-    const { value, watch } = serviceHealth(this.sources.tables, service);
+  /** The client's partition sees a service of another one only if it is exported. */
+  private own(service: string, partition: string): readonly CheckServiceNode[] {
+    const { tables, allTables = tables } = this.sources;
+    if (!isUsableIn(entriesIn(tables.entries), service, partition)) return [];
+    const { value, watch } = serviceHealth(partitionOfName(service) === partition ? tables : allTables, service);
     this.watch.push(...watch);
     return value;
   }

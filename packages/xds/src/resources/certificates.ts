@@ -1,5 +1,5 @@
 import type { ProxyState } from '@tribune/mesh';
-import { GATEWAY_CERTIFICATE, isRouted } from './mesh-gateway/exported-services';
+import { gatewayCertificate, isRouted } from './mesh-gateway/exported-services';
 
 /** The certificate of a service, with its key. PEM. */
 export interface LeafCertificate {
@@ -12,7 +12,7 @@ export type Certificates = ReadonlyMap<string, LeafCertificate>;
 
 /** Whose certificate a proxy needs. */
 export interface CertificateOwner {
-  /** '' for the certificate that mesh gateways have in common. */
+  /** Its local name is empty for the certificate that the mesh gateways of a partition have in common. */
   readonly service: string;
   /** Names by which clients outside of the mesh reach a gateway. @default none */
   readonly dnsNames?: readonly string[];
@@ -22,7 +22,7 @@ export interface CertificateOwner {
 export function certificatesNeeded(state: ProxyState): readonly CertificateOwner[] {
   switch (state.kind) {
     case 'mesh-gateway':
-      return state.exported.some(isRouted) ? [{ service: GATEWAY_CERTIFICATE }] : [];
+      return state.exported.some(isRouted) ? [{ service: gatewayCertificate(state) }] : [];
     case 'terminating-gateway':
       return [...new Set(state.services.map(({ identity }) => identity))].map((service) => ({ service }));
     case 'ingress-gateway':
@@ -37,6 +37,6 @@ export function certificatesNeeded(state: ProxyState): readonly CertificateOwner
 export function withCertificates(state: ProxyState, certificates: Certificates): ProxyState {
   if (state.kind === 'terminating-gateway')
     return { ...state, services: state.services.filter(({ identity }) => certificates.has(identity)) };
-  if (state.kind !== 'mesh-gateway' || certificates.has(GATEWAY_CERTIFICATE)) return state;
+  if (state.kind !== 'mesh-gateway' || certificates.has(gatewayCertificate(state))) return state;
   return { ...state, exported: state.exported.filter((one) => !isRouted(one)) };
 }

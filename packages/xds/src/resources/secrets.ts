@@ -1,4 +1,5 @@
 import type { CommonState, Trust, UpstreamTarget } from '@tribune/mesh';
+import { resourceName } from '@tribune/model';
 import type { Certificates } from './certificates';
 import { adsSource } from './cluster/ads';
 import { extension, type Message } from './message';
@@ -16,9 +17,9 @@ export const inline = (...pems: readonly string[]): Message => ({
 export const secretNamed = (name: string, state: CommonState): Message => ({ name, sdsConfig: adsSource(state) });
 
 /** The certificate of a service. */
-export const leafName = (service: string): string => `leaf~${service}`;
+export const leafName = (service: string): string => `leaf~${resourceName(service)}`;
 /** Whom a service lets connect, as far as certificates tell. */
-export const callersName = (service: string): string => `callers~${service}`;
+export const callersName = (service: string): string => `callers~${resourceName(service)}`;
 /** The roots of a cluster. Peers choose their trust domains themselves, so a peer goes by the name that it has here. */
 export const rootsName = ({ peer, trustDomain }: Pick<UpstreamTarget, 'peer' | 'trustDomain'>): string =>
   `roots~${peer ?? trustDomain}`;

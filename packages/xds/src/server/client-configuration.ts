@@ -1,17 +1,20 @@
 import type { Grant } from '@tribune/acl';
-import type { Locality } from '@tribune/model';
+import { readable, type Locality, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { listener, serviceResources, type ServiceResources } from '../grpc-client/service-resources';
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
+import { clientTenant } from './client-tenant';
 import { FollowedState } from './followed-state';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import { RemoteInstances } from './remote-instances';
 
 export interface GrpcClient {
   readonly token: string;
+  /** Its targets are services of this tenant. An empty part is that of the token. */
+  readonly tenant: Tenant;
   /** Where it runs, if it says so. */
   readonly locality: Locality | null;
   /** The names in its `xds:///` targets. */
@@ -44,13 +47,14 @@ export class ClientConfiguration {
   /** Calls `use` with every new configuration. Rejects when the token does not exist. */
   follow(use: (resources: ResourceSet) => void): Promise<void> {
     return this.state.follow((tables, grant) => {
-      const targets = this.client.targets().map((name) => ({ name, service: serviceOf(name) }));
-      const readable = targets.filter(({ service }) => grant.authorizer.allows('service', 'read', service));
-      const services = [...new Set(readable.map(({ service }) => service))].map((one) => this.service(one, tables));
+      const tenant = clientTenant(this.client.tenant, this.client.token, this.collaborators);
+      const targets = this.client.targets().map((name) => ({ name, service: tenant.name(serviceOf(name)) }));
+      const allowed = targets.filter(({ service }) => grant.authorizer.allows('service', 'read', service));
+      const services = [...new Set(allowed.map(({ service }) => service))].map((one) => this.service(one, tables));
       this.remote.follow(services.flatMap(({ asked }) => asked));
-      const listeners = new Map(readable.map(({ name, service }) => [name, listener(name, service)]));
+      const listeners = new Map(allowed.map(({ name, service }) => [name, listener(name, service)]));
       const { resources, problems } = this.encoder.encode(merged(services, listeners));
-      this.report([...services.flatMap((one) => one.problems), ...problems, ...hidden(targets, readable, grant)]);
+      this.report([...services.flatMap((one) => one.problems), ...problems, ...hidden(targets, allowed, grant)]);
       use(resources);
       return [services.flatMap(({ watch }) => watch)];
     });
@@ -58,11 +62,17 @@ export class ClientConfiguration {
 
   private service(service: string, tables: ReadTables): ServiceResources {
     const { locality } = this.client;
-    return serviceResources(service, { ...this.options, tables, remote: this.remote, locality });
+    return serviceResources(service, {
+      ...this.options,
+      tables,
+      allTables: this.collaborators.view.tables,
+      remote: this.remote,
+      locality,
+    });
   }
 
   private report(all: readonly string[]): void {
-    const problems = all.join('; ');
+    const problems = readable(all.join('; '));
     if (problems !== '' && problems !== this.problems)
       this.collaborators.logger.warn('a part of the configuration of a gRPC client has no effect', { problems });
     this.problems = problems;
@@ -74,11 +84,11 @@ const serviceOf = (target: string): string => target.replace(/:\d+$/, '');
 
 const hidden = (
   targets: readonly { readonly service: string }[],
-  readable: readonly { readonly service: string }[],
+  allowed: readonly { readonly service: string }[],
   { accessor }: Grant,
 ): readonly string[] =>
   targets
-    .filter((one) => !readable.includes(one))
+    .filter((one) => !allowed.includes(one))
     .map(({ service }) => `token ${accessor} lacks permission 'service:read' on ${JSON.stringify(service)}`);
 
 function merged(services: readonly ServiceResources[], listeners: ReadonlyMap<string, Message>): Resources {

@@ -1,11 +1,13 @@
 import { status } from '@grpc/grpc-js';
+import { localName, partitionOfName, readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
 import { DeltaStream } from '../delta/delta-stream';
-import { ProxyConfiguration, type XdsCollaborators, type XdsOptions } from './proxy-configuration';
+import { clientTenant } from './client-tenant';
+import { ProxyConfiguration, type ProxyKey, type XdsCollaborators, type XdsOptions } from './proxy-configuration';
 import { RejectionReport, type ReportCollaborators } from './rejection-report';
 import { statusOf } from './status';
-import { envoyVersionOf, nodeNameOf, requestFromWire, responseToWire } from './wire';
+import { envoyVersionOf, nodeNameOf, requestFromWire, responseToWire, tenantInNode } from './wire';
 
 export type EnvoyRequest = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
 
@@ -55,17 +57,27 @@ export class EnvoyStream {
 
   private async follow(wire: Received<DiscoveryProto['Node']>): Promise<void> {
     const { options, collaborators, ended } = this;
-    const node = nodeNameOf(wire) || this.envoy.agentNode;
-    const proxy = { node, id: wire.id, token: this.envoy.token, envoyVersion: envoyVersionOf(wire) };
-    this.report = new RejectionReport({ node, proxy: wire.id }, collaborators);
     try {
+      const { node, id } = this.registrationOf(wire);
+      const proxy = { node, id, token: this.envoy.token, envoyVersion: envoyVersionOf(wire) };
+      this.report = new RejectionReport({ node, proxy: id }, collaborators);
       await new ProxyConfiguration(proxy, options, collaborators, ended.signal).follow((resources) => {
         this.delta.replace(resources);
         this.send();
       });
     } catch (thrown) {
-      if (!ended.signal.aborted) this.fail(statusOf(thrown), messageOf(thrown));
+      if (!ended.signal.aborted) this.fail(statusOf(thrown), readable(messageOf(thrown)));
     }
+  }
+
+  /** A proxy that names no node runs on that of its agent, and so in the agent's partition. */
+  private registrationOf(wire: Received<DiscoveryProto['Node']>): Pick<ProxyKey, 'node' | 'id'> {
+    const { agentNode, token } = this.envoy;
+    const node = nodeNameOf(wire);
+    const named = tenantInNode(wire);
+    const partition = named.partition || (node === '' ? partitionOfName(agentNode) : '');
+    const client = clientTenant({ ...named, partition }, token, this.collaborators);
+    return { node: client.node(node || localName(agentNode)), id: client.name(wire.id) };
   }
 
   private send(): void {

@@ -1,11 +1,12 @@
 import { status, type ServerDuplexStream } from '@grpc/grpc-js';
+import { readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import { tokenOf, type DiscoveryProto, type Received, type Sent } from '@tribune/protocol';
 import { WholeStateStream } from '../grpc-client/whole-state-stream';
 import { ClientConfiguration } from './client-configuration';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import { statusOf } from './status';
-import { tokenInNode, wholeRequestFromWire, wholeResponseToWire } from './wire';
+import { tenantInNode, tokenInNode, wholeRequestFromWire, wholeResponseToWire } from './wire';
 
 type Request = Received<DiscoveryProto['DiscoveryRequest']>;
 type Call = ServerDuplexStream<Request, Sent<DiscoveryProto['DiscoveryResponse']>>;
@@ -57,6 +58,7 @@ export class GrpcClientStream {
     if (!node) return this.fail(status.INVALID_ARGUMENT, 'the first request must have a node');
     const client = {
       token: tokenOf(this.call) || tokenInNode(node),
+      tenant: tenantInNode(node),
       locality: node.locality,
       targets: () => this.stream.names('listeners'),
     };
@@ -66,7 +68,7 @@ export class GrpcClientStream {
       this.send();
     });
     used.catch((thrown: unknown) => {
-      if (!this.ended.signal.aborted) this.fail(statusOf(thrown), messageOf(thrown));
+      if (!this.ended.signal.aborted) this.fail(statusOf(thrown), readable(messageOf(thrown)));
     });
   }
 

@@ -1,6 +1,7 @@
 import { enforce, write, type Grant } from '@tribune/acl';
 import type { Logger, Random } from '@tribune/platform';
 import { identityOf, proxyState, type ProxyState, type Sources } from '@tribune/mesh';
+import { displayName, localName, readable } from '@tribune/model';
 import type { CatalogApi } from '@tribune/protocol';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
@@ -18,7 +19,7 @@ export interface XdsCollaborators extends StateCollaborators {
   readonly logger: Logger;
 }
 
-export type XdsOptions = Omit<Sources, 'tables' | 'remote' | 'revision'>;
+export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'remote' | 'revision'>;
 
 /** A proxy, and the token that it shows. */
 export interface ProxyKey {
@@ -58,7 +59,13 @@ export class ProxyConfiguration {
   follow(use: (resources: ResourceSet) => void): Promise<void> {
     return this.state.follow((tables, grant, revision) => {
       this.authorize(grant);
-      const sources = { ...this.options, tables, revision, remote: this.remote };
+      const sources = {
+        ...this.options,
+        tables,
+        allTables: this.collaborators.view.tables,
+        revision,
+        remote: this.remote,
+      };
       const { state, watchGroups, asked } = proxyState(sources, this.proxy.node, this.proxy.id);
       this.remote.follow(asked);
       const resources = state && this.resources(state, grant);
@@ -78,7 +85,7 @@ export class ProxyConfiguration {
   private resources(state: ProxyState, { authorizer }: Grant): ResourceSet | undefined {
     // All proxies share the certificates, so their source does not ask who may have them.
     const mayPresent = ({ service }: CertificateOwner): boolean =>
-      service === '' ? authorizer.allows('mesh', 'write') : authorizer.allows('service', 'write', service);
+      authorizer.allows(localName(service) === '' ? 'mesh' : 'service', 'write', service);
     const needed = certificatesNeeded(state);
     const certificates = this.certificates.of(needed.filter(mayPresent));
     if (!certificates) return undefined;
@@ -91,12 +98,15 @@ export class ProxyConfiguration {
   private report(problems: string): void {
     const { id } = this.proxy;
     if (problems !== '' && problems !== this.problems)
-      this.collaborators.logger.warn('a part of the configuration of a proxy has no effect', { proxy: id, problems });
+      this.collaborators.logger.warn('a part of the configuration of a proxy has no effect', {
+        proxy: displayName(id),
+        problems: readable(problems),
+      });
     this.problems = problems;
   }
 }
 
 const refusal = ({ service }: CertificateOwner): string =>
-  service === ''
+  localName(service) === ''
     ? 'the token lacks mesh:write, which services with HTTP need to be exported'
-    : `the token lacks service:write on ${JSON.stringify(service)}, so the gateway does not lead to it`;
+    : `the token lacks service:write on ${JSON.stringify(displayName(service))}, so the gateway does not lead to it`;

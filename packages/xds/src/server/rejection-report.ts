@@ -1,5 +1,5 @@
 import { messageOf, type Logger } from '@tribune/platform';
-import { PROXY_REJECTION, rejectionName, type ProxyRejection } from '@tribune/model';
+import { displayName, PROXY_REJECTION, rejectionName, type ProxyRejection } from '@tribune/model';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type Command, type View } from '@tribune/state-store';
 import type { Rejection } from '../delta/rejections';
@@ -33,8 +33,12 @@ export class RejectionReport {
     if (wanted === this.wanted) return;
     this.wanted = wanted;
     for (const { kind, name, reason } of rejected)
-      this.collaborators.logger.error('Envoy has rejected its configuration', { ...this.proxy, kind, name, reason });
+      this.collaborators.logger.error('Envoy has rejected its configuration', { ...this.shown, kind, name, reason });
     if (!this.isWriting) void this.write();
+  }
+
+  private get shown(): Pick<ProxyRejection, 'node' | 'proxy'> {
+    return { node: displayName(this.proxy.node), proxy: displayName(this.proxy.proxy) };
   }
 
   private async write(): Promise<void> {
@@ -66,10 +70,10 @@ export class RejectionReport {
     const entry = { kind: PROXY_REJECTION, name };
     const command: Command =
       value === undefined ? { type: 'entry-delete', ...entry } : { type: 'entry-set', ...entry, value };
-    const origin = ownChange(this.proxy.node, 'the answer of Envoy to its configuration');
+    const origin = ownChange(this.shown.node, 'the answer of Envoy to its configuration');
     const result = await state
       .propose(encodeCommand(command), serviceToken(), origin)
       .catch((error: unknown) => ({ kind: 'unknown', reason: messageOf(error) }) as const);
-    if (result.kind !== 'applied') logger.warn('the rejection of a proxy was not stored', { ...this.proxy, ...result });
+    if (result.kind !== 'applied') logger.warn('the rejection of a proxy was not stored', { ...this.shown, ...result });
   }
 }

@@ -1,3 +1,4 @@
+import type { Tenant } from '@tribune/model';
 import { TYPE_NAMES } from '../codec/resource-encoder';
 import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
 import { KINDS, type DeltaRequest, type DeltaResponse, type Kind } from '../delta/messages';
@@ -71,3 +72,9 @@ export function envoyVersionOf({ userAgentBuildVersion }: Received<DiscoveryProt
   const version = userAgentBuildVersion?.version;
   return version ? `${version.majorNumber}.${version.minorNumber}.${version.patch}` : undefined;
 }
+
+/** The tenant in the metadata of an Envoy or a gRPC client. A part that it does not name is empty. */
+export const tenantInNode = ({ metadata }: Received<DiscoveryProto['Node']>): Tenant => ({
+  partition: metadata?.fields.partition?.stringValue ?? '',
+  namespace: metadata?.fields.namespace?.stringValue ?? '',
+});

@@ -130,6 +130,7 @@ export class CatalogController {
       access: { ...needs('service', 'read', gateway), isFiltered: true },
       family: 'discovery',
       cacheable: true,
+      crossesTenants: true,
       evaluate: (tables, grant) => gatewayServicesOf(tables, gateway, grant),
     });
   }

@@ -1,6 +1,6 @@
 import { withCentralConfig, type Proxy } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
-import type { JsonObject, ServiceInstance } from '@tribune/model';
+import { proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
 import type { Indexed, NodeServices, ReadTables } from '@tribune/state-store';
 
 /** `?merge-central-config`: proxies and gateways with the settings that configuration entries give them. */
@@ -34,7 +34,7 @@ export function withProxySettings<T extends Pick<ServiceInstance, 'kind' | 'serv
 ): T {
   const { kind, service, proxy } = instance;
   if (kind === '') return instance;
-  const registered = (proxy ?? {}) as Proxy & { readonly DestinationServiceName?: string };
-  const name = kind === 'connect-proxy' ? (registered.DestinationServiceName ?? '') : service;
+  const registered = (proxy ?? {}) as Proxy;
+  const name = kind === 'connect-proxy' ? proxyDestination(instance) : service;
   return { ...instance, proxy: withCentralConfig(name, registered, entries) as JsonObject };
 }

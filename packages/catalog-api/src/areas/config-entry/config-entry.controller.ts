@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { kindNamed, serviceDefaults } from '@tribune/config-entry';
+import { kindNamed, scopeProblem, serviceDefaults, type Kind } from '@tribune/config-entry';
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
 import { passedBy } from '@tribune/federation';
 import { asksForPast, asksForRestore, selectorsOf } from '@tribune/http-api';
@@ -34,7 +34,9 @@ export class ConfigEntryController {
     const given = decodeObject(body, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if ((given as { readonly Kind?: unknown }).Kind === 'exported-services') this.checkExporter(call);
-    return json(await this.entries.set(given, conditionOf(call), call.caller));
+    return json(
+      await this.entries.set(given, conditionOf(call), call.caller, call.hasTenants ? call.tenant : undefined),
+    );
   }
 
   /** This is the primary datacenter. A secondary one exports nothing, so whoever asks it must mean this one. */
@@ -53,8 +55,8 @@ export class ConfigEntryController {
   @Serves('GET /v1/config/{kind}', 'GET /v1/config/{kind}/{name}')
   get(call: Call): Answering | Promise<Answering> {
     readOptions(call, 0);
+    if (call.tail !== '' && !call.tail.startsWith('/')) requireKind(call.tail.split('/', 1)[0]!);
     const [kind, name] = partsOf(call);
-    if (kind !== '') requireKind(kind);
     if (asksForPast(call.query)) {
       if (name === undefined) throw badRequest('The past is known of one entry at a time: add its name');
       checkDatacenter(call.query.get('dc'), this.options.datacenter);
@@ -72,7 +74,7 @@ export class ConfigEntryController {
       topics: ENTRY_TOPICS,
       access: FILTERED,
       family: 'session',
-      evaluate: (tables, grant) => this.entries.list(tables, kind, filter, grant),
+      evaluate: (tables, grant) => this.entries.list(tables, { kind, tenant: call.tenant }, filter, grant),
     });
   }
 
@@ -98,10 +100,20 @@ export class ConfigEntryController {
   }
 }
 
-/** The name may contain slashes. */
-function partsOf({ tail }: Call): readonly [kind: string, name: string | undefined] {
+/** The name may contain slashes. It is returned as it is stored. */
+function partsOf(call: Call): readonly [kind: string, name: string | undefined] {
+  const { tail } = call;
   const slash = tail.indexOf('/');
-  return slash < 0 ? [tail, undefined] : [tail.slice(0, slash), tail.slice(slash + 1)];
+  if (slash < 0) return [tail, undefined];
+  const kind = tail.slice(0, slash);
+  return [kind, storedName(call, kindNamed(kind), tail.slice(slash + 1))];
+}
+
+function storedName(call: Call, kind: Kind | undefined, name: string): string {
+  if (!call.hasTenants || !kind) return name;
+  const problem = scopeProblem(kind, call.tenant);
+  if (problem !== undefined) throw badRequest(problem);
+  return kind.scope ? call.qualifyNode(name) : call.qualify(name);
 }
 
 function conditionOf({ query }: Call): ConfigEntryCondition {

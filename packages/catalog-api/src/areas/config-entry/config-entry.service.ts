@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { canReadEntry, enforceEntryRead, type Grant } from '@tribune/acl';
-import { KIND_NAMES, kindNamed, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
+import { isListedIn, KIND_NAMES, kindNamed, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_WATCHES, entryJson, type StoredEntries } from '@tribune/config-entry/stored-entries';
+import { showsTenants } from '@tribune/http-api';
+import { localName, type Tenant } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
-import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { entries, hasTenants, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { chain } from '../../http/chain';
 import type { Evaluated } from '../../http/answers/content';
 import { RowMemo } from '../../http/answers/row-memo';
@@ -17,14 +19,20 @@ export interface ConfigEntryCondition {
   readonly cas?: bigint;
 }
 
-const entryRows = new RowMemo<EntryRow>(entryJson, (row) => [row]);
+const entryRows = new RowMemo<EntryRow>(entryJson, (row) => [row, showsTenants()]);
+
+/** The entries of one kind, or of all if it is empty. The tenant's namespace can be `*`. */
+export interface EntryList {
+  readonly kind: string;
+  readonly tenant: Tenant;
+}
 
 @Injectable()
 export class ConfigEntryService {
   constructor(private readonly changes: EntryChanges) {}
 
-  list(tables: ReadTables, kind: string, filter: RowFilter | undefined, grant: Grant): Evaluated {
-    const all = kind === '' ? KIND_NAMES.flatMap((one) => entries(tables, one).value) : entries(tables, kind).value;
+  list(tables: ReadTables, { kind, tenant }: EntryList, filter: RowFilter | undefined, grant: Grant): Evaluated {
+    const all = (kind === '' ? KIND_NAMES : [kind]).flatMap((one) => listed(tables, { kind: one, tenant }));
     const rows = all.filter((row) => canReadEntry(grant.authorizer, row));
     const toList = (kept: readonly EntryRow[]) => ({ kind: 'list', rows: kept, encode: entryRows.encode }) as const;
     return {
@@ -53,9 +61,9 @@ export class ConfigEntryService {
     };
   }
 
-  /** False if the condition does not hold. */
-  async set(given: object, condition: ConfigEntryCondition, by: Requester): Promise<boolean> {
-    const { kind, entry } = entryIn(given);
+  /** False if the condition does not hold. `tenant` is that of the request, if the cluster has tenants. */
+  async set(given: object, condition: ConfigEntryCondition, by: Requester, tenant?: Tenant): Promise<boolean> {
+    const { kind, entry } = entryIn(given, tenant);
     return this.write(
       kind,
       entry.Name,
@@ -101,6 +109,11 @@ export class ConfigEntryService {
   }
 }
 
+function listed(tables: ReadTables, { kind, tenant }: EntryList): readonly EntryRow[] {
+  const rows = entries(tables, kind).value;
+  return hasTenants(tables) ? rows.filter(({ name }) => isListedIn(requireKind(kind), tenant, name)) : rows;
+}
+
 function refuseManaged({ refusal }: Kind): void {
   if (refusal !== undefined) throw new HttpError(403, refusal);
 }
@@ -119,13 +132,13 @@ export function requireKind(name: string): Kind {
 }
 
 export const entryNotFound = ({ kind, name }: { readonly kind: string; readonly name: string }): string =>
-  `Config entry not found for ${JSON.stringify(kind)} / ${JSON.stringify(name)}`;
+  `Config entry not found for ${JSON.stringify(kind)} / ${JSON.stringify(showsTenants() ? localName(name) : name)}`;
 
 /** Consul's prefix for all problems of the text itself. Rules that it breaks are errors of the server. */
 const DECODING = 'Request decoding failed: ';
 
-function entryIn(given: object): { readonly kind: Kind; readonly entry: Entry } {
-  const read = readEntry(given, filterProblem);
+function entryIn(given: object, tenant: Tenant | undefined): { readonly kind: Kind; readonly entry: Entry } {
+  const read = readEntry(given, filterProblem, tenant);
   if ('problem' in read) throw read.isMalformed ? badRequest(DECODING + read.problem) : serverError(read.problem);
   refuseManaged(read.kind);
   return read;

@@ -46,7 +46,7 @@ export class DiscoveryChainController {
   }
 
   private serve(call: Call, overrides: ChainOverrides): Answering | Promise<Answering> {
-    const service = call.requiredTail('Missing chain name');
+    const service = call.qualify(call.requiredTail('Missing chain name'));
     const datacenter = call.query.get('compile-dc') || this.options.datacenter;
     return this.reads.serve(call, {
       topics: TOPICS,

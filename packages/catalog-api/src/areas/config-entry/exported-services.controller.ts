@@ -1,11 +1,14 @@
 import { Controller } from '@nestjs/common';
 import { exportedServices, importedServices, resolvedExports, serviceIntentions } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
+import { showsTenants } from '@tribune/http-api';
+import { localName, movedTo, partitionOfName, tenantOf } from '@tribune/model';
 import { frozenTables, type ReadTables } from '@tribune/state-store';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import type { Answering } from '../../http/reply';
+import { tenantJson } from '../../http/tenant-json';
 import { Serves } from '../../http/route';
 import type { QueryRun } from '../../http/queries/query-run';
 import { meshServicesIn } from './mesh-services';
@@ -21,14 +24,27 @@ export class ExportedServicesController {
   exported(call: Call): Answering | Promise<Answering> {
     return this.serve(call, async (tables, run) => {
       const names = (await meshServicesIn(run, tables)).map(({ name }) => name);
-      return resolvedExports(new StoredEntries(tables).get(exportedServices, 'default'), names);
+      const exported = resolvedExports(new StoredEntries(tables), call.tenant.partition, names);
+      return exported.map(({ Service, Consumers }) => ({ ...serviceJson(Service), Consumers }));
     });
   }
 
-  /** Consul lists the services with intentions for a peer. */
+  /** Consul lists the services with intentions for a peer. Those that other partitions export here follow. */
   @Serves('GET /v1/imported-services')
   imported(call: Call): Answering | Promise<Answering> {
-    return this.serve(call, async (tables) => importedServices(new StoredEntries(tables).ofKind(serviceIntentions)));
+    return this.serve(call, async (tables, run) => {
+      const { partition } = call.tenant;
+      const intentions = new StoredEntries(tables).ofKind(serviceIntentions);
+      const ofPeers = importedServices(intentions.filter(({ Name }) => partitionOfName(Name) === partition));
+      const ofPartitions = call.hasTenants ? await exportedHere(partition, tables, run) : [];
+      return [
+        ...ofPeers.map(({ Service, SourcePeer }) => ({ ...serviceJson(Service), SourcePeer })),
+        ...ofPartitions.map((name) => ({
+          ...serviceJson(movedTo(partition, name)),
+          SourcePartition: partitionOfName(name),
+        })),
+      ];
+    });
   }
 
   private serve(
@@ -45,10 +61,27 @@ export class ExportedServicesController {
     });
     return this.reads.serve(call, {
       topics: TOPICS,
-      access: needs('mesh', 'read'),
+      access: needs('mesh', 'read', call.qualifyNode('')),
+      crossesTenants: true,
       family: 'kv',
       evaluate,
       ignoresDatacenter: true,
     });
   }
 }
+
+/** The services that other partitions export to this one. */
+async function exportedHere(partition: string, tables: ReadTables, run: QueryRun): Promise<readonly string[]> {
+  const entries = new StoredEntries(tables);
+  const names = (await meshServicesIn(run, tables)).map(({ name }) => name);
+  return entries
+    .ofKind(exportedServices)
+    .flatMap(({ Name }) => resolvedExports(entries, partitionOfName(Name), names))
+    .filter(({ Consumers }) => Consumers.Partitions?.includes(partition))
+    .map(({ Service }) => Service);
+}
+
+const serviceJson = (name: string): object => ({
+  Service: showsTenants() ? localName(name) : name,
+  ...tenantJson(tenantOf(name)),
+});

@@ -7,11 +7,9 @@ import {
   listIntentions,
   locationProblem,
   matchIntentions,
-  namespaceProblem,
-  parseQualifiedName,
   serviceIntentions,
+  shownIntention,
   type Intention,
-  type QualifiedName,
 } from '@tribune/config-entry';
 import {
   entriesIndex,
@@ -21,6 +19,7 @@ import {
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
 import { intentionRecord, intentionRequest, quoteGo, selectorsOf } from '@tribune/http-api';
+import { isInTenant, localName } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
 import { RequestTokens } from '../../http/request-tokens';
@@ -39,7 +38,8 @@ import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import type { QueryRun } from '../../http/queries/query-run';
 import { OPTIONS } from '../../http/tokens';
-import { intentionRows } from './intention.json';
+import { checkedPair, matchedName, withLegacyNames, writtenPair } from './intention-names';
+import { intentionJson, intentionRows } from './intention.json';
 import { IntentionService } from './intention.service';
 
 /** Which services may connect to which. */
@@ -57,7 +57,8 @@ export class IntentionController {
     readOptions(call, 0);
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(intentionRecord));
     const evaluate = (entries: StoredEntries, grant: Grant): Answered => {
-      const stored = listIntentions(entries.stored(serviceIntentions));
+      const isListed = (name: string): boolean => !call.hasTenants || isInTenant(call.tenant, name);
+      const stored = listIntentions(entries.stored(serviceIntentions).filter(({ entry }) => isListed(entry.Name)));
       const all = stored.filter((one) => readsIntention(grant, one));
       const isFiltered = (): boolean => all.length < stored.length;
       const listed = (kept: readonly Intention[]): Content => ({
@@ -66,11 +67,7 @@ export class IntentionController {
         encode: intentionRows.encode,
       });
       if (!filter) return { content: listed(all), isFiltered };
-      const make = (run: QueryRun) =>
-        chain(
-          filter.select(all, (one) => one, run),
-          listed,
-        );
+      const make = (run: QueryRun) => chain(filter.select(all, shownIntention, run), listed);
       return { content: { kind: 'deferred', make }, isFiltered };
     };
     return this.read(call, 'session', FILTERED, evaluate);
@@ -93,13 +90,13 @@ export class IntentionController {
     if (by !== 'source' && by !== 'destination')
       throw serverError("'by' parameter must be one of 'source' or 'destination'");
     if (!query.has('name')) throw serverError("required query parameter 'name' not set");
-    const names = [...new Set(query.all('name'))].map((given) => [given, nameIn('name', given).name] as const);
+    const names = [...new Set(query.all('name'))].map((given) => [given, matchedName(call, given)] as const);
     const make = async (entries: StoredEntries, run: QueryRun): Promise<Content> => {
       const all = entries.stored(serviceIntentions);
       const found: (readonly [string, readonly unknown[] | null])[] = [];
       await run.each(names, ([given, name]) => {
         const matching = matchIntentions(all, by, name, externalIn(entries));
-        found.push([given, matching.length === 0 ? null : matching.map((one) => intentionRecord.print(one))]);
+        found.push([given, matching.length === 0 ? null : matching.map(intentionJson)]);
       });
       return { kind: 'members', members: Object.fromEntries(found) };
     };
@@ -175,10 +172,10 @@ export class IntentionController {
 
   private async withLocation(call: Call, prefix: string, error: typeof badRequest): Promise<Intention> {
     const intention = await this.body(call, prefix, error);
-    const problem = locationProblem(intention);
+    const problem = locationProblem(intention, call.hasTenants);
     if (problem !== undefined) throw badRequest(problem);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    return intention;
+    return withLegacyNames(call, intention);
   }
 
   private async body(call: Call, prefix: string, error: typeof badRequest): Promise<Intention> {
@@ -191,7 +188,7 @@ export class IntentionController {
       const intention = find(entries);
       if (!intention) return { content: { kind: 'notFound', sentence: 'Intention not found' } };
       if (!readsIntention(grant, intention)) throw new HttpError(403, 'Permission denied');
-      return { content: { kind: 'json', value: intentionRecord.print(intention) } };
+      return { content: { kind: 'json', value: intentionJson(intention) } };
     });
   }
 
@@ -215,7 +212,7 @@ export class IntentionController {
 /** Before the question whether there is such an intention. As in Consul, one for no service is refused also without ACLs. */
 async function checkWrite({ caller }: Call, destination: string): Promise<void> {
   const { authorizer } = await caller.grant();
-  if (destination === '' || !authorizer.allows('intention', 'write', destination))
+  if (localName(destination) === '' || !authorizer.allows('intention', 'write', destination))
     throw new HttpError(403, 'Permission denied');
 }
 
@@ -224,38 +221,3 @@ type Answered = Pick<Evaluated, 'content' | 'isFiltered'>;
 /** Either side is enough. */
 const readsIntention = ({ authorizer }: Grant, { SourceName, DestinationName }: Intention): boolean =>
   [SourceName, DestinationName].some((name) => name !== '' && authorizer.allows('intention', 'read', name));
-
-function nameIn(parameter: string, given: string, allowsPeer = false): QualifiedName {
-  const parsed = parseQualifiedName(given, allowsPeer);
-  if (typeof parsed === 'string') throw serverError(`${parameter} ${quoteGo(given)} is invalid: ${parsed}`);
-  return parsed;
-}
-
-interface NamedPair {
-  readonly source: QualifiedName;
-  readonly destination: QualifiedName;
-}
-
-function pairOf({ query }: Call, isSet: (name: string) => boolean, allowsPeer: boolean): NamedPair {
-  for (const name of ['source', 'destination'])
-    if (!isSet(name)) throw serverError(`required query parameter '${name}' not set`);
-  return {
-    source: nameIn('source', query.get('source'), allowsPeer),
-    destination: nameIn('destination', query.get('destination')),
-  };
-}
-
-/** Reads accept empty names. */
-function checkedPair(call: Call, allowsPeer: boolean) {
-  const { source, destination } = pairOf(call, (name) => call.query.has(name), allowsPeer);
-  const problem =
-    namespaceProblem('SourceNS', source.namespace) ?? namespaceProblem('DestinationNS', destination.namespace);
-  if (problem !== undefined) throw serverError(problem);
-  return { source: source.name, sourcePeer: source.peer, destination: destination.name };
-}
-
-/** Writes ignore namespaces, as in Consul's community edition. */
-function writtenPair(call: Call): { readonly source: string; readonly destination: string } {
-  const { source, destination } = pairOf(call, (name) => call.query.get(name) !== '', false);
-  return { source: source.name, destination: destination.name };
-}

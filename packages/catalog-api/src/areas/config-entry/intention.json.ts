@@ -1,9 +1,8 @@
-import type { Intention } from '@tribune/config-entry';
+import { shownIntention, type Intention } from '@tribune/config-entry';
 import { intentionRecord } from '@tribune/http-api';
 import { RowMemo } from '../../http/answers/row-memo';
 
+export const intentionJson = (intention: Intention): object => intentionRecord.print(shownIntention(intention));
+
 /** Encodes lists of intentions. */
-export const intentionRows = new RowMemo<Intention>(
-  (intention) => intentionRecord.print(intention),
-  (intention) => [intention],
-);
+export const intentionRows = new RowMemo<Intention>(intentionJson, (intention) => [intention]);

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { enforceEntryRead } from '@tribune/acl';
 import { entryJson } from '@tribune/config-entry/stored-entries';
 import { PAST_PARAMETERS } from '@tribune/http-api';
+import { tenantOf } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { notFound } from '@tribune/platform/http-error';
 import { historyJson } from '../history/history.json';
@@ -54,6 +55,7 @@ export class PastEntries {
     if (past.isChangedSince) throw writtenSince(path);
     const by = target.by(call.caller);
     if (!past.entry) return this.entries.delete(kind, entry.name, condition, by);
-    return this.entries.set(decodeObject(Buffer.from(past.entry.value), ''), condition, by);
+    const tenant = call.hasTenants ? tenantOf(entry.name) : undefined;
+    return this.entries.set(decodeObject(Buffer.from(past.entry.value), ''), condition, by, tenant);
   }
 }

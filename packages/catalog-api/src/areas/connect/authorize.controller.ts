@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { decideConnection, intentionText, serviceIntentions } from '@tribune/config-entry';
+import { decideConnection, intentionText, isUsableIn, serviceIntentions } from '@tribune/config-entry';
 import {
   entriesIndex,
   ENTRY_TOPICS,
@@ -9,7 +9,7 @@ import {
 } from '@tribune/config-entry/stored-entries';
 import { authorizeRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
-import { identifiedService } from '@tribune/model';
+import { identifiedService, localName, partitionOfName } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Evaluated } from '../../http/answers/content';
@@ -21,6 +21,7 @@ import { Serves } from '../../http/route';
 import { decodeBody } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
+import { localTenant } from '../agent/local-tenant';
 import { connectDisabled } from './connect-disabled';
 import { isAllowedByDefault } from './default-intention';
 
@@ -28,6 +29,8 @@ interface Connection {
   readonly source: string;
   readonly destination: string;
 }
+
+const NOT_EXPORTED = { Authorized: false, Reason: 'The service is not exported to the partition of the client' };
 
 /** Proxies without Envoy ask here whether to accept a connection. */
 @Controller()
@@ -41,12 +44,17 @@ export class AuthorizeController {
   @Serves('POST /v1/agent/connect/authorize')
   async authorize(call: Call): Promise<Answering> {
     const { bodyBytesMax } = this.options.limits;
-    const { Target: destination, ClientCertURI } = await decodeBody(call, authorizeRequest, {
+    const { Target, ClientCertURI, Namespace, Partition } = await decodeBody(call, authorizeRequest, {
       bytesMax: bodyBytesMax,
       isStrict: true,
     });
-    if (destination === '') throw badRequest('Target service must be specified');
-    const source = identifiedService(ClientCertURI);
+    if (Target === '') throw badRequest('Target service must be specified');
+    const destination = call.qualify(
+      Target,
+      localTenant(call, this.options, { namespace: Namespace, partition: Partition }),
+    );
+    const client = identifiedService(ClientCertURI);
+    const source = client && !call.hasTenants ? localName(client) : client;
     if (source === undefined) throw badRequest('ClientCertURI not a valid Connect identifier');
     if (source === '') throw badRequest('ClientCertURI not a valid Service identifier');
     if (this.options.server && !this.options.connect) throw connectDisabled();
@@ -69,7 +77,8 @@ export class AuthorizeController {
     });
     const level = intention?.Permissions?.length ? 'L7' : 'L4';
     const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : this.defaultReason;
-    const content = { kind: 'json', value: { Authorized: isAllowed, Reason } } as const;
+    const isExported = isUsableIn(entries, connection.destination, partitionOfName(connection.source));
+    const content = { kind: 'json', value: isExported ? { Authorized: isAllowed, Reason } : NOT_EXPORTED } as const;
     return { index: entriesIndex(tables), watch: ENTRY_WATCHES, content };
   }
 

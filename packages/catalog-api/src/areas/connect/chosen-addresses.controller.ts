@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { Controller, Inject } from '@nestjs/common';
+import { serviceNameRecord } from '@tribune/config-entry';
 import { chosenAddressesRequest } from '@tribune/http-api';
 import { serverError } from '@tribune/platform/http-error';
 import { EntryWrites } from '@tribune/replica';
@@ -31,15 +32,17 @@ export class ChosenAddressesController {
       explainsNamespace: true,
     });
     checkDatacenter(request.Datacenter, this.options.datacenter);
-    await call.caller.require('mesh', 'write');
+    const tenant = call.tenantWith({ namespace: request.Namespace, partition: request.Partition });
+    await call.caller.require('mesh', 'write', call.qualifyNode('', tenant));
     const addresses = request.ManualVIPs ?? [];
     if (addresses.length > ADDRESSES_MAX) {
       throw serverError(`cannot associate more than ${ADDRESSES_MAX} manual virtual IPs with the same service`);
     }
     // Consul's text; it does not contain the address.
     if (addresses.some((address) => isIP(address) === 0)) throw serverError('"<nil>" is not a valid ip address');
-    const { found, unassignedFrom } = await chooseAddresses(this.writes, request.Service, addresses, call.caller);
-    const services = unassignedFrom.map((Name) => ({ ServiceName: { Name }, Peer: '' }));
+    const service = call.qualify(request.Service, tenant);
+    const { found, unassignedFrom } = await chooseAddresses(this.writes, service, addresses, call.caller);
+    const services = unassignedFrom.map((Name) => ({ ServiceName: serviceNameRecord.print({ Name }), Peer: '' }));
     return json({ Found: found, UnassignedFrom: services.length > 0 ? services : null });
   }
 }

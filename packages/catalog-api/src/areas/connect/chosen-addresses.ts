@@ -1,4 +1,4 @@
-import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS } from '@tribune/model';
+import { CHOSEN_ADDRESSES, partitionOfName, VIRTUAL_ADDRESS } from '@tribune/model';
 import type { EntryWrite, EntryWrites, Requester } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 
@@ -60,7 +60,8 @@ function nextStep(tables: ReadTables, service: string, wanted: readonly string[]
   const own = tables.entries.get(VIRTUAL_ADDRESS, service);
   if (!own) return { kind: 'done', found: false };
   for (const row of tables.entries.ofKind(CHOSEN_ADDRESSES)) {
-    if (row.name === service) continue;
+    // Each partition is a network of its own, such as a Kubernetes cluster.
+    if (row.name === service || partitionOfName(row.name) !== partitionOfName(service)) continue;
     const addresses = validAddresses(tables, row);
     if (!addresses) return { kind: 'write', write: { name: row.name } };
     const kept = addresses.filter((address) => !wanted.includes(address));

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { localName } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
@@ -10,6 +11,7 @@ import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
+import { storedTail } from '../agent/local-tenant';
 import { byAuthority } from './authority-error';
 
 /** The certificates of the services on this agent. */
@@ -28,16 +30,16 @@ export class LeafController {
   async leaf(call: Call): Promise<Reply> {
     const options = readOptions(call, 0);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    const service = call.tail;
-    if (service === '') throw serverError('URI must be either service, agent, server, or kind');
+    if (call.tail === '') throw serverError('URI must be either service, agent, server, or kind');
+    const service = storedTail(call, this.options);
     await call.caller.require('service', 'write', service);
     const leaf = await byAuthority(() =>
-      options.index > 0 ? this.next(call, options) : this.leaves.current({ service }, call.caller.token),
+      options.index > 0 ? this.next(call, service, options) : this.leaves.current({ service }, call.caller.token),
     );
     return json(leafJson(leaf), ['X-Consul-Index', String(leaf.index), 'X-Cache', 'MISS']);
   }
 
-  private async next(call: Call, { index, waitMs }: ReadOptions): Promise<Leaf> {
+  private async next(call: Call, service: string, { index, waitMs }: ReadOptions): Promise<Leaf> {
     const { limits, defaultQueryTimeMs, maxQueryTimeMs } = this.options;
     if (this.waiting >= limits.blockingQueriesMax) throw tooManyQueries();
     const over = new AbortController();
@@ -46,7 +48,7 @@ export class LeafController {
     const timer = this.clock.setTimer(Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs), end);
     this.waiting++;
     try {
-      return await this.leaves.next({ service: call.tail }, { token: call.caller.token, index, signal: over.signal });
+      return await this.leaves.next({ service }, { token: call.caller.token, index, signal: over.signal });
     } finally {
       this.waiting--;
       timer.cancel();
@@ -58,7 +60,7 @@ const leafJson = (leaf: Leaf): Record<string, unknown> => ({
   SerialNumber: leaf.serialNumber,
   CertPEM: leaf.certificate,
   PrivateKeyPEM: leaf.privateKey,
-  Service: leaf.service,
+  Service: localName(leaf.service),
   ServiceURI: leaf.uri,
   ValidAfter: leaf.validAfter,
   ValidBefore: leaf.validBefore,

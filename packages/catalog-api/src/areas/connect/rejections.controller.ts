@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { PROXY_REJECTION, type ProxyRejection } from '@tribune/model';
+import { isInTenant, localName, PROXY_REJECTION, type ProxyRejection, type Tenant } from '@tribune/model';
 import { entries, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
@@ -17,13 +17,21 @@ export class RejectionsController {
 
   @Serves('GET /v1/connect/rejections')
   list(call: Call): Answering | Promise<Answering> {
-    return this.reads.serve(call, { topics: TOPICS, access: FILTERED, family: 'discovery', evaluate });
+    return this.reads.serve(call, {
+      topics: TOPICS,
+      access: FILTERED,
+      family: 'discovery',
+      evaluate: (tables) => evaluate(tables, call.tenant),
+    });
   }
 }
 
-function evaluate(tables: ReadTables): Evaluated {
+function evaluate(tables: ReadTables, tenant: Tenant): Evaluated {
   const { index, watch, value } = entries(tables, PROXY_REJECTION);
-  const items = value.flatMap((row) => rejectionJson(tables, JSON.parse(row.value) as ProxyRejection));
+  const items = value
+    .map((row) => JSON.parse(row.value) as ProxyRejection)
+    .filter(({ proxy }) => isInTenant(tenant, proxy))
+    .flatMap((rejection) => rejectionJson(tables, rejection));
   return { index, watch, content: { kind: 'json', value: items } };
 }
 
@@ -33,7 +41,9 @@ function rejectionJson(tables: ReadTables, { node, proxy, resources }: ProxyReje
   return instance === undefined
     ? []
     : resources.map(({ kind, name, reason }) => ({
-        ...{ Node: node, ProxyID: proxy, Proxy: instance.service },
+        Node: localName(node),
+        ProxyID: localName(proxy),
+        Proxy: localName(instance.service),
         ...{ Resource: name, Type: kind, Reason: reason },
       }));
 }

@@ -1,6 +1,7 @@
+import { EXPORT_KINDS } from '@tribune/config-entry/stored-entries';
 import { hasWildcard, namedExports } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
-import type { PeerMesh, PeerService } from '@tribune/model';
+import { isQualified, type PeerMesh, type PeerService } from '@tribune/model';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
 import { meshServicesIn } from '../config-entry/mesh-services';
 import type { QueryRun } from '../../http/queries/query-run';
@@ -27,14 +28,19 @@ export class PeerExports {
     return namedExports(this.tables, this.peer, this.registered);
   }
 
-  /** How proxies of the peer reach them. Undefined without a service mesh. */
+  /** A peer of an earlier version gets only those of the default tenant. */
+  get plainServices(): readonly string[] {
+    return this.services.filter(isPlain);
+  }
+
+  /** How proxies of such a peer reach them. Undefined without a service mesh. */
   async mesh(datacenter: string, run: QueryRun): Promise<PeerMesh | undefined> {
     const own = new ExportedMesh({ tables: this.tables, datacenter });
     const contact = own.contactFor(this.peer);
     if (contact.trustDomain === '') return undefined;
     const services: PeerService[] = [];
     const all = new Set([...this.registered, ...own.virtualServices]);
-    await run.each(namedExports(this.tables, this.peer, [...all]), (name) => {
+    await run.each(namedExports(this.tables, this.peer, [...all]).filter(isPlain), (name) => {
       const service = own.service(name);
       if (service) services.push(service);
     });
@@ -42,9 +48,11 @@ export class PeerExports {
   }
 }
 
+const isPlain = (name: string): boolean => !isQualified(name);
+
 /** The services that a wildcard export stands for. It reads one instance of each service, so it is quick enough for a list of peerings. */
-export function wildcardServices(tables: ReadTables): readonly string[] {
-  if (!hasWildcard(tables)) return [];
+export function wildcardServices(tables: ReadTables, partition: string): readonly string[] {
+  if (!hasWildcard(tables, partition)) return [];
   const names: string[] = [];
   for (let after: string | undefined; ;) {
     const [first] = tables.services.byName(after);
@@ -55,5 +63,7 @@ export function wildcardServices(tables: ReadTables): readonly string[] {
 }
 
 /** The exports that a peering shows change with these rows. */
-export const exportWatches = (tables: ReadTables): readonly WatchKey[] =>
-  hasWildcard(tables) ? ['entries/exported-services', 'services'] : ['entries/exported-services'];
+export const exportWatches = (tables: ReadTables, partition: string): readonly WatchKey[] => [
+  ...EXPORT_KINDS.map((kind) => `entries/${kind}`),
+  ...(hasWildcard(tables, partition) ? ['services'] : []),
+];

@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { mesh } from '@tribune/config-entry';
+import { mesh, meshOf } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
+import { DEFAULT_NAME } from '@tribune/model';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
@@ -57,7 +58,7 @@ const wanAddressesIn = (tables: ReadTables): ReadonlyMap<string, string> =>
 
 /** Whether the servers of peered clusters reach each other through mesh gateways. */
 const usesGateways = (tables: ReadTables): boolean =>
-  new StoredEntries(tables).get(mesh, mesh.type.zero.Name)?.Peering?.PeerThroughMeshGateways === true;
+  meshOf(new StoredEntries(tables), DEFAULT_NAME)?.Peering?.PeerThroughMeshGateways === true;
 
 /** Where the servers here begin connections to those of peers, if not at the latter themselves. */
 export const gatewaysToPeers = (tables: ReadTables, datacenter: string): readonly string[] =>

@@ -15,7 +15,7 @@ import {
 } from '@tribune/federation';
 import { establishRequest, introduction, peeringRecord, selectorsOf, tokenRequest, type Type } from '@tribune/http-api';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
-import { PEERING } from '@tribune/model';
+import { isInTenant, partitionOfName, PEERING } from '@tribune/model';
 import { entries, frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Caller } from '../../http/caller';
 import { chain } from '../../http/chain';
@@ -58,9 +58,12 @@ export class PeeringController {
     const filter = RowFilter.of(call.query.get('filter'), selectorsOf(peeringRecord));
     return this.serve(call, (tables) => {
       const { index, watch: own, value } = entries(tables, PEERING);
-      const watch = [...own, ...exportWatches(tables)];
-      const services = wildcardServices(tables);
-      const rows = value.map((row) => this.toJson(tables, row, services));
+      const { partition } = call.tenant;
+      const watch = [...own, ...exportWatches(tables, partition)];
+      const services = wildcardServices(tables, partition);
+      const rows = value
+        .filter(({ name }) => partitionOfName(name) === partition)
+        .map((row) => this.toJson(tables, row, services));
       const listed = (kept: readonly object[]) => ({ kind: 'json', value: kept }) as const;
       if (!filter) return { index, watch, content: listed(rows) };
       return {
@@ -84,11 +87,15 @@ export class PeeringController {
     return this.serve(
       call,
       (tables) => {
-        const row = tables.entries.named(PEERING, name);
+        const row = tables.entries.named(PEERING, call.qualifyNode(name));
         if (!row) throw notFound(`Peering not found for ${JSON.stringify(name)}`);
         const { index, watch } = entries(tables, PEERING);
-        const value = this.toJson(tables, row, wildcardServices(tables));
-        return { index, watch: [...watch, ...exportWatches(tables)], content: { kind: 'json', value } };
+        const value = this.toJson(tables, row, wildcardServices(tables, call.tenant.partition));
+        return {
+          index,
+          watch: [...watch, ...exportWatches(tables, call.tenant.partition)],
+          content: { kind: 'json', value },
+        };
       },
       'kv',
     );
@@ -97,7 +104,7 @@ export class PeeringController {
   @Serves('DELETE /v1/peering/{name}')
   async delete(call: Call): Promise<Reply> {
     this.requireEnabled();
-    await this.peerings.delete(call.caller, call.requiredTail('Must specify a name to fetch.'));
+    await this.peerings.delete(call.caller, call.qualifyNode(call.requiredTail('Must specify a name to fetch.')));
     return empty(200);
   }
 
@@ -105,9 +112,9 @@ export class PeeringController {
   async token(call: Call): Promise<Reply> {
     const { PeerName, Partition, Meta, ServerExternalAddresses } = await this.given(call, tokenRequest);
     if (PeerName === '') throw badRequest('PeerName is required in the payload when generating a new peering token.');
-    if (Partition !== '') throw serverError(PARTITIONS);
+    const name = storedName(call, PeerName, Partition);
     const addresses = ServerExternalAddresses ?? [];
-    return json({ PeeringToken: await this.peerings.generateToken(call.caller, PeerName, Meta, addresses) });
+    return json({ PeeringToken: await this.peerings.generateToken(call.caller, name, Meta, addresses) });
   }
 
   @Serves('POST /v1/peering/establish')
@@ -117,8 +124,7 @@ export class PeeringController {
       badRequest(`${field} is required in the payload when establishing a peering.`);
     if (PeerName === '') throw problem('PeerName');
     if (PeeringToken === '') throw problem('PeeringToken');
-    if (Partition !== '') throw serverError(PARTITIONS);
-    await this.peerings.establish(call.caller, PeerName, PeeringToken, Meta);
+    await this.peerings.establish(call.caller, storedName(call, PeerName, Partition), PeeringToken, Meta);
     return json({});
   }
 
@@ -133,7 +139,7 @@ export class PeeringController {
     if (!peering) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, 'this cluster is not peered with yours');
     const exported = await PeerExports.of(peering.Name, tables, run);
     const exports: Exports = {
-      Services: exported.services,
+      Services: exported.plainServices,
       Contact: await this.contact.own(),
       Mesh: await exported.mesh(this.options.datacenter, run),
       PeerID: usesStreams(tables) ? peering.ID : undefined,
@@ -163,7 +169,7 @@ export class PeeringController {
     const peer = call.query.get('peer');
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
       if (peer === '') throw serverError('must provide PeerName');
-      const peering = peeringNamed(tables, peer);
+      const peering = peeringNamed(tables, call.qualifyNode(peer));
       const exported = async (run: QueryRun): Promise<readonly string[]> =>
         peering ? (await PeerExports.of(peering.Name, frozenTables(tables), run)).services : [];
       return {
@@ -173,14 +179,21 @@ export class PeeringController {
           kind: 'deferred',
           make: async (run) => {
             const isShown = (name: string): boolean =>
-              authorizer.allows('mesh', 'write') || authorizer.allows('service', 'read', name);
+              isInTenant(call.tenant, name) &&
+              (authorizer.allows('mesh', 'write', call.qualifyNode('')) || authorizer.allows('service', 'read', name));
             const names = (await exported(run)).filter(isShown);
             return { kind: 'json', value: names.map((name) => summaryJson(new ServiceSummary(name))) };
           },
         },
       };
     };
-    return this.reads.serve(call, { topics: EXPORT_TOPICS, access: FILTERED, family: 'session', evaluate });
+    return this.reads.serve(call, {
+      topics: EXPORT_TOPICS,
+      access: FILTERED,
+      family: 'session',
+      crossesTenants: true,
+      evaluate,
+    });
   }
 
   private toJson(tables: ReadTables, row: EntryRow, services: readonly string[]): object {
@@ -198,7 +211,14 @@ export class PeeringController {
     this.requireEnabled();
     // Answers are cached until a row changes, but show how the connections are, too.
     const variant = `${this.peers.revision}/${this.streams.revision}`;
-    return this.reads.serve(call, { topics: TOPICS, access: needs('peering', 'read'), family, variant, evaluate });
+    return this.reads.serve(call, {
+      topics: TOPICS,
+      access: needs('peering', 'read', call.qualifyNode('')),
+      crossesTenants: true,
+      family,
+      variant,
+      evaluate,
+    });
   }
 
   private requireEnabled(): void {
@@ -214,6 +234,11 @@ export class PeeringController {
   private async server({ caller }: Call): Promise<Caller> {
     return caller.as((await this.earlier.read(serverSecret)) ?? '');
   }
+}
+
+function storedName(call: Call, peer: string, partition: string): string {
+  if (partition !== '' && !call.hasTenants) throw serverError(PARTITIONS);
+  return call.qualifyNode(peer, call.tenantWith({ partition }));
 }
 
 const secretOf = (call: Call): string => call.header(PEER_SECRET) ?? '';

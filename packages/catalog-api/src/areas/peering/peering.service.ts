@@ -18,7 +18,16 @@ import {
 } from '@tribune/federation';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
-import { metadataProblem, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
+import {
+  inPartitionOf,
+  isQualified,
+  localName,
+  metadataProblem,
+  partitionOfName,
+  PEER_MESH,
+  PEERING,
+  type PeerMesh,
+} from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
@@ -52,7 +61,7 @@ export class PeeringService {
   async generateToken(caller: Caller, name: string, meta: Meta, external: readonly string[]): Promise<string> {
     checkName(name);
     checkMeta(meta);
-    await caller.require('peering', 'write');
+    await caller.require('peering', 'write', inPartitionOf(name, ''));
     const own = await this.contact.own();
     const secret = randomBytes(32).toString('hex');
     const id = this.random.uuid();
@@ -75,7 +84,7 @@ export class PeeringService {
       ServerName: own.serverName,
       PeerID: peerId,
       EstablishmentSecret: secret,
-      Remote: { Partition: 'default', Datacenter: this.options.datacenter },
+      Remote: { Partition: partitionOfName(name), Datacenter: this.options.datacenter },
     });
   }
 
@@ -84,16 +93,21 @@ export class PeeringService {
     checkName(name);
     const token = decoded(text);
     checkMeta(meta);
-    await caller.require('peering', 'write');
+    await caller.require('peering', 'write', inPartitionOf(name, ''));
     await this.earlier.read((tables) => checkPeer(tables, name, token));
     const contact = contactOf(token);
     const isDone = await this.establishStream(caller, name, token, contact, meta);
-    if (!isDone) await this.introduce(caller, name, token, contact, meta);
+    if (isDone) return;
+    if (isQualified(name))
+      throw serverError(
+        'failed to establish peering: only the default partition can peer with a cluster of an earlier version',
+      );
+    await this.introduce(caller, name, token, contact, meta);
   }
 
   /** Also on the other side, if it answers. */
   async delete(caller: Caller, name: string): Promise<void> {
-    await caller.require('peering', 'write');
+    await caller.require('peering', 'write', inPartitionOf(name, ''));
     const peering = await this.earlier.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
     const { contact, State, stream } = peering;
@@ -212,7 +226,7 @@ const clusterName = ({ ServerName, Remote, PeerID }: PeeringToken): string =>
   ServerName || `server.${Remote.Datacenter}.peering.${PeerID}.consul`;
 
 function checkName(name: string): void {
-  if (!NAME.test(name)) throw serverError(`${name} is not a valid peer name: ${RULE}`);
+  if (!NAME.test(localName(name))) throw serverError(`${name} is not a valid peer name: ${RULE}`);
 }
 
 function checkMeta(meta: Meta): void {

@@ -5,8 +5,10 @@ import { messageOf } from '@tribune/platform';
 import {
   DEFAULT_TENANT,
   inPartition,
+  inPartitionOf,
   isAnswered,
   localityOf,
+  localName,
   PEER_ADDRESS,
   peerAddressName,
   qualify,
@@ -144,11 +146,12 @@ export class PublicCatalog implements CatalogApi {
   async virtualAddress(service: string, peer = ''): Promise<string> {
     if (service === '') throw invalidArgument('service', 'is empty');
     const addressOf = ({ entries }: ReadTables, { authorizer }: Grant): string => {
-      const isAllowed = peer === '' ? authorizer.allows('service', 'read', service) : mayReadImported(authorizer);
+      const isAllowed =
+        peer === '' ? authorizer.allows('service', 'read', service) : mayReadImported(authorizer, tenantOf(service));
       const entry =
         peer === ''
           ? entries.get(VIRTUAL_ADDRESS, service.toLowerCase())
-          : entries.get(PEER_ADDRESS, peerAddressName(peer, service));
+          : entries.get(PEER_ADDRESS, peerAddressName(inPartitionOf(service, localName(peer)), service));
       return entry && isAllowed ? (JSON.parse(entry.value) as string) : '';
     };
     return (await this.collaborators.state.readAll(VIRTUAL_ADDRESSES, addressOf, true)).value;

@@ -10,22 +10,28 @@ import type { Evaluate } from './read-access';
 
 /** The same question about the services of a peer (`?peer=`): nothing for an unknown one. */
 export const queryOfPeer =
-  ({ query, tail }: Pick<Call, 'query' | 'tail'>, evaluate: Evaluate, grant: Grant) =>
+  (call: Call, evaluate: Evaluate, grant: Grant) =>
   (tables: ReadTables): Evaluated => {
-    const peer = query.get('peer');
+    const peer = peerOf(call);
     if (!importedNames(tables, peer)) {
       const index = latestEntryIndex(tables, [PEER_EXPORTS]);
       return { index, watch: [`entries/${PEER_EXPORTS}`], content: { kind: 'json', value: [] } };
     }
-    const { tables: imported, index, watch } = importedTables(tables, peer, tail === '' ? undefined : tail);
+    const {
+      tables: imported,
+      index,
+      watch,
+    } = importedTables(tables, peer, call.tail === '' ? call.tenant : call.qualify(call.tail));
     const found = evaluate(imported, grant);
-    return { ...found, index, watch, content: named(found.content, peer) };
+    return { ...found, index, watch, content: named(found.content, call.query.get('peer')) };
   };
 
 /** Throws if the token may not read what peers export. */
-export function checkImported(tables: ReadTables, peer: string, { authorizer }: Grant): void {
-  if (importedNames(tables, peer) && !mayReadImported(authorizer)) throw forbidden();
+export function checkImported(tables: ReadTables, call: Call, { authorizer }: Grant): void {
+  if (importedNames(tables, peerOf(call)) && !mayReadImported(authorizer, call.tenant)) throw forbidden();
 }
+
+const peerOf = (call: Call): string => call.qualifyNode(call.query.get('peer'));
 
 /** Rows name the peer that they are from. */
 function named(content: Content, peer: string): Content {

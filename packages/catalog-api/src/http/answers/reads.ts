@@ -129,7 +129,7 @@ export class Reads {
       chain(isHit ? FRESH : this.freshness(options), (freshness) =>
         // After the fence: a token that was just created is known.
         chain(call.caller.grant(), (grant) => {
-          if (asksForPeer(call.reach, call.query)) checkImported(this.view.tables, call.query.get('peer'), grant);
+          if (asksForPeer(call.reach, call.query)) checkImported(this.view.tables, call, grant);
           return this.find(grantedRead(request, grant, this.view.tables), freshness);
         }),
       ),

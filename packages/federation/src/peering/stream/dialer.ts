@@ -1,5 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
-import { DELETED_PEERING, PEERING } from '@tribune/model';
+import { DELETED_PEERING, displayName, PEERING } from '@tribune/model';
 import { RpcStatus, type PeerConnection } from '@tribune/protocol';
 import type { SingleTask } from '../../replication/single-tasks';
 import { peeringOf, peeringWithId, usesStreams, type Peering } from '../peering';
@@ -101,7 +101,8 @@ export class PeerDialer implements SingleTask {
       // A follower sends us on to the next address, which is no news.
       if (reason !== told && failures >= addresses.length)
         logger.warn('no stream to the peer', {
-          ...{ peer: peering.Name, reason: (told = reason) },
+          peer: displayName(peering.Name),
+          reason: (told = reason),
           ...(advice !== undefined && { error: messageOf(error) }),
         });
       if (nowMs - lostMs >= LOST_MS) await this.streams.markFailing(id, { reason }).catch(() => undefined);

@@ -1,18 +1,21 @@
 import { serviceHealthRecord } from '@tribune/http-api';
 import {
   isMaintenance,
+  localName,
   nodeIdProblem,
   VIRTUAL_ADDRESS_TAG,
   type CheckServiceNode,
   type HealthCheck,
 } from '@tribune/model';
 import type { InstanceRecord } from '@tribune/protocol';
+import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';
 
 const RANK = ['passing', 'warning', 'critical'];
 
 /** How a peer sees an instance: without what only its own mesh needs, and with one check in the place of all. */
-export function exportedInstance(instance: CheckServiceNode): InstanceRecord {
+export function exportedInstance(stored: CheckServiceNode): InstanceRecord {
+  const instance = withExportedNames(stored);
   const { Node, Service } = recordOf(instance);
   const { id, service } = instance.service;
   const { Proxy: _proxy, Connect: _connect, ...shown } = Service!;
@@ -30,11 +33,8 @@ export interface ExportedMeshService {
 }
 
 /** A mesh gateway in the place of a proxy of the service. */
-export function exportedGateway(
-  gateway: CheckServiceNode,
-  place: number,
-  service: ExportedMeshService,
-): InstanceRecord {
+export function exportedGateway(stored: CheckServiceNode, place: number, service: ExportedMeshService): InstanceRecord {
+  const gateway = withExportedNames(stored);
   const { Node, Service } = recordOf(gateway);
   const { name, protocol, serverName, identities, isDown } = service;
   const [id, proxy] = [`${sidecarOf(name)}-instance-${place}`, sidecarOf(name)];
@@ -51,10 +51,22 @@ export function exportedGateway(
   };
 }
 
+const withExportedNames = ({ node, service, checks }: CheckServiceNode): CheckServiceNode => ({
+  node: { ...node, node: localName(node.node) },
+  service: { ...service, id: exportedName(service.id), service: exportedName(service.service) },
+  checks: checks.map((check) => ({ ...check, checkId: localName(check.checkId) })),
+});
+
 function recordOf(instance: CheckServiceNode): InstanceRecord {
   const { Node, Service } = serviceHealthRecord.print({ ...instance, checks: [] }) as unknown as InstanceRecord;
-  const { CreateIndex: _c, ModifyIndex: _m, ...node } = Node!;
-  const { CreateIndex: _created, ModifyIndex: _modified, ...service } = Service!;
+  const { CreateIndex: _c, ModifyIndex: _m, Partition: _p, ...node } = Node!;
+  const {
+    CreateIndex: _created,
+    ModifyIndex: _modified,
+    Partition: _partition,
+    Namespace: _namespace,
+    ...service
+  } = Service!;
   const { [VIRTUAL_ADDRESS_TAG]: _virtual, ...addresses } = (service['TaggedAddresses'] ?? {}) as Record<
     string,
     object

@@ -13,9 +13,11 @@ const MESH_PAUSE_MS = 100;
 const SHARED_DOMAIN =
   'the peer shares its trust domain: the mesh accepts callers only from the certificate authority that had it first';
 
+type PeerTrust = Trust & Pick<PeerMesh, 'partition'>;
+
 /** Stores what one stream brings. */
 export class ImportWriter {
-  private trust: Trust | undefined;
+  private trust: PeerTrust | undefined;
   private isWaiting = false;
 
   constructor(
@@ -37,13 +39,13 @@ export class ImportWriter {
         await rows.write(serviceEntries(tables, peering.Name, change.names));
         return this.renewMeshSoon();
       case 'trust':
-        return this.renewTrust({ trustDomain: change.trustDomain, roots: change.roots });
+        return this.renewTrust(change);
       case 'servers':
         return this.renewServers(change.addresses);
     }
   }
 
-  private renewTrust(trust: Trust): Promise<void> {
+  private renewTrust(trust: PeerTrust): Promise<void> {
     const { tables } = this.rows.view;
     const { trustDomain } = trust;
     checkKeepsDomain(tables, trustDomain, this.peering.Name);
@@ -70,13 +72,14 @@ export class ImportWriter {
     const trust = this.trust ?? before;
     const current = peeringWithId(tables, peering.ID);
     if (!trust || current?.State !== 'ACTIVE') return;
-    const { trustDomain, roots } = trust;
+    const { trustDomain, roots, partition } = trust;
     const nothing = { ownName: '', gateways: [], services: [] };
     // Until all services have arrived, those that are known go on working.
     const services = importedNames(tables, peering.Name) ? importedMesh(tables, peering.Name) : (before ?? nothing);
     const next: PeerMesh = {
       ...{ datacenter: current.Remote.Datacenter, trustDomain, roots },
       ...{ ownName: services.ownName, gateways: services.gateways, services: services.services },
+      ...(partition && { partition }),
       ...serversOf(current),
     };
     if (!isDeepStrictEqual(JSON.parse(JSON.stringify(next)), before))

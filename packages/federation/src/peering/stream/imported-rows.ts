@@ -1,18 +1,36 @@
+import { containsQualified } from '@tribune/config-entry';
 import { decodeJson, importedHealthRecord } from '@tribune/http-api';
 import { endpointOf, type Endpoint } from '@tribune/mesh';
 import {
+  identifiedService,
   indexedCheck,
   indexedNode,
   indexedService,
+  inPartition,
+  isQualified,
+  localName,
+  movedTo,
+  partitionOfName,
   PEER_EXPORTS,
+  peerInServerName,
   peerInstances,
-  readIdentity,
+  qualifyLike,
   type CheckServiceNode,
+  type HealthCheck,
   type PeerMesh,
   type PeerService,
 } from '@tribune/model';
 import type { InstanceRecord } from '@tribune/protocol';
-import { checkOf, completeInstance, instanceOf, nodeOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+import {
+  checkOf,
+  completeInstance,
+  hasTenants,
+  instanceOf,
+  nodeOf,
+  type EntryRow,
+  type ReadTables,
+} from '@tribune/state-store';
+import { exportedName, importedName } from './exported-name';
 import { sidecarOf } from './imports';
 
 /** An entry to write, or to delete if it has no value. */
@@ -58,25 +76,61 @@ export const allImported = ({ entries }: ReadTables, peer: string): readonly Imp
     name,
   }));
 
-/** Undefined as long as it has told nothing. */
-export function importedNames({ entries }: ReadTables, peer: string): readonly string[] | undefined {
-  const row = entries.get(PEER_EXPORTS, peer);
-  return row && (JSON.parse(row.value) as string[]);
+/** Returns the stored names of a peer's services, or undefined as long as it has told nothing. Rows keep the peer's own names. */
+export function importedNames(tables: ReadTables, peer: string): readonly string[] | undefined {
+  const row = tables.entries.get(PEER_EXPORTS, peer);
+  const names = row && (JSON.parse(row.value) as string[]);
+  if (!names || !hasTenants(tables)) return names;
+  return names.filter((name) => !isQualified(name)).map((name) => importedName(partitionOfName(peer), name));
 }
 
-const known = new WeakMap<EntryRow, CheckServiceNode>();
+/** The kind of the entries that hold the instances of a peer's service. */
+export const instancesKind = (peer: string, service: string): string => peerInstances(peer, exportedName(service));
 
-/** The instances of a service of a peer, as they are stored. */
-export const importedInstances = (
-  { entries }: ReadTables,
-  peer: string,
-  service: string,
-): readonly CheckServiceNode[] =>
-  entries.ofKind(peerInstances(peer, service)).map((row) => {
-    let instance = known.get(row);
-    if (!instance) known.set(row, (instance = instanceIn(row)));
+const known = new WeakMap<EntryRow, CheckServiceNode>();
+const knownWithTenants = new WeakMap<EntryRow, CheckServiceNode>();
+
+/** The instances of a service of a peer. With tenants, they are in the partition of the peering. */
+export function importedInstances(tables: ReadTables, peer: string, service: string): readonly CheckServiceNode[] {
+  const isQualifying = hasTenants(tables);
+  const instances = isQualifying ? knownWithTenants : known;
+  return tables.entries.ofKind(instancesKind(peer, service)).flatMap((row) => {
+    if (instances.has(row)) return instances.get(row)!;
+    // A peer must not choose a tenant here by sending a stored name.
+    if (isQualifying && containsQualified(row.value)) return [];
+    const instance = isQualifying ? withStoredNames(instanceIn(row), partitionOfName(peer)) : instanceIn(row);
+    instances.set(row, instance);
     return instance;
   });
+}
+
+function withStoredNames({ node, service, checks }: CheckServiceNode, partition: string): CheckServiceNode {
+  const nodeName = inPartition(partition, node.node);
+  const name = importedName(partition, service.service);
+  const local = (exported: unknown): string =>
+    localName(importedName(partition, typeof exported === 'string' ? exported : ''));
+  const stored = (exported: string): string => qualifyLike(name, local(exported));
+  const proxy = service.proxy && {
+    ...service.proxy,
+    DestinationServiceName: local(service.proxy['DestinationServiceName']),
+    DestinationServiceID: local(service.proxy['DestinationServiceID']),
+  };
+  const storedCheck = (check: HealthCheck): HealthCheck =>
+    check.serviceId === ''
+      ? { ...check, node: nodeName, checkId: inPartition(partition, check.checkId) }
+      : {
+          ...check,
+          node: nodeName,
+          checkId: stored(check.checkId),
+          serviceId: stored(check.serviceId),
+          serviceName: name,
+        };
+  return {
+    node: { ...node, node: nodeName },
+    service: { ...service, node: nodeName, id: stored(service.id), service: name, proxy },
+    checks: checks.map(storedCheck),
+  };
+}
 
 /** How the proxies here reach the services of a peer, which its mesh gateways tell. */
 export function importedMesh(tables: ReadTables, peer: string): Pick<PeerMesh, 'gateways' | 'services' | 'ownName'> {
@@ -84,11 +138,11 @@ export function importedMesh(tables: ReadTables, peer: string): Pick<PeerMesh, '
   const gateways = new Map<string, Endpoint>();
   let ownName = '';
   for (const name of importedNames(tables, peer) ?? []) {
-    const [row] = tables.entries.ofKind(peerInstances(peer, sidecarOf(name)));
+    const [row] = tables.entries.ofKind(instancesKind(peer, sidecarOf(name)));
     const { SNI, SpiffeID = [], Protocol = 'tcp' } = row ? peerMetaIn(row) : {};
     if (!SNI?.[0]) continue;
-    ownName = SNI[0].slice(`${name}.default.default.`.length).split('.')[0]!;
-    const others = SpiffeID.map((id) => readIdentity(id)?.name ?? '').filter((other) => other !== '' && other !== name);
+    ownName = peerInServerName(SNI[0]);
+    const others = SpiffeID.map((id) => serviceIn(id, peer, tables)).filter((other) => other !== '' && other !== name);
     const own = importedInstances(tables, peer, sidecarOf(name)).map((one) => endpointOf(one, { isRemote: true }));
     const isDown = !own.some(({ isHealthy }) => isHealthy);
     services.push({
@@ -104,6 +158,12 @@ export function importedMesh(tables: ReadTables, peer: string): Pick<PeerMesh, '
     }
   }
   return { ownName, gateways: [...gateways.values()], services };
+}
+
+/** Returns the stored name of the peer's service with this identity, or '' if it is none. */
+function serviceIn(identity: string, peer: string, tables: ReadTables): string {
+  const service = identifiedService(identity) ?? '';
+  return service !== '' && hasTenants(tables) ? movedTo(partitionOfName(peer), service) : localName(service);
 }
 
 interface PeerMeta {

@@ -1,7 +1,7 @@
-import { PEER_EXPORTS, peerInstances } from '@tribune/model';
-import { latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
+import { DEFAULT_TENANT, isInTenant, PEER_EXPORTS, type Tenant } from '@tribune/model';
+import { hasTenants, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
 import { sidecarOf } from './imports';
-import { importedInstances, importedNames } from './imported-rows';
+import { importedInstances, importedNames, instancesKind } from './imported-rows';
 
 /** What a peer exports, as tables of its own: the queries for the catalog can be asked. */
 export interface ImportedTables {
@@ -10,9 +10,16 @@ export interface ImportedTables {
   readonly watch: readonly WatchKey[];
 }
 
-/** Of one service with its proxies, or of all. */
-export function importedTables(tables: ReadTables, peer: string, service?: string): ImportedTables {
-  const names = service === undefined ? (importedNames(tables, peer) ?? []) : [service];
+/** Of one service with its proxies, or of all in a tenant. */
+export function importedTables(
+  tables: ReadTables,
+  peer: string,
+  wanted: string | Tenant = DEFAULT_TENANT,
+): ImportedTables {
+  const names =
+    typeof wanted === 'string'
+      ? [wanted]
+      : (importedNames(tables, peer) ?? []).filter((name) => !hasTenants(tables) || isInTenant(wanted, name));
   const found = new Tables();
   const services = names.flatMap((name) => [name, sidecarOf(name)]);
   for (const { node, service: instance, checks } of services.flatMap((name) => importedInstances(tables, peer, name))) {
@@ -21,8 +28,8 @@ export function importedTables(tables: ReadTables, peer: string, service?: strin
     for (const check of checks) found.checks.put(check);
   }
   const kinds = [
-    ...services.map((name) => peerInstances(peer, name)),
-    ...(service === undefined ? [PEER_EXPORTS] : []),
+    ...services.map((name) => instancesKind(peer, name)),
+    ...(typeof wanted === 'string' ? [] : [PEER_EXPORTS]),
   ];
   return { tables: found, index: latestEntryIndex(tables, kinds), watch: kinds.map((kind) => `entries/${kind}`) };
 }

@@ -1,3 +1,4 @@
+import { DEFAULT_NAME, tenantNameProblem } from '@tribune/model';
 import { PEER_RESOURCES, type InstanceRecord } from '@tribune/protocol';
 import type { OwnResource } from './session';
 
@@ -5,7 +6,12 @@ import type { OwnResource } from './session';
 export type ImportChange =
   | { readonly kind: 'services'; readonly names: readonly string[] }
   | { readonly kind: 'instances'; readonly service: string; readonly instances: readonly InstanceRecord[] }
-  | { readonly kind: 'trust'; readonly trustDomain: string; readonly roots: readonly string[] }
+  | {
+      readonly kind: 'trust';
+      readonly trustDomain: string;
+      readonly roots: readonly string[];
+      readonly partition?: string;
+    }
   | { readonly kind: 'servers'; readonly addresses: readonly string[] };
 
 type Instances = ImportChange & { readonly kind: 'instances' };
@@ -34,8 +40,20 @@ export class Imports {
       case 'ExportedServiceList':
         return this.takeNames(PEER_RESOURCES.ExportedServiceList.decode(value).Services ?? []);
       case 'PeeringTrustBundle': {
-        const { TrustDomain = '', RootPEMs = [] } = PEER_RESOURCES.PeeringTrustBundle.decode(value);
-        return [{ kind: 'trust', trustDomain: TrustDomain, roots: RootPEMs }];
+        const {
+          TrustDomain = '',
+          RootPEMs = [],
+          ExportedPartition: partition = '',
+        } = PEER_RESOURCES.PeeringTrustBundle.decode(value);
+        const isOther = partition !== DEFAULT_NAME && tenantNameProblem(partition) === undefined;
+        return [
+          {
+            kind: 'trust',
+            trustDomain: TrustDomain,
+            roots: RootPEMs,
+            ...(isOther && { partition: partition.toLowerCase() }),
+          },
+        ];
       }
       case 'PeeringServerAddresses': {
         const { Addresses = [] } = PEER_RESOURCES.PeeringServerAddresses.decode(value);

@@ -1,18 +1,29 @@
-import { exportedServices, resolvedExports } from '@tribune/config-entry';
+import { exportsOf, resolvedExports } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import { ExportedMesh, peeredServerName } from '@tribune/mesh';
+import { ExportedMesh } from '@tribune/mesh';
 import type { Clock } from '@tribune/platform';
-import { gatewayIdentity, PEER_MESH, serviceIdentity, type CheckServiceNode, type PeerService } from '@tribune/model';
+import {
+  gatewayIdentity,
+  isWildcard,
+  localName,
+  partitionOfName,
+  PEER_MESH,
+  peeredServerName,
+  serviceIdentity,
+  type CheckServiceNode,
+  type PeerService,
+} from '@tribune/model';
 import { PEER_MESSAGE_BYTES_MAX, PEER_RESOURCES } from '@tribune/protocol';
 import { serviceHealth, serviceIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
 import { exportedGateway, exportedInstance } from './exported-instance';
+import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';
 import type { OwnResource } from './session';
 
 /** Services that the configuration entry exports to a peer. `services` are those that a wildcard stands for. */
 export function namedExports(tables: ReadTables, peer: string, services: readonly string[] = []): readonly string[] {
-  const all = resolvedExports(new StoredEntries(tables).get(exportedServices, 'default'), services);
-  return all.filter(({ Consumers }) => Consumers.Peers?.includes(peer)).map(({ Service }) => Service);
+  const all = resolvedExports(new StoredEntries(tables), partitionOfName(peer), services);
+  return all.filter(({ Consumers }) => Consumers.Peers?.includes(localName(peer))).map(({ Service }) => Service);
 }
 
 /** The largest message that Consul takes, less what is around the resource. Bytes. */
@@ -53,7 +64,8 @@ export class Exporter {
   ) {}
 
   in(tables: ReadTables): OwnExports {
-    const mesh = new ExportedMesh({ tables, datacenter: this.datacenter });
+    const partition = partitionOfName(this.peer);
+    const mesh = new ExportedMesh({ tables, datacenter: this.datacenter }, partition);
     const before = this.encoded;
     this.encoded = new Map();
     const keep = (type: OwnResource['type'], id: string, version: readonly unknown[], encode: () => Buffer): void => {
@@ -67,14 +79,14 @@ export class Exporter {
     if (trustDomain !== '')
       keep('PeeringTrustBundle', 'roots', [trustDomain, roots.join()], () =>
         PEER_RESOURCES.PeeringTrustBundle.encode({
-          ...{ TrustDomain: trustDomain, RootPEMs: roots.map(withNewline), ExportedPartition: 'default' },
+          ...{ TrustDomain: trustDomain, RootPEMs: roots.map(withNewline), ExportedPartition: partition },
         }),
       );
-    const names = namedExports(tables, this.peer, hasWildcard(tables) ? allServices(mesh) : []);
+    const names = namedExports(tables, this.peer, hasWildcard(tables, partition) ? allServices(mesh) : []);
     const watch = names.map((name) => `service/${name.toLowerCase()}`);
     for (const name of names) {
       const index = serviceIndex(tables, name, { connect: false, checks: true });
-      keep('ExportedService', name, [index, tables.services.hasNamed(name)], () => {
+      keep('ExportedService', exportedName(name), [index, tables.services.hasNamed(name)], () => {
         const instances = serviceHealth(tables, name).value.filter(({ service }) => service.kind === '');
         return PEER_RESOURCES.ExportedService.encode({ Nodes: instances.map(exportedInstance) });
       });
@@ -82,7 +94,7 @@ export class Exporter {
     const changesAfterMs = this.untrustedMs(tables, before.size === 0);
     if (trustDomain !== '' && changesAfterMs === 0) this.addMesh(mesh, names, trustDomain, keep);
     keep('ExportedServiceList', 'exported-service-list', [names.join('\n')], () =>
-      PEER_RESOURCES.ExportedServiceList.encode({ Services: names }),
+      PEER_RESOURCES.ExportedServiceList.encode({ Services: names.map(exportedName) }),
     );
     return {
       resources: [...this.encoded.values()].map(({ resource }) => resource).filter(({ value }) => !isTooLarge(value)),
@@ -111,7 +123,7 @@ export class Exporter {
     for (const name of names) {
       const service = mesh.knownService(name);
       if (!service) continue;
-      keep('ExportedService', sidecarOf(name), [service, ...rows], () =>
+      keep('ExportedService', sidecarOf(exportedName(name)), [service, ...rows], () =>
         PEER_RESOURCES.ExportedService.encode({ Nodes: this.gatewaysFor(service, gateways, trustDomain) }),
       );
     }
@@ -124,11 +136,11 @@ export class Exporter {
   ) {
     const identities = [
       ...[name, ...others].map((one) => serviceIdentity(domain, this.datacenter, one)),
-      gatewayIdentity(domain, this.datacenter),
+      gatewayIdentity(domain, this.datacenter, partitionOfName(name)),
     ];
-    const serverName = peeredServerName(name, this.peer, domain);
+    const serverName = peeredServerName(name, localName(this.peer), domain);
     return gateways.map((gateway, at) =>
-      exportedGateway(gateway, at, { name, protocol, serverName, identities, isDown }),
+      exportedGateway(gateway, at, { name: exportedName(name), protocol, serverName, identities, isDown }),
     );
   }
 
@@ -140,8 +152,8 @@ export class Exporter {
 
 const isTooLarge = ({ length }: Buffer): boolean => length > RESOURCE_BYTES_MAX;
 
-export const hasWildcard = (tables: ReadTables): boolean =>
-  (new StoredEntries(tables).get(exportedServices, 'default')?.Services ?? []).some(({ Name }) => Name === '*');
+export const hasWildcard = (tables: ReadTables, partition: string): boolean =>
+  (exportsOf(new StoredEntries(tables), partition)?.Services ?? []).some(({ Name }) => isWildcard(Name));
 
 /** Those of the catalog, and those that only entries define. */
 const allServices = (mesh: ExportedMesh): readonly string[] => [

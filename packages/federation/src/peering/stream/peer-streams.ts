@@ -1,6 +1,6 @@
 import { secretName } from '@tribune/acl';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
-import { DELETED_PEERING, PEERING } from '@tribune/model';
+import { DELETED_PEERING, displayName, PEERING } from '@tribune/model';
 import type { PeerCall } from '@tribune/protocol';
 import { peeringOf, peeringWithId, type Peering, type PeerStatus } from '../peering';
 import { ImportWriter } from './import-writer';
@@ -53,7 +53,7 @@ export class PeerStreams {
   async hold(peering: Peering, call: PeerCall, messages: IncomingMessages, role: Role): Promise<StreamEnd> {
     const { ID, Name } = peering;
     const { clock } = this.ports;
-    const logger = this.ports.logger.child(Name);
+    const logger = this.ports.logger.child(displayName(Name));
     const { view } = this.rows;
     const exporter = new Exporter(Name, this.options.datacenter, clock, (service, bytes) =>
       logger.error('a service has too many instances for the peer', { service, bytes }),

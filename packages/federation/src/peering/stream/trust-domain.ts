@@ -1,4 +1,4 @@
-import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
+import { CERTIFICATE_ROOT, displayName, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 
 /** The trust domain in the name of a server, as peered clusters know it; undefined for other names. */
@@ -8,7 +8,7 @@ export const trustDomainIn = (serverName: string): string | undefined => /\.peer
 export function otherWithDomain({ entries }: ReadTables, domain: string, peer: string): string | undefined {
   if (ownTrust(entries.ofKind(CERTIFICATE_ROOT)).trustDomain === domain) return 'this cluster';
   const other = entries.ofKind(PEER_MESH).find(({ name, value }) => name !== peer && domainOf(value) === domain);
-  return other && `the peer ${JSON.stringify(other.name)}`;
+  return other && `the peer ${JSON.stringify(displayName(other.name))}`;
 }
 
 /** Throws if a peer changes to a trust domain that is in use: it would take it from a peer that came later. */

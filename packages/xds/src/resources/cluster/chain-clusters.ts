@@ -40,7 +40,7 @@ export const resolverClusters = (
       // Peered clusters use what they have instead.
       const others = upstream.isExported ? [] : failoverOrder(upstream, node, locality);
       const hasFailover = others.length > 0;
-      const members = [node.target, ...others].map((id, place) => ({
+      const members = (hasFailover && node.skipsTarget ? others : [node.target, ...others]).map((id, place) => ({
         name: hasFailover ? `failover-target~${place}~${name}` : name,
         target: upstream.targets.get(id)!,
       }));

@@ -6,7 +6,7 @@ import type { Message } from '../message';
 import type { ResourceLists } from '../resource-lists';
 import { listenerDirection } from './filters';
 import { patchedMessage } from './patched-message';
-import { upstreamsOf } from './target';
+import { serviceNamed, upstreamsOf } from './target';
 
 /** What a resource is for. */
 interface Purpose {
@@ -24,7 +24,7 @@ export function withPatches(
   const upstreams = upstreamsOf(state);
   const patched = (type: string, message: Message, purpose: Purpose): Message =>
     (given.Patches ?? [])
-      .filter(({ ResourceFilter }) => ResourceFilter.ResourceType === type && isFor(purpose, ResourceFilter))
+      .filter(({ ResourceFilter }) => ResourceFilter.ResourceType === type && isFor(purpose, ResourceFilter, state))
       .reduce((result, patch) => patchedMessage(PATCHED_MESSAGES[type]!, result, patch), message);
   const assignment = (message: Message, cluster: unknown): Message =>
     patched('cluster-load-assignment', message, clusterPurpose(cluster, upstreams));
@@ -40,9 +40,13 @@ export function withPatches(
   };
 }
 
-const isFor = ({ direction, upstream }: Purpose, { TrafficDirection, Services }: Patch['ResourceFilter']): boolean =>
+const isFor = (
+  { direction, upstream }: Purpose,
+  { TrafficDirection, Services }: Patch['ResourceFilter'],
+  state: ProxyState,
+): boolean =>
   TrafficDirection === direction &&
-  (!Services?.length || Services.some(({ Name }) => Name === upstream?.chain.service));
+  (!Services?.length || Services.some((one) => serviceNamed(one, state) === upstream?.chain.service));
 
 const outbound = (id: unknown, upstreams: readonly Upstream[]): Purpose => ({
   direction: 'outbound',

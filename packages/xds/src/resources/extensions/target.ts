@@ -1,6 +1,7 @@
 import type { ExtensionNamed } from '@tribune/config-entry';
 import type { ProxyState, Upstream } from '@tribune/mesh';
 import { parseGoDuration } from '@tribune/http-api';
+import { referredName } from '@tribune/model';
 import { resolverClusters } from '../cluster/chain-clusters';
 import { ONLY_HTTP2 } from '../cluster/http-options';
 import { seconds, socketAddress, type Message } from '../message';
@@ -16,14 +17,18 @@ export const upstreamsOf = (state: ProxyState): readonly Upstream[] =>
   state.kind === 'connect-proxy' ? [...state.upstreams, ...(state.transparent?.upstreams ?? [])] : [];
 
 /** The cluster of an upstream. If a service is none, Envoy refuses its name or does without it, as the filter says. */
-export function upstreamCluster(service: string, state: ProxyState): string {
-  const upstream = upstreamsOf(state).find(({ chain }) => chain.service === service);
-  return (upstream && resolverClusters(upstream)[0]?.name) ?? service;
+export function upstreamCluster(named: Target['Service'], state: ProxyState): string {
+  const upstream = upstreamsOf(state).find(({ chain }) => chain.service === serviceNamed(named, state));
+  return (upstream && resolverClusters(upstream)[0]?.name) ?? named.Name;
 }
+
+/** Returns the stored name of a service that an extension names. Its tenant defaults to that of the proxy. */
+export const serviceNamed = (named: Target['Service'], { identity, hasTenants }: ProxyState): string =>
+  hasTenants ? referredName(identity, named.Name, named) : named.Name;
 
 /** `own` is the name of the cluster for a process beside the proxy. */
 export const targetCluster = (own: string, { URI, Service }: Target, state: ProxyState): string =>
-  URI === '' ? upstreamCluster(Service.Name, state) : own;
+  URI === '' ? upstreamCluster(Service, state) : own;
 
 export const timeoutOf = ({ Timeout }: Pick<Target, 'Timeout'>): string | undefined =>
   Timeout === '' ? undefined : seconds(parseGoDuration(Timeout)!);

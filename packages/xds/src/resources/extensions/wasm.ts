@@ -60,7 +60,7 @@ function codeSource({ Local, Remote }: Code, state: ProxyState): Message {
     remote: {
       httpUri: {
         uri: HttpURI.URI,
-        cluster: upstreamCluster(HttpURI.Service.Name, state),
+        cluster: upstreamCluster(HttpURI.Service, state),
         timeout: timeoutOf(HttpURI) ?? '1s',
       },
       sha256: SHA256,

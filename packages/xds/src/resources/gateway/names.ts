@@ -1,8 +1,9 @@
 import type { CommonState, InstanceSubset } from '@tribune/mesh';
+import { serviceServerName } from '@tribune/model';
 
 /** The cluster of a service or of one of its subsets, and the server name by which callers ask for it. */
 export const serviceCluster = (
   service: string,
   { name }: Pick<InstanceSubset, 'name'>,
   { datacenter, trustDomain }: CommonState,
-): string => `${name === '' ? '' : `${name}.`}${service}.default.${datacenter}.internal.${trustDomain}`;
+): string => serviceServerName({ service, subset: name, datacenter }, trustDomain);

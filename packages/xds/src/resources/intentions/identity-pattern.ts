@@ -1,15 +1,18 @@
-import { gatewayIdentity, serviceIdentity } from '@tribune/model';
+import { gatewayIdentity, isWildcard, localName, qualifyLike, serviceIdentity } from '@tribune/model';
 import { literally } from '../route/string-match';
 
 /** Any name. It ends where the next part of an identity begins, or the next part of a header that tells it. */
 const ANY = '[^/;,]+';
 
-/** Matches the identity of a service (`*`: of each one) in a trust domain, from any datacenter, and no other text. */
-export const servicePattern = (trustDomain: string, service: string): string =>
-  `${serviceIdentity(literally(trustDomain), ANY, '')}${service === '*' ? ANY : literally(encodeURIComponent(service))}`;
+/** Matches the identity of a service, or of each one that a wildcard covers, in a trust domain, from any datacenter, and no other text. */
+export function servicePattern(trustDomain: string, service: string): string {
+  const start = serviceIdentity(literally(trustDomain), ANY, qualifyLike(service, '')).replace('/ns/*/', `/ns/${ANY}/`);
+  return `${start}${isWildcard(service) ? ANY : literally(encodeURIComponent(localName(service)))}`;
+}
 
-/** Matches the identity of the mesh gateways of a trust domain. */
-export const gatewayPattern = (trustDomain: string): string => gatewayIdentity(literally(trustDomain), ANY);
+/** Matches the identity of the mesh gateways of a partition. */
+export const gatewayPattern = (trustDomain: string, partition: string): string =>
+  gatewayIdentity(literally(trustDomain), ANY, partition);
 
 /** Text in quotation marks can contain everything: it is the subject of a certificate. */
 const BEFORE_URI = '(?:[^,"]|"(?:[^"\\\\]|\\\\.)*")+;';

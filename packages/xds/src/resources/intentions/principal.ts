@@ -1,5 +1,6 @@
 import type { DecidingIntention, Intention, JwtProvider } from '@tribune/config-entry';
-import type { CommonState, Peer } from '@tribune/mesh';
+import { nameAtPeer, type CommonState, type Peer } from '@tribune/mesh';
+import { partitionOfName } from '@tribune/model';
 import type { Message } from '../message';
 import { forwardedPattern, gatewayPattern, servicePattern } from './identity-pattern';
 import { tokenConditions } from './jwt-conditions';
@@ -27,7 +28,7 @@ export function requestPrincipal(one: DecidingIntention, callers: Callers, provi
 /** Requests from a peered cluster come through a mesh gateway of this one, which says in a header who has sent them. */
 const principalOfPeer = (one: DecidingIntention, callers: Callers): Message =>
   allOf([
-    certificate(gatewayPattern(callers.trustDomain)),
+    certificate(gatewayPattern(callers.trustDomain, partitionOfName(one.intention.DestinationName))),
     sources(one, (source) => {
       const regex = forwardedPattern(identityPattern(source, callers));
       return { header: { name: 'x-forwarded-client-cert', stringMatch: { safeRegex: { regex } } } };
@@ -43,7 +44,9 @@ const certificate = (identity: string): Message => ({
 
 function identityPattern({ SourceName, SourcePeer }: Intention, { trustDomain, callingPeers }: Callers): string {
   const peer = callingPeers.find(({ name }) => name === SourcePeer);
-  return servicePattern(peer?.trustDomain ?? trustDomain, SourceName);
+  return peer
+    ? servicePattern(peer.trustDomain, nameAtPeer(SourceName, peer))
+    : servicePattern(trustDomain, SourceName);
 }
 
 const allOf = (ids: readonly Message[]): Message => (ids.length === 1 ? ids[0]! : { andIds: { ids } });

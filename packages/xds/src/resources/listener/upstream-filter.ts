@@ -1,5 +1,6 @@
 import { isHttpLike } from '@tribune/config-entry';
 import type { CommonState, Upstream } from '@tribune/mesh';
+import { peerStatisticsName, statisticsName } from '@tribune/model';
 import { clusterName } from '../cluster/chain-clusters';
 import { functionCalls } from '../extensions/aws-lambda';
 import type { Message } from '../message';
@@ -12,7 +13,7 @@ export const hasRoutes = ({ chain }: Upstream): boolean => isHttpLike(chain.prot
 /** In statistics, and of its virtual host. */
 function nameOf({ id, chain, peer, isQuery }: Upstream): string {
   if (isQuery) return id;
-  return `${chain.service}.default.${peer || `default.${chain.datacenter}`}`;
+  return peer ? peerStatisticsName(chain.service, peer) : statisticsName(chain.service, chain.datacenter);
 }
 
 /** Passes on what the own service sends to an upstream. */

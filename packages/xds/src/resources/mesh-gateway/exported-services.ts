@@ -1,5 +1,6 @@
 import { isHttpLike } from '@tribune/config-entry';
-import { peeredServerName, type ExportedService, type MeshGatewayState } from '@tribune/mesh';
+import { type ExportedService, type MeshGatewayState } from '@tribune/mesh';
+import { inPartitionOf, peeredServerName, statisticsName } from '@tribune/model';
 import { forwardedCertificate } from '../listener/forwarded-certificate';
 import { httpConnectionManager, routesByName } from '../listener/http-connection-manager';
 import { requestNormalization } from '../listener/request-normalization';
@@ -12,10 +13,13 @@ import { callersSecret } from '../secrets';
 import { inboundTls } from '../tls';
 import { upstreamResources } from '../upstream-resources';
 
-/** Mesh gateways have a certificate in common, which names no service. */
-export const GATEWAY_CERTIFICATE = '';
+/** The mesh gateways of a partition have a certificate in common, which names no service. */
+export const gatewayCertificate = ({ identity }: MeshGatewayState): string => inPartitionOf(identity, '');
 
-const withCertificate = (state: MeshGatewayState): MeshGatewayState => ({ ...state, identity: GATEWAY_CERTIFICATE });
+const withCertificate = (state: MeshGatewayState): MeshGatewayState => ({
+  ...state,
+  identity: gatewayCertificate(state),
+});
 
 /** Whether the gateway sees single requests, and routes them. */
 export const isRouted = ({ protocol }: ExportedService): boolean => isHttpLike(protocol);
@@ -33,7 +37,7 @@ export function exportedResources(service: ExportedService, state: MeshGatewaySt
 /** Connections of the peers to which a service is exported. */
 export const exportedChain = (service: ExportedService, state: MeshGatewayState): Message => ({
   filterChainMatch: {
-    serverNames: service.peers.map(({ name }) => peeredServerName(service.id, name, state.trustDomain)),
+    serverNames: service.peers.map(({ name }) => peeredServerName(service.chain.service, name, state.trustDomain)),
   },
   filters: [filter(service, state)],
   transportSocket: isRouted(service) ? inboundTls(withCertificate(state), service.id) : undefined,
@@ -42,7 +46,7 @@ export const exportedChain = (service: ExportedService, state: MeshGatewayState)
 function filter(service: ExportedService, state: MeshGatewayState): Message {
   const { id, protocol, maxRequestHeadersKb } = service;
   const { accessLogs, settings, datacenter } = state;
-  const statPrefix = `mesh_gateway_local_peered.${id}.default.default.${datacenter}`;
+  const statPrefix = `mesh_gateway_local_peered.${statisticsName(service.chain.service, datacenter)}`;
   if (!isRouted(service)) return tcpProxy(statPrefix, onlyCluster(service), accessLogs);
   return httpConnectionManager({
     ...{ statPrefix, protocol, accessLogs },

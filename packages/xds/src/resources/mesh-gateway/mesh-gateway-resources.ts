@@ -1,4 +1,5 @@
-import type { GatewayBinding, MeshGatewayState, NamedServers } from '@tribune/mesh';
+import type { GatewayBinding, MeshGatewayState, NamedServers, RemoteDatacenter } from '@tribune/mesh';
+import { DEFAULT_NAME, partitionServerName } from '@tribune/model';
 import { circuitBreakers } from '../cluster/outlier-detection';
 import { loadAssignment } from '../endpoint/load-assignment';
 import { hasNames } from '../cluster/named-endpoints';
@@ -48,9 +49,9 @@ const serviceClusters = (state: MeshGatewayState): readonly GatewayClusterOption
   );
 
 const datacenterClusters = (state: MeshGatewayState): readonly GatewayClusterOptions[] =>
-  state.datacenters.map(({ name, gateways }) => ({
-    name: datacenterCluster(name, state),
-    endpoints: gateways,
+  state.datacenters.map((datacenter) => ({
+    name: datacenterCluster(datacenter, state),
+    endpoints: datacenter.gateways,
     connectTimeoutNs: 0,
     loadBalancer: null,
     isRemote: true,
@@ -77,9 +78,9 @@ const federationClusters = ({ federation }: MeshGatewayState): readonly GatewayC
     ...{ name, endpoints, isRemote, connectTimeoutNs: 0, loadBalancer: null },
   }));
 
-/** The mesh gateways of another datacenter. The names of all services there end with it. */
-const datacenterCluster = (datacenter: string, { trustDomain }: MeshGatewayState): string =>
-  `${datacenter}.internal.${trustDomain}`;
+/** The mesh gateways of another datacenter or partition. The names of all services there end with it. */
+const datacenterCluster = ({ name, partition }: RemoteDatacenter, { trustDomain }: MeshGatewayState): string =>
+  partitionServerName(partition, name, trustDomain);
 
 /** The server name says whether a connection is for this datacenter or for another one. */
 const gatewayListener = ({ name, address, port }: GatewayBinding, state: MeshGatewayState): Message => ({
@@ -90,8 +91,10 @@ const gatewayListener = ({ name, address, port }: GatewayBinding, state: MeshGat
     filterChains: [
       ...state.exported.map((service) => exportedChain(service, state)),
       ...state.datacenters.map((datacenter) => {
-        const cluster = datacenterCluster(datacenter.name, state);
-        const filter = tcpProxy(`mesh_gateway_remote.${name}.${datacenter.name}`, cluster, state.accessLogs);
+        const cluster = datacenterCluster(datacenter, state);
+        const place =
+          datacenter.partition === DEFAULT_NAME ? datacenter.name : `${datacenter.partition}.${datacenter.name}`;
+        const filter = tcpProxy(`mesh_gateway_remote.${name}.${place}`, cluster, state.accessLogs);
         return { filterChainMatch: { serverNames: [`*.${cluster}`] }, filters: [filter] };
       }),
       ...state.federation

@@ -1,4 +1,5 @@
 import type { TerminatedService, TerminatingGatewayState } from '@tribune/mesh';
+import { resourceName } from '@tribune/model';
 import type { Message } from '../message';
 import { secretNamed } from '../secrets';
 import { clientTls } from '../tls';
@@ -6,8 +7,8 @@ import { clientTls } from '../tls';
 /** The service may have any kind of name in its certificate. */
 const NAME_TYPES = ['URI', 'DNS', 'EMAIL', 'IP_ADDRESS'];
 
-const certificateName = (service: string): string => `${service}-cert`;
-const authorityName = (service: string): string => `${service}-ca`;
+const certificateName = (service: string): string => `${resourceName(service)}-cert`;
+const authorityName = (service: string): string => `${resourceName(service)}-ca`;
 
 /** TLS to a service outside of the mesh, with the certificates that the gateway's entry names. */
 export function tlsToService(

@@ -1,11 +1,6 @@
 import { isHttpLike } from '@tribune/config-entry';
-import {
-  peeredServerName,
-  type GatewayBinding,
-  type Peer,
-  type TerminatedService,
-  type TerminatingGatewayState,
-} from '@tribune/mesh';
+import { type GatewayBinding, type Peer, type TerminatedService, type TerminatingGatewayState } from '@tribune/mesh';
+import { peeredServerName, statisticsName } from '@tribune/model';
 import { functionCalls } from '../extensions/aws-lambda';
 import { serviceCluster } from '../gateway/names';
 import { byServerName } from '../gateway/server-name';
@@ -79,7 +74,7 @@ export const isTold = ({ mesh }: TerminatingGatewayState): boolean => !mesh?.HTT
 function filters(one: TerminatedService, cluster: string, state: TerminatingGatewayState): readonly Message[] {
   const { service, protocol, intentions, callingPeers, maxRequestHeadersKb } = one;
   const authorization: Authorization = { ...state, intentions, callingPeers };
-  const statPrefix = `upstream.${service}.default.default.${state.datacenter}`;
+  const statPrefix = `upstream.${statisticsName(service, state.datacenter)}`;
   const { accessLogs, settings } = state;
   if (!isHttpLike(protocol)) return [connectionAuthorization(authorization), tcpProxy(statPrefix, cluster, accessLogs)];
   const calls = functionCalls(one.function);

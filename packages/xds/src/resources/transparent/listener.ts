@@ -1,5 +1,6 @@
 import { isHttpLike } from '@tribune/config-entry';
 import { hasIpv6, type Destination, type DirectTarget, type Sidecar, type VirtualUpstream } from '@tribune/mesh';
+import { statisticsName } from '@tribune/model';
 import { ipVersion } from '@tribune/platform';
 import { httpConnectionManager, routesByName } from '../listener/http-connection-manager';
 import { listener } from '../listener/listener';
@@ -60,9 +61,7 @@ const upstreamChain = (upstream: VirtualUpstream, state: Sidecar): FilterChain =
 
 const directChain = (target: DirectTarget, { accessLogs, datacenter }: Sidecar): FilterChain => ({
   filterChainMatch: { prefixRanges: ranges(target.addresses) },
-  filters: [
-    tcpProxy(`upstream.${target.service}.default.default.${datacenter}`, directClusterName(target), accessLogs),
-  ],
+  filters: [tcpProxy(`upstream.${statisticsName(target.service, datacenter)}`, directClusterName(target), accessLogs)],
 });
 
 function destinationChains(destinations: readonly Destination[], state: Sidecar): readonly FilterChain[] {

@@ -1,5 +1,6 @@
 import { status, type handleUnaryCall, type ServerWritableStream } from '@grpc/grpc-js';
 import { ANONYMOUS_ACCESSOR, type Grant, type LocalAccessControl } from '@tribune/acl';
+import { readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import { RpcError, tokenOf, unary } from '@tribune/protocol';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
@@ -7,7 +8,7 @@ import { FollowedState, type StateCollaborators } from '../followed-state';
 import { statusOf } from '../status';
 
 const failure = (thrown: unknown): RpcError =>
-  thrown instanceof RpcError ? thrown : new RpcError(statusOf(thrown), messageOf(thrown));
+  thrown instanceof RpcError ? thrown : new RpcError(statusOf(thrown), readable(messageOf(thrown)));
 
 /** A call with one answer. */
 export const answered = <Request, Response>(

@@ -2,10 +2,11 @@ import { status } from '@grpc/grpc-js';
 import { enforce, read } from '@tribune/acl';
 import { entriesIn, withCentralConfig, type Proxy } from '@tribune/config-entry';
 import { identityOf, type Message } from '@tribune/mesh';
-import type { Node, ServiceInstance } from '@tribune/model';
+import { localName, tenantOf, type Node, type ServiceInstance } from '@tribune/model';
 import { RpcError, type DataplaneProto, type Implementation, type Received, type Sent } from '@tribune/protocol';
 import { wholeStruct } from '../../codec/well-known';
 import { envoyAccessLog } from '../../resources/listener/access-log';
+import { clientTenant, type ClientTenant } from '../client-tenant';
 import type { StateCollaborators } from '../followed-state';
 import { answered, notFound, requireToken } from './answered';
 
@@ -19,7 +20,7 @@ const FEATURES: Sent<DataplaneProto['DataplaneFeatureSupport']>[] = [
 /** What `consul-dataplane` asks before it starts an Envoy. */
 export const dataplaneService = (
   { datacenter }: { readonly datacenter: string },
-  { view, access }: StateCollaborators,
+  { view, access, clock }: StateCollaborators,
 ): Implementation<DataplaneProto['DataplaneService']> => ({
   getSupportedDataplaneFeatures: answered((_request, token) => {
     requireToken(access, access.resolve(token));
@@ -29,8 +30,9 @@ export const dataplaneService = (
   getEnvoyBootstrapParams: answered((request, token) => {
     const grant = access.resolve(token);
     const { tables } = view;
-    const node = nodeOf(request, tables.nodes);
-    const instance = tables.services.get(node.node, request.serviceId || request.proxyId);
+    const client = clientTenant(request, token, { view, access, clock });
+    const node = nodeOf(request, tables.nodes, client);
+    const instance = tables.services.get(node.node, client.name(request.serviceId || request.proxyId));
     if (!instance) throw notFound('Service not found');
     enforce(grant, read('service', instance.service));
     const identity = identityOf(instance);
@@ -40,8 +42,11 @@ export const dataplaneService = (
       entriesIn(tables.entries),
     );
     return {
-      ...{ identity, service: identity, namespace: 'default', partition: 'default', datacenter },
-      nodeName: instance.node,
+      ...tenantOf(identity),
+      identity: localName(identity),
+      service: localName(identity),
+      datacenter,
+      nodeName: localName(instance.node),
       config: wholeStruct(Config ?? {}),
       accessLogs: envoyAccessLog((AccessLogs ?? {}) as Message).map((log) => JSON.stringify(log)),
     };
@@ -51,10 +56,11 @@ export const dataplaneService = (
 function nodeOf(
   { nodeId = '', nodeName = '' }: Received<DataplaneProto['GetEnvoyBootstrapParamsRequest']>,
   nodes: { get(name: string): Node | undefined; byId(id: string): Node | undefined },
+  client: ClientTenant,
 ): Pick<ServiceInstance, 'node'> {
   if (nodeId === '' && nodeName === '')
     throw new RpcError(status.INVALID_ARGUMENT, 'Node ID or name required to lookup the service');
-  const node = nodeId === '' ? nodes.get(nodeName) : nodes.byId(nodeId);
+  const node = nodeId === '' ? nodes.get(client.node(nodeName)) : nodes.byId(nodeId);
   if (!node) throw notFound('node not found');
   return node;
 }

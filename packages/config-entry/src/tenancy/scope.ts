@@ -1,0 +1,20 @@
+import { quoteGo } from '@tribune/http-api';
+import { ANY_NAMESPACE, DEFAULT_NAME, inPartition, isInTenant, qualify, type Tenant } from '@tribune/model';
+import type { Kind } from '../kind';
+
+/** Returns the stored name of an entry. Kinds that hold for a whole partition ignore the namespace. */
+export const storedEntryName = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: string): string =>
+  scope ? inPartition(tenant.partition, name) : qualify(tenant, name);
+
+/** Whether a list for this tenant contains the entry. */
+export const isListedIn = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: string): boolean =>
+  isInTenant(scope ? { partition: tenant.partition, namespace: ANY_NAMESPACE } : tenant, name);
+
+/** Says why an entry of this kind cannot be in the tenant. */
+export function scopeProblem({ kind, scope }: Kind, { partition, namespace }: Tenant): string | undefined {
+  if (scope === 'cluster' && partition !== DEFAULT_NAME)
+    return `${kind} config entries exist only in the partition ${quoteGo(DEFAULT_NAME)}`;
+  if (namespace === ANY_NAMESPACE && scope === undefined && kind !== 'service-intentions')
+    return 'Cannot use a wildcard namespace with this endpoint';
+  return undefined;
+}

@@ -1,0 +1,10 @@
+import { jwtProvider, type JwtProvider } from '@tribune/config-entry';
+import { isQualified, localName } from '@tribune/model';
+import type { Configuration } from './configuration';
+
+/** Returns the providers of the proxy's partition with local names, by which intentions and routes refer to them. */
+export const jwtProvidersIn = (configuration: Configuration): readonly JwtProvider[] =>
+  configuration.entries
+    .ofKind(jwtProvider)
+    .filter(({ Name }) => configuration.isOwn(Name))
+    .map((one) => (isQualified(one.Name) ? { ...one, Name: localName(one.Name) } : one));

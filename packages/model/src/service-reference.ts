@@ -1,0 +1,52 @@
+import {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  inPartition,
+  isInTenant,
+  isQualified,
+  localName,
+  qualify,
+  qualifyLike,
+  tenant,
+  tenantOf,
+} from '@tribune/http-api';
+
+/** The tenant that a reference names. An empty part is that of the object which contains the reference. */
+export interface ReferredTenant {
+  readonly Partition?: string | undefined;
+  readonly Namespace?: string | undefined;
+}
+
+/** Returns the stored name that a reference means. `owner` is the stored name of the object that contains it. */
+export function referredName(owner: string, name: string, { Partition, Namespace }: ReferredTenant): string {
+  const own = tenantOf(owner);
+  const namespace = Namespace || (own.namespace === ANY_NAMESPACE ? DEFAULT_NAME : own.namespace);
+  return qualify(tenant(Partition || own.partition, namespace), name);
+}
+
+export const partitionOfName = (name: string): string => tenantOf(name).partition;
+
+/** Returns the stored name of an object that holds for the whole partition of `other`, such as `proxy-defaults`. */
+export const inPartitionOf = (other: string, name: string): string =>
+  isQualified(other) ? inPartition(partitionOfName(other), name) : name;
+
+/** Returns the name with the same namespace in another partition. */
+export const movedTo = (partition: string, name: string): string =>
+  qualify({ partition, namespace: tenantOf(name).namespace }, localName(name));
+
+const WILDCARD = '*';
+
+/** A wildcard stands for all services of its namespace, or of all namespaces if that is `*`, too. */
+export const isWildcard = (name: string): boolean => localName(name) === WILDCARD;
+
+export const isCoveredBy = (pattern: string, name: string): boolean =>
+  isWildcard(pattern) && isInTenant(tenantOf(pattern), name);
+
+export const partitionWildcard = (partition: string): string =>
+  qualify({ partition, namespace: ANY_NAMESPACE }, WILDCARD);
+
+const DEFAULT_WILDCARDS = [WILDCARD, partitionWildcard(DEFAULT_NAME)];
+
+/** Returns the wildcards that cover a name, the more exact one first. */
+export const wildcardsOf = (name: string): readonly string[] =>
+  isQualified(name) ? [qualifyLike(name, WILDCARD), partitionWildcard(partitionOfName(name))] : DEFAULT_WILDCARDS;

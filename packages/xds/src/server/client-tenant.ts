@@ -1,0 +1,31 @@
+import { tenantProblem } from '@tribune/config-entry';
+import { DEFAULT_TENANT, inPartition, isQualified, qualify, tenant, type Tenant } from '@tribune/model';
+import { invalidArgument } from '@tribune/protocol';
+import { hasTenants } from '@tribune/state-store';
+import type { StateCollaborators } from './followed-state';
+
+/** Turns the names that a client gives into stored names. */
+export interface ClientTenant {
+  name(given: string): string;
+  node(given: string): string;
+}
+
+const WITHOUT_TENANTS: ClientTenant = { name: (given) => given, node: (given) => given };
+
+/** The parts that a client leaves empty are those of its token. Throws if it names no valid tenant. */
+export function clientTenant(named: Tenant, token: string, { view, access }: StateCollaborators): ClientTenant {
+  if (!hasTenants(view.tables)) return WITHOUT_TENANTS;
+  const problem = tenantProblem({ Partition: named.partition, Namespace: named.namespace }, false);
+  if (problem !== undefined) throw invalidArgument('tenant', problem);
+  const { tenant: own = DEFAULT_TENANT } = access.resolve(token);
+  const chosen = tenant(named.partition || own.partition, named.namespace || own.namespace);
+  return {
+    name: (given) => qualify(chosen, local(given)),
+    node: (given) => inPartition(chosen.partition, local(given)),
+  };
+}
+
+function local(name: string): string {
+  if (isQualified(name)) throw invalidArgument('name', 'must not begin with the control character U+001F');
+  return name;
+}
