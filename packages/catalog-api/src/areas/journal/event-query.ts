@@ -1,19 +1,17 @@
 import { quoteGo } from '@tribune/http-api';
+import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { JOURNAL_KINDS, type JournalKind, type JournalQuery } from '@tribune/protocol';
-import type { Call } from '../../http/call';
 import { limitOf } from '../../http/limit';
 import { momentOf } from './moment';
-import { parseSubject, subjectIn } from './subject';
+import { parseSubject } from './subject';
 
 /** Reads `kind subject by since until limit cursor`. */
-export function eventQuery(call: Call, nowMs: number): JournalQuery {
-  const { query } = call;
+export function eventQuery(query: Query, nowMs: number): JournalQuery {
   const subject = query.get('subject');
   return {
     kinds: kindsOf(query.all('kind')),
-    subject: subject === '' ? undefined : subjectIn(call, parseSubject(subject)),
-    tenant: call.hasTenants ? call.tenant : undefined,
+    subject: subject === '' ? undefined : parseSubject(subject),
     author: query.get('by') || undefined,
     sinceMs: momentOf('since', query.get('since'), nowMs),
     untilMs: momentOf('until', query.get('until'), nowMs),

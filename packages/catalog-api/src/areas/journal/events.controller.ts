@@ -17,6 +17,7 @@ import { eventJson, timeJson } from './entry.json';
 import { eventQuery } from './event-query';
 import { EventWait } from './event-wait';
 import { JournalReads } from './journal-reads';
+import { subjectIn } from './subject';
 
 /** Few matches among many changes: after this time the client gets what was found, and where to go on. Milliseconds. */
 const SEARCH_MS = 1_000;
@@ -39,7 +40,7 @@ export class EventsController {
   async list(call: Call): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { consistency, index, waitMs } = readOptions(call, 0);
-    const given = eventQuery(call, this.clock.wallMs());
+    const given = queryIn(call, eventQuery(call.query, this.clock.wallMs()));
     if (consistency !== 'stale') await this.fence.pass();
     const query = asStored(given, this.view.tables);
     // Later pages are about the past.
@@ -82,6 +83,9 @@ export class EventsController {
     return { ...page, entries };
   }
 }
+
+const queryIn = (call: Call, query: JournalQuery): JournalQuery =>
+  call.hasTenants ? { ...query, tenant: call.tenant, subject: query.subject && subjectIn(call, query.subject) } : query;
 
 /** The journal knows an entry by the spelling of its name, which questions about it need not have. */
 function asStored(query: JournalQuery, { entries }: ReadTables): JournalQuery {
