@@ -1,6 +1,7 @@
 import { ACL_KINDS, tokenEntry } from '@tribune/acl';
+import { readEntry, textOf, type ReadEntry } from '@tribune/config-entry';
 import { seededRandom } from '@tribune/platform';
-import { ANY_CASE } from '@tribune/model';
+import { ANY_CASE, NAMESPACE, TENANCY, tenant } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
 import { ChangedEntries } from './changed-entries';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
@@ -149,4 +150,21 @@ test('of entries that differ only in letter case one is copied, so that they do 
   expect(correct(primary, secondary, changed)).toBe(1);
   expect(correct(primary, secondary, changed)).toBe(0);
   expect(secondary.tables.entries.ofKind('service-defaults').map(({ name }) => name)).toEqual(['web']);
+});
+
+test('entries that name namespaces are copied, and those of other partitions are not', () => {
+  const [primary, secondary] = [new Datacenter(), new Datacenter()];
+  for (const one of [primary, secondary]) {
+    one.put(TENANCY.kind, TENANCY.name, {});
+    one.put(NAMESPACE, 'a', {});
+  }
+  const Sources = [{ Name: 'web', Namespace: 'a', Action: 'allow' }];
+  const names = [tenant(), tenant('', 'a'), tenant('eu')].map((of) => {
+    const given = { Kind: 'service-intentions', Name: 'db', Sources };
+    const { entry } = readEntry(given, () => undefined, of) as Extract<ReadEntry, { entry: unknown }>;
+    primary.put(entry.Kind, entry.Name, JSON.parse(textOf(entry)));
+    return entry.Name;
+  });
+  correct(primary, secondary, following(primary, secondary));
+  expect(secondary.tables.entries.ofKind('service-intentions').map(({ name }) => name)).toEqual([names[1], names[0]]);
 });

@@ -1,7 +1,7 @@
 import { ACL_KINDS } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
 import { messageOf } from '@tribune/platform';
-import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
+import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, tenantOf, type CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
 import type { EntryName } from './changed-entries';
 import { isOfOtherPartition, isWritableIn } from './tenant-correction';
@@ -88,11 +88,11 @@ const isLocal = ({ kind, value }: EntryRow): boolean => kind === ACL_KINDS.token
 const global = (row: EntryRow | undefined): EntryRow | undefined => (row && isLocal(row) ? undefined : row);
 
 /** Entries that cannot be read would make every answer with them an error. */
-function problemOf({ kind, value }: EntryRow): string | undefined {
+function problemOf({ kind, name, value }: EntryRow): string | undefined {
   try {
-    const given: unknown = JSON.parse(value);
+    const given = JSON.parse(value) as object;
     const known = kindNamed(kind);
-    const entry = known && decodeEntry(known, given);
+    const entry = known && decodeEntry(known, given, 'Partition' in given ? tenantOf(name) : undefined);
     return typeof entry === 'string' ? entry : undefined;
   } catch (error) {
     return messageOf(error);
