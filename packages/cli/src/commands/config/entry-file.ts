@@ -20,7 +20,7 @@ export async function readEntryFile(path: string, stdin: Readable): Promise<Entr
 
 function parse(bytes: Buffer): EntryInFile {
   const { readSource } = require('@tribune/launcher') as typeof import('@tribune/launcher');
-  const { decodeEntry, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
+  const { entryRequest, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
   const reading = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
   if ('problem' in reading) throw new Error(`Failed to decode config entry input: ${reading.problem}`);
   const { tree } = reading;
@@ -29,23 +29,13 @@ function parse(bytes: Buffer): EntryInFile {
   if (typeof name !== 'string') throw new Error('Kind value in payload is not a string');
   const kind = kindNamed(name);
   if (!kind) throw new Error(`invalid config entry kind: ${name}`);
-  const { tenancy, members } = split(tree);
-  const entry = decodeEntry(kind, members);
+  // The servers decide whether the namespaces and partitions that it names can be used.
+  const entry = entryRequest(kind, tree) as JsonObject | string;
   if (typeof entry === 'string') throw new Error(entry);
   return {
     kind: name,
-    name: nameOf(name, entry.Name),
-    entry: { ...(kind.type.print(entry) as JsonObject), ...tenancy, Kind: name },
-  };
-}
-
-/** Consul Enterprise has namespaces and partitions: the servers decide about them. */
-function split(tree: JsonObject): { readonly tenancy: JsonObject; readonly members: JsonObject } {
-  const isTenancy = ([name]: readonly [string, unknown]): boolean => /^(namespace|partition)$/i.test(name);
-  const all = Object.entries(tree);
-  return {
-    tenancy: Object.fromEntries(all.filter(isTenancy)),
-    members: Object.fromEntries(all.filter((one) => !isTenancy(one))),
+    name: nameOf(name, entry['Name'] as string | undefined),
+    entry: entry,
   };
 }
 
