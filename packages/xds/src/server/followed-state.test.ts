@@ -1,7 +1,8 @@
-import { NO_ACCESS_CONTROL, UNLIMITED, unknownToken, type LocalAccessControl } from '@tribune/acl';
+import { NO_ACCESS_CONTROL, unknownToken, UNLIMITED, type Authorizer, type LocalAccessControl } from '@tribune/acl';
 import { TestMesh } from '@tribune/mesh/testing';
 import { SimClock } from '@tribune/testkit';
 import { FollowedState, WAITING_MAX } from './followed-state';
+import { followersOf } from './followers';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -62,4 +63,16 @@ test('new clients wait up to a limit, and do not hold up the update of a connect
   await turn();
   expect(made.lastIndexOf('connected')).toBe(1);
   expect(made).toHaveLength(WAITING_MAX + 2);
+});
+
+test('proxies whose tokens read their whole partition share the tables, and so their results', () => {
+  const { view } = new TestMesh().store.machine;
+  const authorizer: Authorizer = {
+    ...UNLIMITED,
+    isUnlimited: false,
+    allowsAll: (_resource, _permission, scope) => scope?.partition === 'eu',
+  };
+  const followers = followersOf(view, new SimClock());
+  const isShared = (partition?: string) => followers.catalogFor(authorizer, partition) === view.tables;
+  expect([isShared('eu'), isShared('us'), isShared()]).toEqual([true, false, false]);
 });

@@ -34,6 +34,8 @@ export class FollowedState implements Follower {
     private readonly token: string,
     private readonly collaborators: StateCollaborators,
     private readonly signal: AbortSignal,
+    /** The only partition whose rows the client reads with its token. @default any */
+    private readonly partition?: string,
   ) {
     this.followers = followersOf(collaborators.view, collaborators.clock);
   }
@@ -92,7 +94,9 @@ export class FollowedState implements Follower {
       admit?.();
       this.grant = access.resolve(this.token);
       this.madeMs = clock.monotonicMs();
-      const groups = this.following!.make(followers.catalogFor(this.grant.authorizer), this.grant, followers.revision);
+      // Only a cluster with tenants gives its tokens one.
+      const tables = followers.catalogFor(this.grant.authorizer, this.grant.tenant && this.partition);
+      const groups = this.following!.make(tables, this.grant, followers.revision);
       if (!this.following) return;
       followers.watches.replace(this.changed, this.groups, groups);
       this.groups = groups;

@@ -1,4 +1,5 @@
 import { VisibleTables, type Authorizer } from '@tribune/acl';
+import { ANY_NAMESPACE } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import { SharedWatches } from './shared-watches';
@@ -11,6 +12,13 @@ export interface Follower {
   recheckToken(): void;
 }
 
+interface VisibleCatalog {
+  readonly of: ReadTables;
+  readonly filtered: ReadTables;
+  /** Whether the token reads all services and nodes, by partition. */
+  readonly readsAll: Map<string | undefined, boolean>;
+}
+
 /** What all clients that follow one view share. It does nothing while there is none. */
 export class Followers {
   readonly queue: UpdateQueue;
@@ -18,7 +26,7 @@ export class Followers {
   /** This number increases with every change of the tables. */
   revision = 0;
   private readonly all = new Set<Follower>();
-  private readonly visible = new WeakMap<Authorizer, { readonly of: ReadTables; readonly tables: ReadTables }>();
+  private readonly visible = new WeakMap<Authorizer, VisibleCatalog>();
   private timer: Timer | undefined;
   private unfollow: (() => void) | undefined;
 
@@ -45,16 +53,23 @@ export class Followers {
 
   /**
    * The catalog as a token may read it. Results are kept with the returned object, so tokens with the same view of nodes and
-   * services get the same one. Keys and sessions must not be read from it.
+   * services get the same one. Keys and sessions must not be read from it. A client that names its `partition`
+   * reads only that one from it, so its token need not read the others to share the results.
    */
-  catalogFor(authorizer: Authorizer): ReadTables {
+  catalogFor(authorizer: Authorizer, partition?: string): ReadTables {
     const { tables: of } = this.view;
     if (authorizer.isUnlimited) return of;
-    if (this.visible.get(authorizer)?.of !== of) {
-      const readsAll = authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read');
-      this.visible.set(authorizer, { of, tables: readsAll ? of : new VisibleTables(of, authorizer) });
+    if (this.visible.get(authorizer)?.of !== of)
+      this.visible.set(authorizer, { of, filtered: new VisibleTables(of, authorizer), readsAll: new Map() });
+    const { filtered, readsAll } = this.visible.get(authorizer)!;
+    if (!readsAll.has(partition)) {
+      const scope = partition === undefined ? undefined : { partition, namespace: ANY_NAMESPACE };
+      readsAll.set(
+        partition,
+        authorizer.allowsAll('service', 'read', scope) && authorizer.allowsAll('node', 'read', scope),
+      );
     }
-    return this.visible.get(authorizer)!.tables;
+    return readsAll.get(partition) ? of : filtered;
   }
 
   private recheckLater(): void {

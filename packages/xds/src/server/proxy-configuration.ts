@@ -1,7 +1,7 @@
 import { enforce, write, type Grant } from '@tribune/acl';
 import type { Logger, Random } from '@tribune/platform';
 import { identityOf, proxyState, type ProxyState, type Sources } from '@tribune/mesh';
-import { displayName, localName, readable } from '@tribune/model';
+import { displayName, localName, partitionOfName, readable } from '@tribune/model';
 import type { CatalogApi } from '@tribune/protocol';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
@@ -44,7 +44,7 @@ export class ProxyConfiguration {
     signal: AbortSignal,
   ) {
     const { token } = proxy;
-    this.state = new FollowedState(token, collaborators, signal);
+    this.state = new FollowedState(token, collaborators, signal, partitionOfName(proxy.node));
     const { changed } = this.state;
     this.certificates = new HeldCertificates(collaborators, token, signal, this.state);
     this.remote = new RemoteInstances(

@@ -1,6 +1,7 @@
 import type { Client, ClientReadableStream } from '@grpc/grpc-js';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { TestMesh } from '@tribune/mesh/testing';
+import { qualify, tenant } from '@tribune/model';
 import { openClient, type GrpcServer, type ServiceName } from '@tribune/protocol';
 import { serveDiscovery } from '../testing/test-discovery';
 
@@ -43,6 +44,31 @@ describe('programs that start proxies', () => {
     });
     expect(await ask({ nodeName: 'n1', proxyId: 'none' })).toBe('Service not found');
     expect(await ask({ nodeName: 'n2', proxyId: 'web' })).toBe('node not found');
+  });
+
+  it('name the tenant of their proxy, and get local names', async () => {
+    const tenants = new TestMesh().withTenants('eu').sidecar(qualify(tenant('eu', 'a'), 'web'));
+    const own = await serveDiscovery(tenants, NO_ACCESS_CONTROL);
+    const address = `127.0.0.1:${own.port}`;
+    const client = openClient<Dataplane>('hashicorp.consul.dataplane.DataplaneService', { address, security: 'plain' });
+    const ask = (named: object): Promise<unknown> =>
+      new Promise((resolve) =>
+        client.getEnvoyBootstrapParams({ nodeName: 'n1', proxyId: 'web-sidecar-proxy', ...named }, (error, value) =>
+          resolve(error?.details ?? value),
+        ),
+      );
+    const named = { partition: 'eu', namespace: 'a' };
+    const marked = { nodeName: qualify(tenant('eu'), 'n1') };
+    const answers = await Promise.all([named, { partition: 'eu' }, {}, { namespace: '*' }, marked].map(ask));
+    client.close();
+    await own.stop();
+    expect(answers).toMatchObject([
+      { ...named, identity: 'web', nodeName: 'n1' },
+      'Service not found',
+      'node not found',
+      expect.stringContaining('wildcard'),
+      expect.stringContaining('U+001F'),
+    ]);
   });
 
   it('are told which servers work, and which certificates to trust', async () => {
