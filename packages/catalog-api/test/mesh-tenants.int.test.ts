@@ -135,3 +135,17 @@ test('a certificate names its tenant, and another partition needs an export besi
     { Service: 'db', Partition: 'eu', Namespace: 'b', SourcePartition: 'default' },
   ]);
 });
+
+test('an entry has the history of its own tenant, and an undo restores its references', async () => {
+  const redirect = (Namespace: string) =>
+    put('config?ns=a', { Kind: 'service-resolver', Name: 'past', Redirect: { Namespace } });
+  await redirect('b');
+  await redirect('c');
+  await put('config', { Kind: 'service-resolver', Name: 'past' });
+  expect(await get('config/service-resolver/past?ns=a&history')).toMatchObject({
+    Versions: ['c', 'b'].map((Namespace) => ({ Entry: { Name: 'past', Namespace: 'a', Redirect: { Namespace } } })),
+  });
+  expect(jsonOf(await ask('PUT /v1/config/service-resolver/past?ns=a&undo=last'))).toBe(true);
+  expect(await get('config/service-resolver/past?ns=a')).toMatchObject({ Redirect: { Namespace: 'b' } });
+  expect(await get('config/service-resolver/past')).not.toHaveProperty('Redirect');
+});

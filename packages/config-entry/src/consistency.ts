@@ -27,9 +27,15 @@ export interface Change {
 }
 
 /** Why a change does not fit the other entries, in Consul's words. `entries` include the change. */
-export function inconsistency(change: Change, previous: Entry | undefined, entries: Entries): string | undefined {
+export function inconsistency(change: Change, previous: Entry | undefined, all: Entries): string | undefined {
+  const partition = partitionOfName(change.name);
+  // No entry of another partition can stand in the way of a change.
+  const entries: Entries = {
+    get: (kind, name) => all.get(kind, name),
+    ofKind: (kind) => all.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
+  };
   const services = changedServices(change, entries);
-  const chains = new Chains(entries, new Set(services.map(nameKey)), change.kind === proxyDefaults.kind);
+  const chains = new Chains(entries, partition, new Set(services.map(nameKey)), change.kind === proxyDefaults.kind);
   return firstProblem(
     () => mutualTlsProblem(change, previous, entries),
     () => gatewayClash(change, entries),
@@ -48,6 +54,7 @@ class Chains {
 
   constructor(
     private readonly entries: Entries,
+    private readonly partition: string,
     /** Their {@link nameKey}. */
     private readonly changed: ReadonlySet<string>,
     /** Defaults of all proxies change every service. */
@@ -62,7 +69,11 @@ class Chains {
   of(service: string): DiscoveryChain {
     let chain = this.compiled.get(service);
     // Where the chain is used does not matter for what is checked here.
-    if (!chain) chain = compileChain({ service, datacenter: 'dc1', trustDomain: 'consul' }, this.entries);
+    if (!chain)
+      chain = compileChain(
+        { service, partition: this.partition, datacenter: 'dc1', trustDomain: 'consul' },
+        this.entries,
+      );
     this.compiled.set(service, chain);
     return chain;
   }
@@ -122,7 +133,7 @@ function samenessProblem({ kind, name, entry }: Change, entries: Entries): strin
   const missing = entry && groupsOf(entry).find((group) => !entries.get(samenessGroup, group));
   if (missing) return `sameness group ${quoteGo(localName(missing))} does not exist`;
   if (kind !== samenessGroup.kind) return undefined;
-  if (entry) return defaultGroupsProblem(partitionOfName(name), entries);
+  if (entry) return defaultGroupsProblem(entries);
   const user = [serviceResolver, serviceIntentions, exportedServices]
     .flatMap((one: Kind) => entries.ofKind(one))
     .find((one) => groupsOf(one).some((group) => isSameName(group, name)));
@@ -132,12 +143,10 @@ function samenessProblem({ kind, name, entry }: Change, entries: Entries): strin
   );
 }
 
-function defaultGroupsProblem(partition: string, entries: Entries): string | undefined {
-  const groups = entries.ofKind(samenessGroup).filter(({ Name }) => partitionOfName(Name) === partition);
-  return groups.filter(({ DefaultForFailover }) => DefaultForFailover).length > 1
+const defaultGroupsProblem = (entries: Entries): string | undefined =>
+  entries.ofKind(samenessGroup).filter(({ DefaultForFailover }) => DefaultForFailover).length > 1
     ? 'only one sameness group of a partition can have DefaultForFailover'
     : undefined;
-}
 
 /** The changed service first: its problem is the one that the writer can solve. */
 function chainsProblem(services: readonly string[], chains: Chains): string | undefined {

@@ -4,6 +4,7 @@ import { compileChain } from './chain/compile';
 import { inconsistency } from './consistency';
 import { isExported, isUsableIn, resolvedExports } from './exports';
 import { samenessGroup } from './kinds/sameness-group';
+import { serviceDefaults } from './kinds/service-defaults';
 import { tenantEntriesOf } from './testing/entries';
 
 const name = (partition: string, namespace: string, local: string) => qualify(tenant(partition, namespace), local);
@@ -76,4 +77,23 @@ test('a group in use cannot be missing or deleted, and a partition has one defau
   expect(inconsistency(change, undefined, entries)).toMatch('service-resolver config entry "a/db" refers to');
   const two = tenantEntriesOf(group({ DefaultForFailover: true }), group({ Name: 'b', DefaultForFailover: true }));
   expect(inconsistency({ ...change, entry: two.get(samenessGroup, 'all') }, undefined, two)).toMatch('only one');
+});
+
+describe('a redirect to another partition', () => {
+  const redirect = resolver({ Redirect: { Partition: 'eu' } });
+  const there = resolver({ Partition: 'eu', Redirect: { Service: 'secret' } });
+
+  test('follows the entries there only once the service is exported', () => {
+    const Services = [{ Name: 'db', Namespace: 'a', Consumers: [{ Partition: 'default' }] }];
+    const exported = { Kind: 'exported-services', Name: 'eu', Partition: 'eu', Services };
+    expect([order([redirect, there]), order([redirect, there, exported])]).toEqual([[EU], ['secret.a.eu.dc1']]);
+  });
+
+  test('does not keep that partition from changing its protocol', () => {
+    const defaults = { Kind: 'service-defaults', Name: 'db', Namespace: 'a', Partition: 'eu', Protocol: 'http' };
+    const Listeners = [{ Port: 80, Protocol: 'grpc', Services: [{ Name: 'db', Namespace: 'a', Partition: 'eu' }] }];
+    const entries = tenantEntriesOf(redirect, defaults, { Kind: 'ingress-gateway', Name: 'in', Listeners } as never);
+    const [entry] = entries.ofKind(serviceDefaults);
+    expect(inconsistency({ kind: entry!.Kind, name: entry!.Name, entry }, undefined, entries)).toBeUndefined();
+  });
 });

@@ -9,6 +9,7 @@ import { route as routeType, serviceRouter, type Route } from '../kinds/service-
 import { serviceSplitter } from '../kinds/service-splitter';
 import { ChainError, keyOf, type ChainNode, type DiscoveryChain, type ResolverNode, type SplitterNode } from './chain';
 import type { Entries } from '../entries';
+import { isUsableIn } from '../exports';
 import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import { isSameName } from '../name';
 import type { GroupMember } from '../sameness';
@@ -53,13 +54,18 @@ class Compilation {
   private readonly retained = new Set<string>();
   private readonly customized: ChainOverrides & Record<string, unknown> = {};
   private readonly ignoresRouting: boolean;
+  private readonly entries: Entries;
   private protocol = '';
   private isRouted = false;
 
   constructor(
     private readonly request: ChainRequest,
-    private readonly entries: Entries,
+    private readonly allEntries: Entries,
   ) {
+    this.entries = {
+      get: (kind, name) => (kind.scope || !this.isHidden(name) ? allEntries.get(kind, name) : undefined),
+      ofKind: (kind) => allEntries.ofKind(kind),
+    };
     const protocol = request.overrides?.protocol ?? '';
     this.ignoresRouting = protocol !== '' && !isHttpLike(protocol);
   }
@@ -90,6 +96,11 @@ class Compilation {
       nodes,
       targets: new Map([...this.targets].filter(([id]) => this.retained.has(id))),
     };
+  }
+
+  /** The entries of a service in another partition count only if it is exported to the callers. */
+  private isHidden(service: string): boolean {
+    return !isUsableIn(this.allEntries, service, this.request.partition ?? partitionOfName(this.request.service));
   }
 
   private finalProtocol(): string {
@@ -195,12 +206,9 @@ class Compilation {
     node.failover = node.skipsTarget ? ids : ids.filter((id) => id !== target.id);
   }
 
-  /** Each member writes its own entries, so one with another protocol must not break the chains of the others. */
   private memberTarget(own: Target, service: string, { partition, peer }: GroupMember): string {
     if (peer !== undefined) return this.resolverNode(this.target({ service, peer }), serviceResolver.type.zero).target;
-    const wanted = this.rewritten(own, movedTo(partition, service), '', '', '');
-    const { target, entry } = this.resolved(wanted, partition === partitionOfName(own.service));
-    return this.resolverNode(target, entry).target;
+    return this.failoverTarget(this.rewritten(own, movedTo(partition, service), '', '', ''));
   }
 
   /** Redirects and failover of the other service apply, its own failover does not. */
@@ -210,13 +218,10 @@ class Compilation {
   }
 
   /** Follows redirects and default subsets. */
-  private resolved(
-    wanted: Target,
-    checksProtocol = true,
-  ): { readonly target: Target; readonly entry: ServiceResolver } {
+  private resolved(wanted: Target): { readonly target: Target; readonly entry: ServiceResolver } {
     const passed: string[] = [];
     for (let target = wanted; ;) {
-      if (checksProtocol && target.peer === '') this.checkProtocol(target.service);
+      if (target.peer === '') this.checkProtocol(target.service);
       const entry = resolverOf(this.entries, target.service) ?? serviceResolver.type.zero;
       const isRepeated = passed.includes(target.id);
       passed.push(target.id);
@@ -248,7 +253,7 @@ class Compilation {
   }
 
   private resolverNode(target: Target, entry: ServiceResolver): ResolverNode {
-    if (target.subset !== '' && !hasSubset(entry, target.subset))
+    if (target.subset !== '' && !hasSubset(entry, target.subset) && !this.isHidden(target.service))
       throw new ChainError(
         `service ${JSON.stringify(target.service)} does not have a subset named ${JSON.stringify(target.subset)}`,
       );
@@ -307,9 +312,11 @@ class Compilation {
     return others.filter(({ id }) => id !== target.id);
   }
 
-  /** All services of a chain speak the same protocol. */
+  /** All services of a chain speak the same protocol. Other partitions write their own entries, which must not break it. */
   private checkProtocol(service: string): void {
-    const protocol = protocolOf(this.entries, service);
+    const { service: start } = this.request;
+    const isForeign = partitionOfName(service) !== partitionOfName(start) || this.isHidden(service);
+    const protocol = protocolOf(this.entries, isForeign ? start : service);
     if (this.protocol === '') this.protocol = protocol;
     if (this.protocol === protocol) return;
     throw new ChainError(
