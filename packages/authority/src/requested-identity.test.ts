@@ -16,7 +16,10 @@ test.each([
   ['/ap/eu/gateway/mesh/dc/dc1', 'mesh', qualify(tenant('eu'), '')],
   ['/ap/eu/agent/client/dc/dc1/id/n1', 'node', qualify(tenant('eu'), 'n1')],
 ])('%s needs write access in its own tenant', async (path, resource, name) => {
-  expect(await identity(path)).toMatchObject({ uri: uriOf(path), requirement: { resource, permission: 'write', name } });
+  expect(await identity(path)).toMatchObject({
+    uri: uriOf(path),
+    requirement: { resource, permission: 'write', name },
+  });
 });
 
 test.each(['/ns/*/dc/dc1/svc/web', '/ns/a%2Fb/dc/dc1/svc/web', '/ns/default/dc/dc1/svc/%1Fdefault%1Fa%1Fweb'])(
