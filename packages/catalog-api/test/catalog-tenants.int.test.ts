@@ -109,6 +109,36 @@ test('a proxy stands for the service of its own namespace, which is also the def
   await put('catalog/deregister', { Node: 'n2' });
 });
 
+test('the web UI gets local names, and neighbours with their namespaces', async () => {
+  const Upstreams = [{ DestinationName: 'web', DestinationNamespace: 'b', LocalBindPort: 1 }];
+  const Service = {
+    Service: 'proxy',
+    Kind: 'connect-proxy',
+    Port: 9,
+    Proxy: { DestinationServiceName: 'web', Upstreams },
+  };
+  await put('catalog/register?ns=a', { Node: 'n2', Address: '10.0.0.2', Service });
+  expect(await get('internal/ui/services?ns=a&health')).toMatchObject([
+    { Name: 'proxy', Namespace: 'a' },
+    { Name: 'web', Namespace: 'a', Nodes: ['n1'], ConnectedWithProxy: true },
+  ]);
+  expect(await get('internal/ui/node/n1?ns=*&partition=eu')).toMatchObject({ Node: 'n1', Services: [{ Port: 4 }] });
+  const topology = (query: string) => get(`internal/ui/service-topology/web?kind=&${query}`);
+  expect((await topology('ns=a')).Upstreams).toMatchObject([{ Name: 'web', Namespace: 'b' }]);
+  expect([(await topology('ns=b')).Downstreams, (await topology('')).Downstreams]).toMatchObject([
+    [{ Namespace: 'a' }],
+    [],
+  ]);
+  const call = { Source: 'web', SourceNamespace: 'a', Destination: 'web', DestinationNamespace: 'b' };
+  expect([(await get('internal/ui/mesh-calls?ns=b')).Calls, (await get('internal/ui/mesh-calls')).Calls]).toMatchObject(
+    [[call], []],
+  );
+  expect((await get('internal/ui/catalog-overview')).Services).toContainEqual(
+    expect.objectContaining({ Name: 'web', Partition: 'eu' }),
+  );
+  await put('catalog/deregister', { Node: 'n2' });
+});
+
 test('an override concerns the instance of one namespace, and is explained with local names', async () => {
   expect(await put('catalog/instance/n1/web?ns=a', { Maintenance: true })).toBe('200 true');
   expect(await get('health/service/web?passing')).toHaveLength(1);

@@ -62,4 +62,11 @@ describe('a request to another datacenter', () => {
     const answer = await ask('GET /v1/kv/there?dc=dc9');
     expect([answer.status, textOf(answer)]).toEqual([500, 'No path to datacenter']);
   });
+
+  it('keeps the namespace of its header when the body names the datacenter', async () => {
+    for (const one of [near, far]) await one.ask('PUT /v1/operator/tenancy', { Enabled: true });
+    const registration = { Datacenter: 'dc2', Node: 'web-3', Address: '10.2.0.3', Service: { Service: 'team' } };
+    await near.ask('PUT /v1/catalog/register', registration, { 'X-Consul-Namespace': 'a' });
+    expect(jsonOf(await askFar('GET /v1/catalog/services?ns=a'))).toEqual({ team: [] });
+  });
 });

@@ -52,7 +52,7 @@ export class VisibleTables implements ReadTables {
   readonly coordinates: Coordinates;
 
   constructor(
-    private readonly all: ReadTables,
+    readonly all: ReadTables,
     authorizer: Authorizer,
     private readonly visibility = new Visibility(authorizer),
   ) {

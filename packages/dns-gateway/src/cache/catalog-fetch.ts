@@ -1,4 +1,5 @@
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import { readable } from '@tribune/model';
 import { Fetched } from './fetched';
 
 /** Answers are kept for this time, so that the catalog is asked only a few times per second for each name. Milliseconds. */
@@ -37,7 +38,10 @@ export class CatalogFetch<T> {
     try {
       return { value: (await this.ask(name)).value };
     } catch (thrown) {
-      this.collaborators.logger.debug('request to the catalog failed', { name, error: messageOf(thrown) });
+      this.collaborators.logger.debug('request to the catalog failed', {
+        name: readable(name),
+        error: messageOf(thrown),
+      });
       return { failed: 'the catalog did not answer' };
     }
   }

@@ -7,6 +7,7 @@ import { FROM_DATACENTER, passedBy } from '../relay/request-relay';
 import { senderHeaders } from '../relay/origin';
 import { askForWhole, chosenHeaders } from '../relay/whole-answer';
 
+const TENANT_HEADERS = ['x-consul-namespace', 'x-consul-partition'];
 const ANSWER_BYTES_MAX = 64 << 20;
 
 /** Writes whose body names their datacenter, so that it is known only after the body has been read. */
@@ -33,6 +34,7 @@ export class RemoteWrites {
     const headers = {
       [FROM_DATACENTER]: path,
       ...senderHeaders(call.caller.origin),
+      ...tenantHeaders(call),
       ...(token !== '' && { 'X-Consul-Token': token }),
     };
     try {
@@ -56,3 +58,7 @@ const noPath = (): Error => serverError('No path to datacenter');
 
 /** What blocking queries need. */
 const INDEX_HEADERS = ['X-Consul-Index', 'X-Consul-Knownleader', 'X-Consul-Lastcontact'];
+
+/** Without these the other datacenter would write into `default`. */
+const tenantHeaders = ({ headers }: PassedCall): Record<string, string> =>
+  Object.fromEntries(TENANT_HEADERS.flatMap((name) => (headers[name] ? [[name, String(headers[name])]] : [])));

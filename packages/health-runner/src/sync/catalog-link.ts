@@ -1,5 +1,5 @@
 import { sleep, type Clock } from '@tribune/platform';
-import { isQualified, localName, overrideKind } from '@tribune/model';
+import { isQualified, isTenantRefusal, localName, overrideKind } from '@tribune/model';
 import { ownChange, type AgentOutcome, type LocalNode, type StateApi, type Topic } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
 import { DONE, failed } from '../local/outcomes';
@@ -28,7 +28,6 @@ const COMMANDS_AT_ONCE = 64;
 const FEED_WAIT_MS = 5_000;
 
 const NO_TENANTS = 'namespaces and admin partitions are not enabled in this cluster';
-const OF_QUOTA = /\bquota\b/i;
 
 /** The agent's connection to the catalog: sends commands, and reads rows that include them. */
 export class CatalogLink {
@@ -143,7 +142,7 @@ export class CatalogLink {
         return failed('No cluster leader');
       case 'refused':
         if (!result.denied)
-          return isOfTenant || OF_QUOTA.test(result.reason)
+          return isOfTenant || isTenantRefusal(result.reason)
             ? this.postpone(command, result.reason)
             : failed(result.reason);
         this.collaborators.log.refused(command, result.reason);

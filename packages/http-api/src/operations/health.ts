@@ -5,6 +5,11 @@ import { serviceHealthRecord } from '../records/health';
 import { json, jsonByParameter, operations } from '../description/operation';
 import { flag, ofServers, parameter, READ } from '../description/parameters';
 
+const SAMENESS_GROUP = [
+  ofServers(parameter('sg', 'Returns the instances of the first member of this sameness group that has any')),
+  ofServers(parameter('sameness-group', 'The same as `sg`')),
+] as const;
+
 const INSTANCES = {
   hasPeers: true,
   hasSamenessGroups: true,
@@ -66,7 +71,7 @@ export const health = operations(COMMON, {
     ...INSTANCES,
     summary: 'The instances of a service, with their checks',
     needs: ['node:read', 'service:read'],
-    query: [...INSTANCES.query, EXPLAIN],
+    query: [...INSTANCES.query, ...SAMENESS_GROUP, EXPLAIN],
     answer: jsonByParameter(schema.list(serviceHealthRecord.printedSchema()), { explain: explanation }),
   },
   'GET /v1/health/connect/{service}': {
@@ -74,6 +79,7 @@ export const health = operations(COMMON, {
     summary: 'The instances through which a service is reached in the mesh, with their checks',
     needs: ['node:read', 'service:read'],
     ...INSTANCES,
+    query: [...INSTANCES.query, ...SAMENESS_GROUP],
   },
   'GET /v1/health/ingress/{service}': {
     summary: 'The instances of the ingress gateways that lead to a service, with their checks',

@@ -34,7 +34,8 @@ const summary = {
   TransparentProxy: boolean,
   ConnectNative: boolean,
 };
-const KIND = { Kind: string };
+const TENANT = { Partition: string, Namespace: string };
+const KIND = { Kind: string, ...TENANT };
 const neighbours = list(
   object(
     {
@@ -52,7 +53,7 @@ const neighbours = list(
   ),
 );
 const counts = nullable(
-  list(object({ Total: integer, Passing: integer, Warning: integer, Critical: integer }, { Name: string })),
+  list(object({ Total: integer, Passing: integer, Warning: integer, Critical: integer }, { Name: string, ...TENANT })),
 );
 
 const COMMON = { limitedAs: 'Internal' } as const;
@@ -60,6 +61,7 @@ const COMMON = { limitedAs: 'Internal' } as const;
 /** What Consul's web UI reads. It may change with each release of Consul. */
 export const ui = operations(COMMON, {
   'GET /v1/internal/ui/services': {
+    hasAnyNamespace: true,
     hasPeers: true,
     isForPeers: true,
     summary: 'Summaries of all services',
@@ -75,12 +77,14 @@ export const ui = operations(COMMON, {
     ),
   },
   'GET /v1/internal/ui/nodes': {
+    hasAnyNamespace: true,
     summary: 'All nodes with their service instances and checks',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'filter'],
     answer: json(list(nodeInfoRecord.printedSchema())),
   },
   'GET /v1/internal/ui/node/{node}': {
+    hasAnyNamespace: true,
     summary: 'A node with its service instances and checks',
     needs: ['node:read', 'service:read'],
     query: READ,
@@ -109,24 +113,33 @@ export const ui = operations(COMMON, {
     ),
   },
   'GET /v1/internal/ui/mesh-calls': {
+    hasAnyNamespace: true,
     summary: 'All calls between services of the datacenter that proxies, gateways or intentions name',
     needs: ['intention:read', 'node:read', 'service:read'],
     query: READ,
     answer: json(
       object({
         Calls: list(
-          object({
-            Source: string,
-            Destination: string,
-            Access: schema.described(
-              '`some`: it depends on the request. `unknown`: the token may not read the intentions',
-              schema.oneOf('allow', 'some', 'deny', 'unknown'),
-            ),
-            IsRegistered: schema.described(
-              'A proxy or gateway names the call; otherwise only an intention does',
-              boolean,
-            ),
-          }),
+          object(
+            {
+              Source: string,
+              Destination: string,
+              Access: schema.described(
+                '`some`: it depends on the request. `unknown`: the token may not read the intentions',
+                schema.oneOf('allow', 'some', 'deny', 'unknown'),
+              ),
+              IsRegistered: schema.described(
+                'A proxy or gateway names the call; otherwise only an intention does',
+                boolean,
+              ),
+            },
+            {
+              SourcePartition: string,
+              SourceNamespace: string,
+              DestinationPartition: string,
+              DestinationNamespace: string,
+            },
+          ),
         ),
         IsCut: schema.described('There are more than the 20,000 calls of this response', boolean),
       }),

@@ -6,6 +6,7 @@ import type { CompositionInput } from '../composition/composition';
 import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
 import { InlineComponent } from '../components/component';
 import type { DnsPiece } from './piece';
+import { ProbedTenancy } from '../access/probed-tenancy';
 
 export interface DnsNeeds {
   readonly api: () => PublicClient;
@@ -21,12 +22,15 @@ export function dnsGatewayPiece(
 ): DnsPiece {
   let current = config;
   let gateway: DnsGateway | undefined;
+  // The program `dns-gateway` is given no address of the state.
+  const probed = tenancy ? undefined : new ProbedTenancy(api, ports.clock);
+  const probing = probed ? [new InlineComponent('tenancy', () => probed)] : [];
   const component = new InlineComponent(
     'dns-gateway',
     () =>
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
-        tenancy,
+        tenancy: tenancy ?? probed,
         catalog: catalogForDns((token) => api().catalogFor(token), tokens, followAnswers),
         catalogFor: (token) => api().catalogFor(() => token),
       })),
@@ -42,7 +46,7 @@ export function dnsGatewayPiece(
   const isUsed =
     config.pieces.program !== undefined || config.dns.length + config.grpc.length + config.grpcTls.length > 0;
   return {
-    components: isUsed ? [component] : [],
+    components: isUsed ? [...probing, component] : [],
     dns,
     port: () => gateway?.port ?? 0,
     serve: (grpc) => void grpc.add(DNS_SERVICE, dnsService(dns)),

@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { InstanceKey, Watch, WatchedInstances, WatchEvent, WatchOptions } from '../api/catalog';
-import { DEFAULT_TENANT, qualify, type CheckServiceNode } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, readable, type CheckServiceNode } from '@tribune/model';
 
 export interface WatchCollaborators {
   readonly clock: Clock;
@@ -38,7 +38,7 @@ export async function keepWatching<Item, Key>(
       // It also ends when the permissions of the token have changed.
     } catch (thrown) {
       if (signal.aborted) return;
-      logger.debug('catalog watch failed', { watch: handler.name, ...from, error: messageOf(thrown) });
+      logger.debug('catalog watch failed', { watch: readable(handler.name), ...from, error: messageOf(thrown) });
       handler.disconnected?.();
     }
     if (signal.aborted) return;

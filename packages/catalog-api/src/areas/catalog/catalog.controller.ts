@@ -23,6 +23,7 @@ import { OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
 import { CatalogService } from './catalog.service';
 import { nodeMetaOf, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
 import { qualifiedRegistration } from './registration-tenant';
+import { importing } from './imports';
 
 @Controller()
 export class CatalogController {
@@ -98,7 +99,7 @@ export class CatalogController {
     return serveDiscovery(
       this.reads,
       call,
-      (tables) => this.catalog.instances(tables, name, instances, selection()),
+      importing(call, name, (tables) => this.catalog.instances(tables, name, instances, selection())),
       topics,
     );
   }

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { asksForPeer, checkRecord, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
-import { badRequest } from '@tribune/platform/http-error';
+import { badRequest, serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -14,6 +14,8 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 import { Explanation } from './explanation';
 import { HealthService } from './health.service';
+import { importing } from '../catalog/imports';
+import { failoverPlaces } from './sameness';
 
 @Controller()
 export class HealthController {
@@ -34,6 +36,7 @@ export class HealthController {
   private async explained(call: Call): Promise<Reply> {
     const service = call.qualify(call.requiredTail('Missing service name'));
     if (asksForPeer(call.reach, call.query)) throw badRequest('explain: not possible for services of a peer');
+    if (groupOf(call) !== '') throw badRequest('explain: not possible for a sameness group');
     const chosen = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options)();
     return this.singleReads.answer(call, topicsOfService(call, service), (tables, grant, run) =>
@@ -50,6 +53,7 @@ export class HealthController {
   @Serves('GET /v1/health/ingress/{service}')
   ingress(call: Call): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
+    if (groupOf(call) !== '') throw badRequest('Ingress gateways cannot be found through a sameness group');
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
     const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
@@ -60,13 +64,17 @@ export class HealthController {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect, passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
-    const topics = topicsOfService(call, name, connect);
-    return serveDiscovery(
-      this.reads,
-      call,
-      (tables) => this.health.instances(tables, name, instances, selection()),
-      topics,
-    );
+    const group = groupOf(call);
+    if (group === '') {
+      const evaluate = importing(call, name, (tables) => this.health.instances(tables, name, instances, selection()));
+      return serveDiscovery(this.reads, call, evaluate, topicsOfService(call, name, connect));
+    }
+    const evaluate: ReadSpec['evaluate'] = (tables, grant) => {
+      const places = failoverPlaces(tables, grant, name, group);
+      if (typeof places === 'string') throw serverError(places);
+      return this.health.ofGroup(places, instances, selection());
+    };
+    return serveDiscovery(this.reads, call, evaluate, GATEWAY_TOPICS);
   }
 
   @Serves('GET /v1/health/node/{node}')
@@ -93,6 +101,13 @@ export class HealthController {
     const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.inState(tables, state, nodeMeta, selection()));
   }
+}
+
+/** Returns the sameness group that the request names, or ''. Go's client library sends the long parameter. */
+function groupOf({ hasTenants, query }: Call): string {
+  const group = hasTenants ? query.get('sg') || query.get('sameness-group') : '';
+  if (group !== '' && query.get('peer') !== '') throw badRequest('peer-name and sameness-group are mutually exclusive');
+  return group;
 }
 
 /** `?passing` without a value means true; otherwise the value is a Go boolean. */

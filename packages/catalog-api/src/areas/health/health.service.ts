@@ -11,13 +11,16 @@ import {
   type Meta,
   type ReadTables,
 } from '@tribune/state-store';
-import type { Evaluated } from '../../http/answers/content';
+import type { Content, Evaluated } from '../../http/answers/content';
 import { checkRows } from '../catalog/catalog.json';
 import { watchNear } from '../catalog/near';
 import { selectRows, type RowForm, type RowSelection } from '../catalog/row-selection';
 import { mergeCentralConfig } from '../config-entry/central-config';
-import { healthRows } from './health.json';
+import { healthJson, healthRows } from './health.json';
 import { gatewaysTo } from '../config-entry/gateways';
+import type { ReadablePlace } from './sameness';
+import { namedByPeer } from '../../http/answers/imported-answers';
+import type { QueryRun } from '../../http/queries/query-run';
 
 const INSTANCE_FORM: RowForm<CheckServiceNode> = {
   json: healthRows,
@@ -42,6 +45,30 @@ export class HealthService {
       watch: watchNear(selection.near, watch),
       content: selectRows(tables, value, selection, INSTANCE_FORM),
       headers: chosen.passingOnly ? protectionHeaders(value) : undefined,
+    };
+  }
+
+  /** Finds the instances of the first member of a sameness group that has any after filtering. */
+  ofGroup(
+    { index, watch, value: places }: Indexed<readonly ReadablePlace[]>,
+    chosen: HealthFilter,
+    { filter, ...selection }: RowSelection,
+  ): Evaluated {
+    const unfiltered = { ...selection, filter: undefined };
+    const found = places.map((place) => ({ ...place, ...this.found(place.tables, place.service, chosen, unfiltered) }));
+    const make = async (run: QueryRun): Promise<Content> => {
+      for (const { tables, peer, value } of found) {
+        const rows = filter ? await filter.select(value, healthJson, run) : value;
+        if (rows.length === 0) continue;
+        const content = selectRows(tables, rows, unfiltered, INSTANCE_FORM);
+        return peer === '' ? content : namedByPeer(content, peer);
+      }
+      return { kind: 'json', value: [] };
+    };
+    return {
+      index: Math.max(index, ...found.map((one) => one.index)),
+      watch: watchNear(selection.near, [...new Set([...watch, ...found.flatMap((one) => one.watch)])]),
+      content: { kind: 'deferred', make },
     };
   }
 

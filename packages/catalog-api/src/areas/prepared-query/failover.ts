@@ -1,11 +1,12 @@
 import type { RemoteCatalogs } from '@tribune/federation';
 import type { ServiceQuery } from '@tribune/http-api';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
-import type { CheckServiceNode } from '@tribune/model';
+import { partitionOfName, type CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
 import { hasHealthy } from './execution';
 import { failoverTargets, type FailoverTarget } from './failover-targets';
 import { tenantOfQuery } from './definition';
+import type { GroupPlace } from '../health/sameness';
 
 /** What a query found, and where. */
 export interface Located {
@@ -31,6 +32,22 @@ export interface FailoverRequest {
 const PATIENCE_MS = 1_500;
 /** It is then asked by one query in this time, so that the others need not wait for it. Milliseconds. */
 const SILENCE_MS = 5_000;
+
+/** Returns the first member of a sameness group with healthy instances, or else the first with protected ones. */
+export async function searchGroup(
+  { service, selectHere }: FailoverRequest,
+  places: readonly GroupPlace[],
+  own: string,
+): Promise<Located> {
+  let best: Omit<Located, 'failovers'> = { instances: [], datacenter: own, peer: '' };
+  for (const [failovers, { service: name, peer }] of places.entries()) {
+    const instances = await selectHere({ ...service, Partition: partitionOfName(name), Peer: peer });
+    const found = { instances, datacenter: peer === '' ? own : '', peer };
+    if (hasHealthy(instances)) return { ...found, failovers };
+    if (best.instances.length === 0 && instances.length > 0) best = found;
+  }
+  return { ...best, failovers: Math.max(0, places.length - 1) };
+}
 
 /** Looks for instances in other datacenters and at peers, one after the other. */
 export class QueryFailover {

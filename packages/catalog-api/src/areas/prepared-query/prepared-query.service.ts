@@ -20,11 +20,13 @@ import { isTemplate, preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
-import { QueryFailover, type Located } from './failover';
+import { QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
 import { conflictOf, findQuery, stored, type StoredQuery } from './lookup';
 import { problemOf } from './problem';
 import { compileTemplate } from './template';
 import { tenantJson } from '../../http/tenant-json';
+import { groupPlaces, NO_GROUP } from '../health/sameness';
+import { EXPORT_TOPICS, tablesWith } from '../catalog/imports';
 
 export const QUERIES: readonly Topic[] = [{ kind: 'entries', of: PREPARED_QUERY }];
 
@@ -168,23 +170,34 @@ export class PreparedQueryService {
     const { index, query } = found;
     // The query's own token wins, so that users without rights can run it.
     const runner = query.Token === '' ? caller : caller.as(query.Token);
+    const request: FailoverRequest = {
+      service: query.Service,
+      limit: execution.limit,
+      connect: execution.connect,
+      consistency: isStale ? 'stale' : 'linearizable',
+      token: () => tokenAbroad(runner),
+      selectHere: async (service) => (await this.select(service, execution, isStale, runner)).instances,
+    };
+    if (query.Service.SamenessGroup !== '') {
+      const isSorted = (execution.near || query.Service.Near) !== '';
+      return { index, query, ...(await this.inGroup(request, isStale)), isSorted, isFiltered: false };
+    }
     const { near, instances, isHealthy, isFiltered } = await this.select(query.Service, execution, isStale, runner);
     const { Peer: peer } = query.Service;
     const here = { instances, datacenter: peer === '' ? this.local.datacenter : '', peer, failovers: 0 };
     const isSorted = near !== '';
     if (isHealthy) return { index, query, ...here, isSorted, isFiltered };
-    const elsewhere = await this.failover.search(
-      {
-        service: query.Service,
-        limit: execution.limit,
-        connect: execution.connect,
-        consistency: isStale ? 'stale' : 'linearizable',
-        token: () => tokenAbroad(runner),
-        selectHere: async (service) => (await this.select(service, execution, isStale, runner)).instances,
-      },
-      here,
-    );
+    const elsewhere = await this.failover.search(request, here);
     return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
+  }
+
+  private async inGroup(request: FailoverRequest, isStale: boolean): Promise<Located> {
+    const name = serviceOf(request.service);
+    const { value: places } = await this.fence.read(EXPORT_TOPICS, isStale, (tables) =>
+      name === undefined ? [] : groupPlaces(tables, name, request.service.SamenessGroup),
+    );
+    if (!places) throw serverError(NO_GROUP);
+    return searchGroup(request, places, this.local.datacenter);
   }
 
   /** The instances that a query selects and the token may read, in this datacenter or of a peer. */
@@ -201,12 +214,13 @@ export class PreparedQueryService {
       const selected = selectImported(imported, service, random);
       return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
     }
-    const { authorizer } = await caller.grant();
+    const grant = await caller.grant();
+    const { authorizer } = grant;
     const wanted = execution.near || service.Near;
     const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
     const { value } = await fence.read(topics, isStale, async (all) => {
       const own = inTenant(all, tenant);
-      const tables = authorizer.isUnlimited ? own : new VisibleTables(own, authorizer);
+      const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
       const near = this.nodeOf(tables, wanted, execution, tenant.partition);
       const visible = executeQuery(tables, service, random, { connect, service: name });
       const isFiltered = tables instanceof VisibleTables && tables.hasHidden;

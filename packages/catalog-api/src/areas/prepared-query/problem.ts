@@ -1,4 +1,10 @@
-import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
+import {
+  goDurationProblem,
+  parseGoDuration,
+  showsTenants,
+  type PreparedQuery,
+  type ServiceQuery,
+} from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
 import { isTemplate, tenantProblem } from './definition';
 
@@ -18,7 +24,7 @@ export function problemOf(query: PreparedQuery): string | undefined {
   );
 }
 
-function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta }: ServiceQuery): string | undefined {
+function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta, Peer }: ServiceQuery): string | undefined {
   if (Service === '') return 'Must provide a Service name to query';
   const { NearestN, Datacenters, Targets } = Failover;
   if (NearestN < 0) return `Bad NearestN '${NearestN}', must be >= 0`;
@@ -26,7 +32,10 @@ function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta }: ServiceQ
   if (hasDatacenters && (Targets ?? []).length > 0) return 'Targets cannot be populated with NearestN or Datacenters';
   const problem = metadataProblem(NodeMeta ?? {}, '');
   if (problem !== undefined) return problem;
-  return SamenessGroup === '' ? undefined : 'sameness-groups are an enterprise-only feature';
+  if (SamenessGroup === '') return undefined;
+  if (!showsTenants()) return 'sameness-groups are an enterprise-only feature';
+  const hasPlaces = hasDatacenters || (Targets ?? []).length > 0 || Peer !== '';
+  return hasPlaces ? 'SamenessGroup cannot be combined with Failover or Peer' : undefined;
 }
 
 const tenantsProblem = (service: ServiceQuery): string | undefined =>

@@ -45,7 +45,7 @@ import { listNodes, listServices, type Command, type ReadTables, type View } fro
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
 import type { PreparedQueryService } from '../prepared-query/prepared-query.service';
-import { instanceProjection, kindProjection } from '../../watch/projections/instances';
+import { kindProjection } from '../../watch/projections/instances';
 import { nodeProjection } from '../../watch/projections/nodes';
 import type { Projection } from '../../watch/projections/projection';
 import { serviceNameProjection } from '../../watch/projections/service-names';
@@ -53,6 +53,8 @@ import { instancesOf } from '../health/instances';
 import { withApiErrors, type PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
 import { meantCheckId } from '../catalog/registration-tenant';
+import { importProjection, sharedInstances } from './shared-instances';
+import { tablesWith } from '../catalog/imports';
 
 const VIRTUAL_ADDRESSES: readonly Topic[] = [
   { kind: 'entries', of: VIRTUAL_ADDRESS },
@@ -108,16 +110,36 @@ export class PublicCatalog implements CatalogApi {
     const { service, address, consistency } = query;
     const scope = { consistency, tenant: service === '' ? (query.tenant ?? DEFAULT_TENANT) : undefined };
     if (service === '' && address === undefined) throw invalidArgument('service', 'is empty, and there is no address');
+    if (query.peer !== undefined && query.samenessGroup !== undefined)
+      throw invalidArgument('sameness_group', 'and peer exclude one another');
     if (query.peer !== undefined) return this.imported(query, query.peer);
+    const isShared = query.samenessGroup !== undefined || query.exportedTo !== undefined;
+    if (isShared) return this.shared(query);
     const gateway = query.ingress ? 'ingress-gateway' : query.apiGateway ? 'api-gateway' : undefined;
     if (gateway)
       return this.collaborators.state.read(GATEWAY_TOPICS, scope, (tables) =>
         gatewaysTo(tables, service, gateway).flatMap((name) => instancesOf(tables, name, query)),
       );
     const topics: readonly Topic[] = service === '' ? CATALOG : [{ kind: 'service', service }];
-    return this.collaborators.state.read(topics, scope, (tables) =>
-      service === '' ? withAddress(tables, address!, query) : instancesOf(tables, service, query),
+    return this.collaborators.state.read(topics, scope, (tables, grant) =>
+      service === ''
+        ? withAddress(tables, address!, query)
+        : instancesOf(tablesWith(service, tables, grant), service, query),
     );
+  }
+
+  /** A client agent does not have the exports and the instances of all members, so it asks a server. */
+  private shared(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
+    const { remote, state } = this.collaborators;
+    if (query.service === '' || query.ingress || query.apiGateway)
+      throw invalidArgument(
+        query.samenessGroup ? 'sameness_group' : 'exported_to',
+        'needs a service, and excludes gateways',
+      );
+    const servers = remote.peersFor?.(state.token);
+    if (servers) return servers.instances(query);
+    const { consistency } = query;
+    return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
   }
 
   async executeQuery(given: QueryExecution): Promise<Revisioned<QueryResult | undefined>> {
@@ -168,8 +190,8 @@ export class PublicCatalog implements CatalogApi {
   ): Watch<ServiceWatchEvent> {
     if (service === '' && !kind) throw invalidArgument('service', 'is empty');
     if (service !== '' && kind) throw invalidArgument('kind', 'and service exclude one another');
-    const project = (rules: Authorizer): Projection<CheckServiceNode, InstanceKey> =>
-      kind ? kindProjection(kind, rules, tenant) : instanceProjection(service, connect, rules);
+    const project = (rules: Authorizer, grant: Grant): Projection<CheckServiceNode, InstanceKey> =>
+      kind ? kindProjection(kind, rules, tenant) : importProjection(service, connect, grant);
     yield* this.collaborators.state.watch(
       watchName(service, { connect, kind, tenant }),
       project,

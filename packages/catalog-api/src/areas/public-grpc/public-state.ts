@@ -98,7 +98,7 @@ export class PublicState {
   read<T>(
     topics: readonly Topic[],
     { consistency, tenant }: ReadOptions & InTenant,
-    query: (tables: ReadTables) => T,
+    query: (tables: ReadTables, grant: Grant) => T,
     requires?: Requirement,
   ): Promise<Revisioned<T>> {
     const visible = (all: ReadTables, grant: Grant): T => {
@@ -106,7 +106,7 @@ export class PublicState {
       const tables = tenant ? inTenant(all, tenant) : all;
       const { accessor, authorizer } = grant;
       const seen = hasStaged(tables, '') ? new StagedTables(tables, { ...this.sender, accessor }) : tables;
-      return query(authorizer.isUnlimited ? seen : new VisibleTables(seen, authorizer));
+      return query(authorizer.isUnlimited ? seen : new VisibleTables(seen, authorizer), grant);
     };
     return this.readAll(topics, visible, consistency === 'stale');
   }
@@ -147,12 +147,16 @@ export class PublicState {
   /** Ends when the token or its policies change. The client then resumes with a snapshot of what it may read. */
   watch<Item, Key>(
     name: string,
-    project: (rules: Authorizer) => Projection<Item, Key>,
+    project: (rules: Authorizer, grant: Grant) => Projection<Item, Key>,
     options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches } = this.collaborators;
-    return this.follow({ open: ({ authorizer }) => watches.rows(name, authorizer, project) }, options, signal);
+    return this.follow(
+      { open: (grant) => watches.rows(name, grant.authorizer, (rules) => project(rules, grant)) },
+      options,
+      signal,
+    );
   }
 
   /** It also ends when some clients get other values, or no longer. */

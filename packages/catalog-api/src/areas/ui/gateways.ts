@@ -2,6 +2,7 @@ import { listIntentions, nameKey, serviceIntentions, type GatewayService } from 
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { joinHostPort } from '@tribune/platform';
 import { instanceHealth } from '@tribune/state-store';
+import { DEFAULT_NAME, localName, tenantOf, wildcardsOf } from '@tribune/model';
 import { RowMemo } from '../../http/answers/row-memo';
 import { gatewayLinks } from '../config-entry/gateways';
 import { intentionRows } from '../config-entry/intention.json';
@@ -42,7 +43,11 @@ function addressesOf(
 ): string[] {
   if (Port === 0) return [];
   const kind = GatewayKind === 'api-gateway' ? GatewayKind : 'ingress';
-  const hosts = Hosts?.length ? Hosts : dnsDomains.map((domain) => `${Service.Name}.${kind}.${datacenter}.${domain}`);
+  const { namespace } = tenantOf(Service.Name);
+  const name = [localName(Service.Name), kind, ...(namespace === DEFAULT_NAME ? [] : [namespace]), datacenter].join(
+    '.',
+  );
+  const hosts = Hosts?.length ? Hosts : dnsDomains.map((domain) => `${name}.${domain}`);
   return hosts.map((host) => joinHostPort(host.replace(/\.+$/, ''), Port));
 }
 
@@ -50,8 +55,9 @@ function addressesOf(
 export const gatewayIntentionsQuery =
   (gateway: string): CatalogQuery =>
   async (tables, run) => {
-    const names = new Set((await gatewayLinks(tables, run, gateway)).map(({ Service }) => nameKey(Service.Name)));
+    const links = await gatewayLinks(tables, run, gateway);
+    const names = new Set(links.flatMap(({ Service }) => [nameKey(Service.Name), ...wildcardsOf(Service.Name)]));
     const stored = names.size === 0 ? [] : new StoredEntries(tables).stored(serviceIntentions);
-    const rows = listIntentions(stored.filter(({ entry }) => names.has(nameKey(entry.Name)) || entry.Name === '*'));
+    const rows = listIntentions(stored.filter(({ entry }) => names.has(nameKey(entry.Name))));
     return { kind: 'list', rows, encode: intentionRows.encode };
   };

@@ -1,4 +1,4 @@
-import { isOrder, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import { isOrder, localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
 
 const STATES = ['Passing', 'Maintenance', 'Warning', 'Critical'] as const;
 type State = (typeof STATES)[number];
@@ -70,8 +70,8 @@ const worstOf = (checks: readonly HealthCheck[]): HealthCheck | undefined =>
   checks.find(({ serviceId }) => serviceId !== '') ?? checks[0];
 
 const reasonJson = (check: HealthCheck): object => ({
-  Node: check.node,
-  CheckID: check.checkId,
+  Node: localName(check.node),
+  CheckID: localName(check.checkId),
   Name: check.name,
   // The reason for an order is in its notes.
   Output: (isOrder(check) ? check.notes : check.output).trim().slice(0, OUTPUT_MAX),

@@ -8,21 +8,32 @@ import {
   ROUTING_KINDS,
   serviceIntentions,
 } from '@tribune/config-entry';
-import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import type { JsonObject, ServiceInstance } from '@tribune/model';
+import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
+import {
+  isInTenant,
+  isWildcard,
+  localName,
+  proxyDestination,
+  tenantOf,
+  type JsonObject,
+  type ServiceInstance,
+  type Tenant,
+} from '@tribune/model';
 import { gatewayLinks } from '../config-entry/gateways';
-import { destinationOf } from './service-summary';
+import { upstreamOf } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
+import { tenantJson } from '../../http/tenant-json';
 
 export interface MeshCallsRequest {
   readonly datacenter: string;
   /** This decides about a call that no intention matches. */
   readonly isAllowedByDefault: boolean;
   readonly authorizer: Authorizer;
+  /** A call is listed if one of its ends is in this tenant. */
+  readonly tenant: Tenant;
 }
 
 const CALLS_MAX = 20_000;
-const ANY = '*';
 
 /** All calls between services of this datacenter that proxies, gateways or intentions name, each with its verdict. */
 export const meshCallsQuery =
@@ -44,14 +55,30 @@ export const meshCallsQuery =
     });
     const Calls: object[] = [];
     await run.each([...calls.callers], ([Destination, sources]) => {
-      const matching = matchIntentions(intentions, 'destination', Destination);
+      const matching = matchIntentions(intentions, 'destination', Destination, externalIn(entries));
       const decisions = new Decisions(matching, 'source', request.isAllowedByDefault);
       const isKnown = seesIntentions(request.authorizer, Destination);
       for (const [Source, IsRegistered] of sources)
-        Calls.push({ Source, Destination, Access: isKnown ? accessOf(decisions, Source) : 'unknown', IsRegistered });
+        Calls.push({
+          ...endsJson(Source, Destination),
+          Access: isKnown ? accessOf(decisions, Source) : 'unknown',
+          IsRegistered,
+        });
     });
     return { kind: 'members', members: { Calls, IsCut: calls.isCut } };
   };
+
+function endsJson(source: string, destination: string): object {
+  const [from, to] = [tenantJson(tenantOf(source)), tenantJson(tenantOf(destination))];
+  return {
+    Source: localName(source),
+    SourcePartition: from.Partition,
+    SourceNamespace: from.Namespace,
+    Destination: localName(destination),
+    DestinationPartition: to.Partition,
+    DestinationNamespace: to.Namespace,
+  };
+}
 
 const seesIntentions = (authorizer: Authorizer, name: string): boolean =>
   canReadEntry(authorizer, { kind: serviceIntentions.kind, name });
@@ -73,13 +100,13 @@ class MeshCalls {
     private readonly entries: StoredEntries,
   ) {}
 
-  addProxy({ kind, proxy }: ServiceInstance): void {
+  addProxy({ kind, service, proxy }: ServiceInstance): void {
     if (kind !== 'connect-proxy') return;
     for (const upstream of (proxy?.Upstreams ?? []) as readonly JsonObject[]) {
-      const { DestinationType, DestinationName, DestinationPeer, Datacenter } = upstream;
+      const { DestinationType, DestinationPeer, Datacenter } = upstream;
       const isLocal = !DestinationPeer && (!Datacenter || Datacenter === this.request.datacenter);
       if (isLocal && DestinationType !== 'prepared_query')
-        this.addUpstream(destinationOf(proxy), String(DestinationName));
+        this.addUpstream(proxyDestination({ service, proxy }), upstreamOf(service, upstream));
     }
   }
 
@@ -90,7 +117,9 @@ class MeshCalls {
 
   add(source: string, destination: string, isRegistered: boolean): void {
     if (source === destination || this.callers.get(destination)?.has(source)) return;
-    const isShown = (name: string): boolean => name !== ANY && this.request.authorizer.allows('service', 'read', name);
+    const isShown = (name: string): boolean =>
+      !isWildcard(name) && this.request.authorizer.allows('service', 'read', name);
+    if (![source, destination].some((name) => isInTenant(this.request.tenant, name))) return;
     if (!isShown(source) || !isShown(destination)) return;
     this.isCut ||= this.count === CALLS_MAX;
     if (this.isCut) return;

@@ -1,10 +1,10 @@
 import { boundApiGateway, leadsTo, servicesLinkedTo } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import type { JsonObject, ServiceInstance } from '@tribune/model';
+import { partitionOfName, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import type { QueryRun } from '../../http/queries/query-run';
 import { gatewayLinks } from '../config-entry/gateways';
-import { destinationOf, isTransparent } from './service-summary';
+import { isTransparent, upstreamOf } from './service-summary';
 
 /** Who connects to whom, as seen from one service. */
 export class MeshLinks {
@@ -12,7 +12,7 @@ export class MeshLinks {
   readonly upstreams = new Set<string>();
   /** Services and gateways that name it. */
   readonly downstreams = new Set<string>();
-  /** All services that are neither proxies nor gateways. */
+  /** All services of its partition that are neither proxies nor gateways. */
   readonly services = new Set<string>();
   readonly ingressGateways = new Set<string>();
   /** Services that need not name their upstreams: they have a transparent proxy, or none. */
@@ -41,14 +41,14 @@ export class MeshLinks {
   }
 
   private addInstance({ kind, service, proxy, connectNative }: ServiceInstance): void {
-    if (kind === '') this.services.add(service);
+    if (kind === '' && partitionOfName(service) === partitionOfName(this.service)) this.services.add(service);
     if (kind === 'ingress-gateway') this.ingressGateways.add(service);
     if (connectNative) this.unbound.add(service);
     if (kind !== 'connect-proxy') return;
-    const downstream = destinationOf(proxy);
+    const downstream = proxyDestination({ service, proxy });
     if (isTransparent(proxy)) this.unbound.add(downstream);
-    for (const { DestinationType, DestinationName } of (proxy?.Upstreams ?? []) as readonly JsonObject[])
-      if (DestinationType !== 'prepared_query') this.add(downstream, String(DestinationName));
+    for (const upstream of (proxy?.Upstreams ?? []) as readonly JsonObject[])
+      if (upstream.DestinationType !== 'prepared_query') this.add(downstream, upstreamOf(service, upstream));
   }
 
   private add(downstream: string, upstream: string): void {

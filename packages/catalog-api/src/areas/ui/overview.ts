@@ -1,10 +1,11 @@
 import { compareUtf8 } from '@tribune/http-api';
-import { aggregatedStatus } from '@tribune/model';
+import { aggregatedStatus, localName, tenantOf } from '@tribune/model';
 import type { CatalogQuery } from './whole-catalog';
+import { tenantJson } from '../../http/tenant-json';
 
 /** How many nodes, instances of each service, and checks of each name are healthy. */
 export const overviewQuery: CatalogQuery = async (tables, run) => {
-  const [nodes, services, checks] = [new HealthCounts(), new HealthCounts(), new HealthCounts()];
+  const [nodes, services, checks] = [new HealthCounts(), new HealthCounts(true), new HealthCounts()];
   await run.each([...tables.nodes.rows()], ({ node }) =>
     nodes.add('', aggregatedStatus(tables.checks.ofInstance(node, ''))),
   );
@@ -25,6 +26,9 @@ interface Counts {
 class HealthCounts {
   private readonly byName = new Map<string, Counts>();
 
+  /** @param hasStoredNames the names are those of services, which say their tenants */
+  constructor(private readonly hasStoredNames = false) {}
+
   add(name: string, status: string): void {
     let counts = this.byName.get(name);
     if (!counts) this.byName.set(name, (counts = { total: 0, passing: 0, warning: 0, critical: 0 }));
@@ -37,7 +41,9 @@ class HealthCounts {
     return [...this.byName]
       .sort(([a], [b]) => compareUtf8(a, b))
       .map(([name, { total, passing, warning, critical }]) => ({
-        Name: name || undefined,
+        ...(this.hasStoredNames
+          ? { Name: localName(name), ...tenantJson(tenantOf(name)) }
+          : { Name: name || undefined }),
         Total: total,
         Passing: passing,
         Warning: warning,

@@ -1,6 +1,16 @@
-import { compareUtf8 } from '@tribune/http-api';
-import { AI_ROLE_KEY, type CheckServiceNode, type HealthCheck, type JsonObject } from '@tribune/model';
+import { compareUtf8, showsTenants } from '@tribune/http-api';
+import {
+  AI_ROLE_KEY,
+  localName,
+  proxyDestination,
+  tenantOf,
+  upstreamService,
+  type CheckServiceNode,
+  type HealthCheck,
+  type JsonObject,
+} from '@tribune/model';
 import { InstanceHealth } from './instance-health';
+import { tenantJson } from '../../http/tenant-json';
 
 /** All instances of a service as one row of the web UI, with the checks of the proxies in front of them. */
 export class ServiceSummary {
@@ -30,7 +40,7 @@ export class ServiceSummary {
     this.datacenter = node.datacenter;
     this.instances++;
     this.isNative ||= service.connectNative;
-    this.nodes.add(node.node);
+    this.nodes.add(localName(node.node));
     for (const tag of service.tags ?? []) this.tags.add(tag);
     const source = service.meta?.['external-source'];
     if (source) this.externalSources.add(source);
@@ -46,11 +56,9 @@ export class ServiceSummary {
 
 export const isTransparent = (proxy: JsonObject | null): boolean => proxy?.Mode === 'transparent';
 
-/** The service that a proxy stands for. */
-export const destinationOf = (proxy: JsonObject | null): string => {
-  const name = proxy?.DestinationServiceName;
-  return typeof name === 'string' ? name : '';
-};
+/** While tenants are off, the namespace and partition of an upstream have no effect. */
+export const upstreamOf = (owner: string, upstream: JsonObject): string =>
+  showsTenants() ? upstreamService(owner, upstream) : String(upstream.DestinationName);
 
 export class ServiceSummaries {
   private readonly byName = new Map<string, ServiceSummary>();
@@ -66,9 +74,9 @@ export class ServiceSummaries {
   }
 
   add(row: CheckServiceNode): void {
-    const { kind, service, proxy } = row.service;
+    const { kind, service } = row.service;
     this.named(service).add(row);
-    if (kind === 'connect-proxy') this.named(destinationOf(proxy)).addProxy(row);
+    if (kind === 'connect-proxy') this.named(proxyDestination(row.service)).addProxy(row);
   }
 
   get sorted(): readonly ServiceSummary[] {
@@ -80,7 +88,8 @@ export function summaryJson(summary: ServiceSummary, linkedServices = 0): Record
   const count = (status: string): number => [...summary.checks].filter((check) => check.status === status).length;
   return {
     Kind: summary.kind || undefined,
-    Name: summary.name,
+    Name: localName(summary.name),
+    ...tenantJson(tenantOf(summary.name)),
     Datacenter: summary.datacenter,
     Tags: orNull([...summary.tags].sort(compareUtf8)),
     Nodes: orNull([...summary.nodes].sort(compareUtf8)),

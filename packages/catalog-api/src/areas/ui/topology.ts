@@ -10,6 +10,7 @@ import {
 } from '@tribune/config-entry';
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { ReadTables } from '@tribune/state-store';
+import { partitionOfName } from '@tribune/model';
 import { MeshLinks } from './mesh-links';
 import { neighboursJson, type Side } from './neighbours';
 import { isTransparent } from './service-summary';
@@ -43,7 +44,9 @@ export const topologyQuery =
 function upstreamsOf(request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side {
   const { service, kind, datacenter } = request;
   const isRouted = (name: string): boolean => ROUTING_KINDS.some((one) => entries.get(one, name) !== undefined);
-  const routed = ROUTING_KINDS.flatMap((one) => entries.ofKind(one)).map(({ Name }) => Name);
+  const routed = ROUTING_KINDS.flatMap((one) => entries.ofKind(one))
+    .map(({ Name }) => Name)
+    .filter((name) => partitionOfName(name) === partitionOfName(service));
   return {
     service,
     registered: links.upstreams,

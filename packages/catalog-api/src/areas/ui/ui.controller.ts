@@ -55,7 +55,7 @@ export class UiController {
   /** No node belongs to a peer. */
   @Serves('GET /v1/internal/ui/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
-    const name = call.requiredTail('Missing node name');
+    const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const isLocal = call.query.get('peer') === '';
     return this.serve(call, (tables) => {
       const value = isLocal ? nodeInfoNamed(tables, name) : undefined;
@@ -66,12 +66,18 @@ export class UiController {
   @Serves('GET /v1/internal/ui/catalog-overview')
   overview(call: Call): Answering | Promise<Answering> {
     const evaluate: ReadSpec['evaluate'] = (tables) => wholeCatalog(tables, overviewQuery);
-    return this.reads.serve(call, { topics: CATALOG, access: needs('operator', 'read'), family: 'plain', evaluate });
+    return this.reads.serve(call, {
+      topics: CATALOG,
+      access: needs('operator', 'read'),
+      family: 'plain',
+      crossesTenants: true,
+      evaluate,
+    });
   }
 
   @Serves('GET /v1/internal/ui/service-topology/{service}')
   topology(call: Call): Answering | Promise<Answering> {
-    const service = call.requiredTail('Missing service name');
+    const service = call.qualify(call.requiredTail('Missing service name'));
     if (!call.query.has('kind')) throw badRequest('Missing service kind');
     const kind = call.query.get('kind');
     if (!TOPOLOGY_KINDS.includes(kind)) throw badRequest(`Unsupported service kind ${quoteGo(kind)}`);
@@ -89,18 +95,21 @@ export class UiController {
   meshCalls(call: Call): Answering | Promise<Answering> {
     const { options, tokens } = this;
     const request = { datacenter: options.datacenter, isAllowedByDefault: isAllowedByDefault(options, tokens.access) };
-    return this.serve(call, (tables, { authorizer }) => wholeMesh(tables, meshCallsQuery({ ...request, authorizer })));
+    const { tenant } = call;
+    const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) =>
+      wholeMesh(tables, meshCallsQuery({ ...request, authorizer, tenant }));
+    return this.serve(call, evaluate, { crossesTenants: true });
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
   gatewayServices(call: Call): Answering | Promise<Answering> {
-    const gateway = call.requiredTail('Missing gateway name');
+    const gateway = call.qualify(call.requiredTail('Missing gateway name'));
     return this.serveMesh(call, gateway, gatewayServicesQuery(gateway, this.options));
   }
 
   @Serves('GET /v1/internal/ui/gateway-intentions/{gateway}')
   gatewayIntentions(call: Call): Answering | Promise<Answering> {
-    const gateway = call.requiredTail('Missing gateway name');
+    const gateway = call.qualify(call.requiredTail('Missing gateway name'));
     return this.serveMesh(call, gateway, gatewayIntentionsQuery(gateway));
   }
 
@@ -109,13 +118,13 @@ export class UiController {
     return this.proxy.answer(call);
   }
 
-  /** Of one service, which the token must be allowed to read. */
+  /** Of one service, which the token must be allowed to read. Its neighbours can be in other tenants. */
   private serveMesh(call: Call, service: string, query: CatalogQuery): Answering | Promise<Answering> {
     const access = { ...needs('service', 'read', service), isFiltered: true };
-    return this.serve(call, (tables) => wholeMesh(tables, query), access);
+    return this.serve(call, (tables) => wholeMesh(tables, query), { access, crossesTenants: true });
   }
 
-  private serve(call: Call, evaluate: ReadSpec['evaluate'], access = FILTERED): Answering | Promise<Answering> {
-    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'session', evaluate });
+  private serve(call: Call, evaluate: ReadSpec['evaluate'], more?: Partial<ReadSpec>): Answering | Promise<Answering> {
+    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access: FILTERED, family: 'session', evaluate, ...more });
   }
 }

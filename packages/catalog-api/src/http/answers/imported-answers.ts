@@ -23,7 +23,7 @@ export const queryOfPeer =
       watch,
     } = importedTables(tables, peer, call.tail === '' ? call.tenant : call.qualify(call.tail));
     const found = evaluate(imported, grant);
-    return { ...found, index, watch, content: named(found.content, call.query.get('peer')) };
+    return { ...found, index, watch, content: namedByPeer(found.content, call.query.get('peer')) };
   };
 
 /** Throws if the token may not read what peers export. */
@@ -34,7 +34,7 @@ export function checkImported(tables: ReadTables, call: Call, { authorizer }: Gr
 const peerOf = (call: Call): string => call.qualifyNode(call.query.get('peer'));
 
 /** Rows name the peer that they are from. */
-function named(content: Content, peer: string): Content {
+export function namedByPeer(content: Content, peer: string): Content {
   switch (content.kind) {
     case 'json':
       return Array.isArray(content.value)
@@ -49,7 +49,7 @@ function named(content: Content, peer: string): Content {
       return { ...content, encode: encodeNamed };
     }
     case 'deferred':
-      return { kind: 'deferred', make: (run) => chain(content.make(run), (made) => named(made, peer)) };
+      return { kind: 'deferred', make: (run) => chain(content.make(run), (made) => namedByPeer(made, peer)) };
     default:
       return content;
   }

@@ -1,0 +1,37 @@
+import { canReadImports, VisibleTables, type Grant } from '@tribune/acl';
+import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries';
+import { partitionOfName } from '@tribune/model';
+import type { Topic } from '@tribune/protocol';
+import { latestEntryIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
+import type { Evaluate } from '../../http/answers/read-access';
+import type { Call } from '../../http/call';
+
+/* A token's rules hold in its own partition. It reads a service of another partition, with its nodes, if that is exported to its own. */
+
+export const EXPORT_TOPICS: readonly Topic[] = EXPORT_KINDS.map((of) => ({ kind: 'entries', of }));
+export const EXPORT_WATCHES: readonly WatchKey[] = EXPORT_KINDS.map((kind) => `entries/${kind}`);
+
+/** Whether exports decide if this token may read the service. */
+export const mayImport = ({ tenant, authorizer }: Grant, service: string): boolean =>
+  tenant !== undefined &&
+  !authorizer.isUnlimited &&
+  tenant.partition !== partitionOfName(service) &&
+  canReadImports(authorizer, tenant.partition, tenant.namespace);
+
+export const isImported = (tables: ReadTables, grant: Grant, service: string): boolean =>
+  mayImport(grant, service) && isExportedTo(tables, service, grant.tenant!.partition);
+
+/** Returns the tables for a query about one service. They are not filtered by the token if it imports the service. */
+export const tablesWith = (service: string, tables: ReadTables, grant: Grant): ReadTables =>
+  tables instanceof VisibleTables && isImported(tables, grant, service) ? tables.all : tables;
+
+/** Makes a query about one service follow the exports to the partition of the token. */
+export function importing({ hasTenants }: Call, service: string, evaluate: Evaluate): Evaluate {
+  if (!hasTenants) return evaluate;
+  return (tables, grant) => {
+    if (!mayImport(grant, service)) return evaluate(tables, grant);
+    const found = evaluate(tablesWith(service, tables, grant), grant);
+    const index = Math.max(found.index, latestEntryIndex(tables, EXPORT_KINDS));
+    return { ...found, index, watch: [...found.watch, ...EXPORT_WATCHES] };
+  };
+}
