@@ -11,7 +11,7 @@
 //   --upstream N    port on which this program plays the upstream server (dns-recursor)
 //   --record FILE   write A's answers (this is how the expectations were made)
 //   --golden FILE   use FILE as the expectations     --no-expected   do not use any
-//   --results FILE / --json FILE / --list / --verbose / --quiet   as in diff-http.mjs
+//   --results FILE / --json FILE / --list / --verbose / --quiet / --in-namespace   as in diff-http.mjs
 import dgram from 'node:dgram';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -20,6 +20,7 @@ import { fileURLToPath } from 'node:url';
 import { exchange } from './lib/http.mjs';
 import { parseJson } from './lib/json.mjs';
 import { compareValues } from './lib/compare.mjs';
+import * as namespace from './lib/namespace.mjs';
 import './cases/dns/cases.mjs';
 import { casesOf, groups } from './lib/dns-cases.mjs';
 import { fixtures, tokens, upstream } from './cases/dns/fixtures.mjs';
@@ -92,10 +93,17 @@ async function prepare(side, list, token) {
     }
     await sleep(200);
   }
+  if (side.isInNamespace) await namespace.createNamespace(base);
   const failed = [];
   for (const [line, body] of list) {
     const [method, p] = line.split(' ');
-    const r = await exchange(base, { method, path: p, headers, body: JSON.stringify(body), timeout: 10000 });
+    const request = side.isInNamespace
+      ? {
+          headers: namespace.NAMESPACE_HEADER,
+          body: namespace.namesInNamespace(JSON.stringify(namespace.bodyInNamespace(p, body))),
+        }
+      : { headers, body: JSON.stringify(body) };
+    const r = await exchange(base, { method, path: p, ...request, timeout: 10000 });
     if (p === '/v1/query' && r.status === 200) side.ids[body.Name] = parseJson(r.body.toString()).ID;
     if (r.error || r.status !== 200)
       failed.push(`${line} ${JSON.stringify(body).slice(0, 120)}: ${r.error || `${r.status} ${r.body}`}`);
@@ -108,7 +116,7 @@ export async function main(argv) {
   const o = { profile: 'dns' };
   for (let i = 0; i < argv.length; i++) {
     const k = argv[i].replace(/^--/, '');
-    if (['list', 'verbose', 'quiet', 'no-fixtures', 'no-expected'].includes(k)) o[k] = true;
+    if (['list', 'verbose', 'quiet', 'no-fixtures', 'no-expected', 'in-namespace'].includes(k)) o[k] = true;
     else o[k] = argv[++i];
   }
   const list = casesOf(o.profile);
@@ -120,7 +128,7 @@ export async function main(argv) {
   const { encodeQuery, udp, tcp, describe, packet } = await import('./lib/dns.mjs');
   const stopUpstream =
     o.profile === 'dns-recursor' ? await startUpstream(Number(o.upstream || 21590), packet) : () => {};
-  const sides = [{ label: 'A', dns: o.a, http: o['a-http'], ids: {} }];
+  const sides = [{ label: 'A', dns: o.a, http: o['a-http'], ids: {}, isInNamespace: o['in-namespace'] }];
   if (o.b) sides.push({ label: 'B', dns: o.b, http: o['b-http'], ids: {} });
   if (!o['no-fixtures']) {
     const res = await Promise.all(sides.map((s) => prepare(s, fixtures[o.profile], tokens[o.profile])));
@@ -137,14 +145,16 @@ export async function main(argv) {
     const [host, port] = side.dns.split(':');
     const id = /^ID\((.+?)\)/.exec(name);
     const uuid = id ? side.ids[id[1]] || 'no-such-id' : '';
-    const msg = encodeQuery({ name: name.replace(/^ID\(.+?\)/, uuid), type, ...opts });
+    const asked = name.replace(/^ID\(.+?\)/, uuid);
+    const msg = encodeQuery({ name: side.isInNamespace ? namespace.namesInNamespace(asked) : asked, type, ...opts });
     // an agent that answered nothing ten times running is no longer waited for as long
     const timeout = opts.noreply || side.silent >= 10 ? 700 : 4000;
     const reply = opts.tcp
       ? await tcp(host, Number(port), msg, timeout, opts.twice ? 2 : 1)
       : await udp(host, Number(port), msg, timeout);
     side.silent = reply || opts.noreply ? 0 : (side.silent || 0) + 1;
-    const d = describe(msg, reply, opts);
+    const described = describe(msg, reply, opts);
+    const d = side.isInNamespace ? JSON.parse(namespace.namesInDefault(JSON.stringify(described))) : described;
     return uuid ? JSON.parse(JSON.stringify(d).replaceAll(uuid, 'ID')) : d;
   };
 

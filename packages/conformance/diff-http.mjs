@@ -11,6 +11,7 @@
 //   --results FILE  "name <tab> pass|fail <tab> status of A";  --json FILE  all differences
 //   --ignore KINDS  comma list of difference kinds not counted (status header type key value length
 //                   order text layout index timing bodyEmpty transport) or places (header.x-consul-index, $[0].Node)
+//   --in-namespace  enable tenants, and ask every case inside a namespace (lib/namespace.mjs)
 //   --list          only print the case names
 import fs from 'node:fs';
 import http from 'node:http';
@@ -20,6 +21,7 @@ import { exchange, rawExchange } from './lib/http.mjs';
 import { parseJson } from './lib/json.mjs';
 import { Side, normalizeResponse } from './lib/normalize.mjs';
 import { compareResponses } from './lib/compare.mjs';
+import * as namespace from './lib/namespace.mjs';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 
@@ -27,7 +29,7 @@ function parseArgs(argv) {
   const o = { profile: 'dev' };
   for (let i = 0; i < argv.length; i++) {
     const k = argv[i].replace(/^--/, '');
-    if (['list', 'verbose', 'quiet', 'no-expected', 'no-fixtures'].includes(k)) o[k] = true;
+    if (['list', 'verbose', 'quiet', 'no-expected', 'no-fixtures', 'in-namespace'].includes(k)) o[k] = true;
     else o[k] = argv[++i];
   }
   return o;
@@ -75,7 +77,14 @@ function encodeBody(body, side) {
   return Buffer.from(subst(JSON.stringify(body), side));
 }
 
-async function runStep(step, side) {
+async function runStep(given, side) {
+  const step = side.isInNamespace
+    ? {
+        ...given,
+        headers: { ...namespace.NAMESPACE_HEADER, ...given.headers },
+        body: namespace.bodyInNamespace(given.path, given.body),
+      }
+    : given;
   if (step.sleep) await sleep(step.sleep);
   const headers = Object.fromEntries(Object.entries(step.headers || {}).map(([k, v]) => [k, subst(v, side)]));
   const once = () =>
@@ -137,6 +146,8 @@ async function runStep(step, side) {
     const v = where.startsWith('header:') ? resp.headers[where.slice(7)] : lookup(resp.json, where);
     if (v !== undefined && v !== null) side.vars[name] = typeof v === 'object' ? JSON.stringify(v) : v;
   }
+  side.tenantDifferences = side.isInNamespace ? namespace.tenantDifferences(resp, step) : [];
+  if (side.isInNamespace) resp = namespace.responseInDefault(resp);
   const norm = normalizeResponse(side, resp, { ...step, body: step.compare });
   if (resp.neverHeld) norm.timing = 'awaited condition never held';
   else if (step.ms) norm.timing = resp.ms < step.ms[0] ? 'too early' : resp.ms > step.ms[1] ? 'too late' : 'in time';
@@ -153,7 +164,8 @@ async function runStep(step, side) {
   }
   if (step.extract && !resp.error) {
     try {
-      norm.extract = JSON.parse(JSON.stringify((await step.extract(resp, side.vars)) ?? null));
+      const extracted = JSON.stringify((await step.extract(resp, side.vars)) ?? null);
+      norm.extract = JSON.parse(side.isInNamespace ? namespace.textInDefault(extracted) : extracted);
     } catch (e) {
       norm.extract = `extract failed: ${e.message}`;
     }
@@ -238,6 +250,8 @@ export async function main(argv) {
       s.setPort(Number(kv.split('=')[1]), kv.split('=')[0]);
   });
   await Promise.all(sides.map((s) => waitReady(s, o.profile)));
+  sides[0].isInNamespace = o['in-namespace'];
+  if (o['in-namespace']) await namespace.createNamespace(o.a);
 
   const ignore = new Set((o.ignore || '').split(',').filter(Boolean));
   const record = {};
@@ -255,11 +269,14 @@ export async function main(argv) {
     const before = [pass, fail];
     const known = sides.map((s) => ({ ...s.vars }));
     for (const step of sc.steps) {
+      if (o['in-namespace'] && namespace.namesTenant(step)) continue;
       const norms = await Promise.all(sides.map((s) => runStep(step, s)));
       const a = norms[0];
       const b = golden ? golden[step.name] || { error: 'not in golden file' } : norms[1] || a;
       record[step.name] = a;
-      const diffs = compareResponses(a, b).filter((d) => !ignore.has(d.kind) && !ignore.has(d.at));
+      const diffs = [...compareResponses(a, b), ...sides[0].tenantDifferences].filter(
+        (d) => !ignore.has(d.kind) && !ignore.has(d.at) && !(o['in-namespace'] && namespace.isTenantMember(d)),
+      );
       refused = norms.some((n) => n.error === 'ECONNREFUSED') ? refused + 1 : 0;
       if (refused >= 5)
         throw new Error(`an agent is gone (${step.name}: ${norms.map((n) => n.error || n.status).join(' / ')})`);

@@ -1,0 +1,160 @@
+import { Resolver } from 'node:dns/promises';
+import { Metadata } from '@grpc/grpc-js';
+import { eventually } from '@tribune/testkit';
+import { AgentProcess } from '../src/agent-process';
+import { call, plainClient } from '../src/plain-grpc';
+import { ServerCluster } from '../src/server-cluster';
+
+const ROOT = '11111111-2222-3333-4444-555555555555';
+const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT } };
+const TEAM =
+  'service_prefix "" { policy = "write" } key_prefix "" { policy = "write" } node_prefix "" { policy = "read" }';
+
+let cluster: ServerCluster;
+/** A client agent in the partition `default`, and one in `eu`. */
+let agent: AgentProcess;
+let inEu: AgentProcess;
+const tokens: Record<string, string> = {};
+
+async function ask(at: AgentProcess, token: string, line: string, body?: object) {
+  const [method, path] = line.split(' ');
+  const { status, text } = await at.http.send(method, `/v1/${path}`, body && JSON.stringify(body), {
+    'X-Consul-Token': token,
+  });
+  if (status !== 200) throw new Error(`${line}: ${status} ${text}`);
+  expect(text).not.toContain('u001f');
+  return text === '' ? undefined : JSON.parse(text);
+}
+
+const manage = (line: string, body?: object) => ask(cluster.servers[0], ROOT, line, body);
+
+async function teamToken(tenant: object): Promise<string> {
+  const { ID } = await manage('PUT acl/policy', { Name: 'team', Rules: TEAM, ...tenant });
+  return (await manage('PUT acl/token', { Policies: [{ ID }], ...tenant })).SecretID;
+}
+
+async function startClient(name: string, more: object): Promise<AgentProcess> {
+  const retry_join = cluster.servers.map(({ ports }) => `127.0.0.1:${ports.serf_lan}`);
+  const own = { agent: ROOT, dns: ROOT, config_file_service_registration: ROOT };
+  return (
+    await AgentProcess.create(name, { retry_join, retry_interval: '1s', acl: { ...acl, tokens: own }, ...more })
+  ).start();
+}
+
+function portsInDns(at: AgentProcess, name: string): Promise<number[]> {
+  const resolver = new Resolver({ timeout: 2_000, tries: 1 });
+  resolver.setServers([`127.0.0.1:${at.ports.dns}`]);
+  return resolver.resolveSrv(`${name}.consul`).then(
+    (records) => records.map(({ port }) => port),
+    () => [],
+  );
+}
+
+const resolves = (at: AgentProcess, name: string, ...ports: number[]) =>
+  eventually(`${name} has the ports [${ports}]`, async () => `${await portsInDns(at, name)}` === `${ports}`);
+
+const register = (at: AgentProcess, token: string, Port: number) =>
+  ask(at, token, 'PUT agent/service/register', { Name: 'web', Port, Check: { TTL: '1h', Status: 'passing' } });
+
+beforeAll(async () => {
+  cluster = await ServerCluster.start(3, { configuration: { acl, tenancy: { enabled: true } } });
+  await eventually('tenants are enabled', () => manage('PUT partition', { Name: 'eu' }));
+  const tenants = { a: { Namespace: 'a' }, b: { Namespace: 'b' }, eu: { Namespace: 'a', Partition: 'eu' } };
+  for (const [name, tenant] of Object.entries<any>(tenants)) {
+    await manage('PUT namespace', { Name: tenant.Namespace, Partition: tenant.Partition });
+    tokens[name] = await teamToken(tenant);
+  }
+  const services = [
+    { name: 'early', port: 8, namespace: 'later' },
+    { name: 'plain', port: 9 },
+  ];
+  [agent, inEu] = await Promise.all([startClient('c0', { services }), startClient('c1', { partition: 'eu' })]);
+  await Promise.all([agent.ready(), inEu.ready()]);
+  await register(agent, tokens.a, 1);
+  await register(agent, tokens.b, 2);
+  await register(inEu, tokens.eu, 3);
+});
+afterAll(async () => {
+  await Promise.all([agent?.dispose(), inEu?.dispose(), cluster.dispose()]);
+});
+
+test('teams that know nothing of namespaces use one name, and see only their own service', async () => {
+  await resolves(agent, 'web.service.a.ns', 1);
+  await resolves(agent, 'web.service.b.ns', 2);
+  await resolves(inEu, 'web.service.a.ns', 3);
+  expect(await portsInDns(agent, 'web.service')).toEqual([]);
+  expect(await ask(agent, tokens.b, 'GET agent/services')).toEqual({
+    web: expect.objectContaining({ Port: 2, Namespace: 'b' }),
+  });
+  expect(await ask(agent, tokens.b, 'GET catalog/services')).toEqual({ web: [] });
+  expect(await ask(inEu, tokens.eu, 'GET health/service/web')).toMatchObject([
+    { Node: { Node: 'c1', Partition: 'eu' } },
+  ]);
+  expect(await ask(agent, tokens.b, 'GET health/service/web?ns=a')).toEqual([]);
+  await expect(ask(agent, tokens.b, 'PUT agent/check/fail/service:web?ns=a')).rejects.toThrow(/403/);
+});
+
+test('a service in a missing namespace delays no other, and arrives with its namespace', async () => {
+  await resolves(agent, 'plain.service', 9);
+  await eventually('a warning', () =>
+    /registration postponed.*later\/early.*does not exist/.test(agent.process.output),
+  );
+  await manage('PUT namespace', { Name: 'later' });
+  await ask(agent, ROOT, 'PUT agent/reload');
+  await resolves(agent, 'early.service.later.ns', 8);
+});
+
+test('gRPC through the agent is in the namespace of the token, or of the metadata', async () => {
+  const kv = plainClient('tribune/kv/v1/kv.proto', 'tribune.kv.v1.KV', agent.ports.grpc);
+  const catalog = plainClient('tribune/catalog/v1/catalog.proto', 'tribune.catalog.v1.Catalog', agent.ports.grpc);
+  try {
+    await call(
+      kv,
+      'put',
+      { key: 'color', value: Buffer.from('red') },
+      Metadata.fromHttp2Headers({ 'x-consul-token': tokens.a }),
+    );
+    expect(await manage('GET kv/color?ns=a')).toMatchObject([{ Key: 'color', Namespace: 'a' }]);
+    const inB = Metadata.fromHttp2Headers({ 'x-consul-token': ROOT, 'x-consul-namespace': 'b' });
+    expect(await call(catalog, 'instances', { service: 'web' }, inB)).toMatchObject({
+      instances: [{ service: { id: 'web', port: 2, namespace: 'b' } }],
+    });
+  } finally {
+    kv.close();
+    catalog.close();
+  }
+});
+
+test('DNS finds what another partition exports, and fails over to it in a sameness group', async () => {
+  expect(await portsInDns(inEu, 'web.service.a.ns.default.ap')).toEqual([]);
+  const Services = [{ Name: 'web', Namespace: 'a', Consumers: [{ Partition: 'eu' }] }];
+  await manage('PUT config', { Kind: 'exported-services', Name: 'default', Services });
+  const Members = [{ Partition: 'eu' }, { Partition: 'default' }];
+  await manage('PUT config?partition=eu', { Kind: 'sameness-group', Name: 'all', DefaultForFailover: true, Members });
+  await resolves(inEu, 'web.service.a.ns.default.ap', 1);
+  await resolves(inEu, 'web.service.all.sg.a.ns', 3);
+  await ask(inEu, tokens.eu, 'PUT agent/check/fail/service:web');
+  await resolves(inEu, 'web.service.all.sg.a.ns', 1);
+  expect(await ask(inEu, tokens.eu, 'GET health/service/web?sg=all&passing')).toMatchObject([{ Service: { Port: 1 } }]);
+  expect(await ask(inEu, tokens.eu, 'GET health/service/web?partition=default')).toHaveLength(1);
+});
+
+test('registrations and maintenance keep their namespaces across a crash of the agent', async () => {
+  await ask(agent, tokens.b, 'PUT agent/service/maintenance/web?enable=true');
+  await resolves(agent, 'web.service.b.ns');
+  const before = await manage('GET catalog/node-services/c0?ns=*');
+  expect(agent.process.output).not.toMatch(/u001f|\x1f/);
+  await agent.kill();
+  await agent.start().ready();
+  expect(Object.keys(await ask(agent, tokens.b, 'GET agent/checks'))).toEqual([
+    '_service_maintenance:web',
+    'service:web',
+  ]);
+  await resolves(agent, 'web.service.a.ns', 1);
+  await ask(agent, tokens.b, 'PUT agent/service/maintenance/web?enable=false');
+  await resolves(agent, 'web.service.b.ns', 2);
+  expect((await manage('GET catalog/node-services/c0?ns=*')).Services).toEqual(before.Services);
+  await ask(agent, tokens.a, 'PUT agent/service/deregister/web');
+  await resolves(agent, 'web.service.a.ns');
+  expect(await portsInDns(agent, 'web.service.b.ns')).toEqual([2]);
+});

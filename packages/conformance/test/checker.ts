@@ -1,0 +1,74 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { freePort } from './free-port';
+
+const ROOT = resolve(__dirname, '..');
+const TRIBUNE = resolve(ROOT, '../../node_modules/.bin/tribune');
+
+const SLOW_AREAS = ['session', 'check-kinds', 'blocking', 'lock'];
+
+interface Difference {
+  readonly kind: string;
+  readonly at: string;
+  readonly a: string;
+  readonly b: string;
+}
+
+export interface Result {
+  /** The names of all cases. */
+  readonly asked: readonly string[];
+  readonly differences: ReadonlyMap<string, readonly Difference[]>;
+}
+
+export const read = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
+/** Cases that are answered differently on purpose, or by a feature that does not exist yet, with the reason. */
+export const intended = read(join(__dirname, 'differences.json')) as Record<string, string>;
+
+export function casesOf(profile: string): string[] {
+  const names = Object.keys(read(join(ROOT, 'golden', `${profile}.json`)) as object);
+  // The names of DNS cases lack the profile. Requests in parentheses only prepare the agent.
+  const full = profile.startsWith('dns') ? names.map((name) => `${profile}: ${name}`) : names;
+  return full.filter((name) => !name.includes(': ('));
+}
+
+const areasOf = (profile: string): string[] => [
+  ...new Set(casesOf(profile).map((name) => name.slice(0, name.indexOf(':')))),
+];
+
+/** Asks all questions of a profile. An agent of its own answers each slow area: most of the time, the checkers wait. */
+export async function resultOf(profile: string, options: readonly string[] = []): Promise<Result> {
+  const areas = areasOf(profile);
+  const quick = areas.filter((area) => !SLOW_AREAS.includes(area));
+  const slow = areas.filter((area) => SLOW_AREAS.includes(area));
+  const parts = await Promise.all([quick, ...slow.map((area) => [area])].map((part) => ask(profile, part, options)));
+  return {
+    asked: parts.flatMap(({ asked }) => asked),
+    differences: new Map(parts.flatMap(({ differences }) => [...differences])),
+  };
+}
+
+async function ask(profile: string, areas: readonly string[], options: readonly string[]): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'tribune-conformance-'));
+  const only = profile.startsWith('dns') ? [] : ['--only', `^(${areas.join('|')})$`];
+  const port = String(await freePort());
+  const checker = [join(ROOT, 'run-pair.mjs'), '--bin-a', TRIBUNE, '--golden', '--profiles', profile];
+  const args = [...checker, '--port-a', port, '--out', folder, '--', ...only, ...options];
+  try {
+    const output = await new Promise<string>((done) =>
+      execFile(process.execPath, args, (_, out, err) => done(out + err)),
+    );
+    if (!/cases, \d+ same/.test(output)) throw new Error(output.slice(-2_000));
+    const found = read(join(folder, `${profile}.json`)) as { name: string; diffs: Difference[] }[];
+    const lines = readFileSync(join(folder, `${profile}.txt`), 'utf8')
+      .trim()
+      .split('\n');
+    return {
+      asked: lines.map((line) => line.split('\t')[0]!),
+      differences: new Map(found.map(({ name, diffs }) => [name, diffs])),
+    };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
