@@ -51,7 +51,10 @@ function portsInDns(at: AgentProcess, name: string): Promise<number[]> {
 }
 
 const resolves = (at: AgentProcess, name: string, ...ports: number[]) =>
-  eventually(`${name} has the ports [${ports}]`, async () => `${await portsInDns(at, name)}` === `${ports}`);
+  eventually(
+    `${name} has the ports [${ports.join()}]`,
+    async () => (await portsInDns(at, name)).join() === ports.join(),
+  );
 
 const register = (at: AgentProcess, token: string, Port: number) =>
   ask(at, token, 'PUT agent/service/register', { Name: 'web', Port, Check: { TTL: '1h', Status: 'passing' } });
@@ -143,7 +146,7 @@ test('registrations and maintenance keep their namespaces across a crash of the 
   await ask(agent, tokens.b, 'PUT agent/service/maintenance/web?enable=true');
   await resolves(agent, 'web.service.b.ns');
   const before = await manage('GET catalog/node-services/c0?ns=*');
-  expect(agent.process.output).not.toMatch(/u001f|\x1f/);
+  expect(JSON.stringify(agent.process.output)).not.toContain('u001f');
   await agent.kill();
   await agent.start().ready();
   expect(Object.keys(await ask(agent, tokens.b, 'GET agent/checks'))).toEqual([

@@ -66,7 +66,7 @@ describe('a request to another datacenter', () => {
   it('keeps the namespace of its header when the body names the datacenter', async () => {
     for (const one of [near, far]) await one.ask('PUT /v1/operator/tenancy', { Enabled: true });
     const registration = { Datacenter: 'dc2', Node: 'web-3', Address: '10.2.0.3', Service: { Service: 'team' } };
-    await near.ask('PUT /v1/catalog/register', registration, { 'X-Consul-Namespace': 'a' });
+    await near.ask('PUT /v1/catalog/register', registration, '', { 'X-Consul-Namespace': 'a' });
     expect(jsonOf(await askFar('GET /v1/catalog/services?ns=a'))).toEqual({ team: [] });
   });
 });

@@ -198,7 +198,6 @@ export {
   proxyDestinationId,
   recordsOf,
   serviceDefinitionIn,
-  upstreamService,
 } from './catalog-tenants';
 export { checkOfFile, serviceOfFile } from './definitions/file-tenant';
 export { checkDefinitionFromJson } from './definitions/check-definition-json';

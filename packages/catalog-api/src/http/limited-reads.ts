@@ -64,7 +64,7 @@ export function countInNamespace(call: Call, limits: ClientLimits): void | Promi
 }
 
 /** A team's token uses its own budget wherever it reads, and a token without access uses none, so that nobody spends another team's. */
-function payerOf({ tenant, authorizer }: Grant, target: Tenant): Tenant | undefined {
+export function payerOf({ tenant, authorizer }: Grant, target: Tenant): Tenant | undefined {
   if (tenant && tenant.namespace !== DEFAULT_NAME) return tenant;
   return canReadNamespace(authorizer, target) ? target : undefined;
 }

@@ -75,11 +75,16 @@ export class FederatedDatacenter {
     this.servers.push(member(other.name, other.port));
   }
 
-  ask(line: string, body?: string | Buffer | object, token = this.options.managementToken): Promise<Answer> {
+  ask(
+    line: string,
+    body?: string | Buffer | object,
+    token = this.options.managementToken,
+    more: Record<string, string> = {},
+  ): Promise<Answer> {
     const [method = '', path = ''] = line.split(' ');
     const text = typeof body === 'string' ? body : JSON.stringify(body);
     const bytes = body === undefined || Buffer.isBuffer(body) ? body : Buffer.from(text);
-    const headers = token ? { 'X-Consul-Token': token } : undefined;
+    const headers = { ...more, ...(token && { 'X-Consul-Token': token }) };
     return exchange(this.fixture.port, { method, path, body: bytes, headers });
   }
 

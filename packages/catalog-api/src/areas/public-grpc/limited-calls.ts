@@ -1,13 +1,13 @@
 import type { RequestCategory } from '@tribune/config-entry';
-import { ApiError, RETRY_ELSEWHERE, type CatalogApi, type KvApi, type Watch } from '@tribune/protocol';
+import type { CatalogApi, KvApi, Watch } from '@tribune/protocol';
 import { isReadOnlyTxn } from '@tribune/state-store';
 
-/** Counts a read for the limits of one client, and tells whether it is refused. */
-export type RefusesRead = (category: RequestCategory) => boolean;
+/** Counts a read for the limits of its client and its namespace. Rejects if one of them is exceeded. */
+export type CountRead = (category: RequestCategory) => Promise<void>;
 
 /** The same catalog, where reads count as those over HTTP do. Writes are counted where all interfaces bring them. */
-export function limitedCatalog(catalog: CatalogApi, refuses: RefusesRead): CatalogApi {
-  const { read, watch } = counting(refuses);
+export function limitedCatalog(catalog: CatalogApi, count: CountRead): CatalogApi {
+  const { read, watch } = counting(count);
   return {
     register: (...given) => catalog.register(...given),
     deregister: (...given) => catalog.deregister(...given),
@@ -24,8 +24,8 @@ export function limitedCatalog(catalog: CatalogApi, refuses: RefusesRead): Catal
 }
 
 /** The same for keys. */
-export function limitedKv(kv: KvApi, refuses: RefusesRead): KvApi {
-  const { read, watch } = counting(refuses);
+export function limitedKv(kv: KvApi, count: CountRead): KvApi {
+  const { read, watch } = counting(count);
   return {
     put: (...given) => kv.put(...given),
     delete: (...given) => kv.delete(...given),
@@ -41,17 +41,14 @@ export function limitedKv(kv: KvApi, refuses: RefusesRead): KvApi {
   };
 }
 
-function counting(refuses: RefusesRead) {
-  const count = (category: RequestCategory): void => {
-    if (refuses(category)) throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, RETRY_ELSEWHERE);
-  };
+function counting(count: CountRead) {
   const read = async <T>(category: RequestCategory, call: () => Promise<T>): Promise<T> => {
-    count(category);
+    await count(category);
     return call();
   };
   /** Counts once, when it begins. */
   async function* watch<Event>(open: () => Watch<Event>): Watch<Event> {
-    count('Subscribe');
+    await count('Subscribe');
     yield* open();
   }
   return { read, watch };

@@ -12,10 +12,12 @@ import {
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   addRelay,
+  ApiError,
   catalogService,
   kvService,
   leaseService,
   PROXY_SERVICES,
+  RETRY_ELSEWHERE,
   vouchedSender,
   type Callers,
   type CallSender,
@@ -43,11 +45,12 @@ import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
-import { limitedCatalog, limitedKv, type RefusesRead } from './limited-calls';
+import { limitedCatalog, limitedKv, type CountRead } from './limited-calls';
 import type { PublicApiOptions } from './options';
-import { PublicState } from './public-state';
+import { PublicState, withApiErrors } from './public-state';
 import { callTenant, type CallTenant } from './call-tenant';
 import { catalogInTenant, kvInTenant, leasesInTenant } from './tenant-calls';
+import { payerOf } from '../../http/limited-reads';
 
 export interface PublicApiCollaborators {
   readonly state: StateApi;
@@ -84,6 +87,8 @@ export interface PublicApi {
   leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LeaseApi;
   /** For reads that come by gRPC. @default none */
   readonly limits?: ClientLimits;
+  /** Counts a read for the request rate in the quota of its namespace, and says why it is refused. */
+  refusalInNamespace?(token: string, tenant: Partial<Tenant>): Promise<string | undefined>;
   /** Releases the view. Running watches end when their callers abort them. */
   close(): void;
 }
@@ -161,6 +166,12 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
         tenant,
       );
     },
+    async refusalInNamespace(token, named) {
+      const caller = stateFor(() => token).caller();
+      const tenant = await callTenant(named, true, () => caller)!(true);
+      const payer = payerOf(await withApiErrors(() => caller.grant()), tenant);
+      return payer && collaborators.clientLimits?.refusalIn(payer, 'read');
+    },
     close() {
       if (!collaborators.watches) watches.close();
       if (!collaborators.peers) void links.stop();
@@ -176,6 +187,7 @@ export interface PublicGrpcOptions {
 }
 
 const UNNAMED: Partial<Tenant> = {};
+const exhausted = (reason: string): ApiError => new ApiError({ code: 'RESOURCE_EXHAUSTED' }, reason);
 
 /** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
 export function servePublicGrpc(
@@ -187,9 +199,16 @@ export function servePublicGrpc(
     sender && vouchedSender(sender, nodeName, callers);
   const { limits } = api;
   /** Undefined while there are no limits, and for what agents and their pieces ask for themselves. */
-  const limitOf = (token: string, sender: CallSender | undefined): RefusesRead | undefined => {
-    if (!limits?.isOn || !sender || (callers === 'agents' && !sender.relayed)) return undefined;
-    return (category) => limits.refuses({ op: 'read', category, token, ...vouchedSender(sender, nodeName, callers) });
+  const limitOf = (token: string, sender: CallSender | undefined): CountRead | undefined => {
+    if (!(limits?.isOn || limits?.hasNamespaceRates) || !sender || (callers === 'agents' && !sender.relayed))
+      return undefined;
+    const client = vouchedSender(sender, nodeName, callers);
+    return async (category) => {
+      if (limits.refuses({ op: 'read', category, token, ...client })) throw exhausted(RETRY_ELSEWHERE);
+      if (!limits.hasNamespaceRates || client.address === '') return;
+      const refusal = await api.refusalInNamespace?.(token, sender.tenant ?? UNNAMED);
+      if (refusal !== undefined) throw exhausted(refusal);
+    };
   };
   if (discovery)
     for (const name of PROXY_SERVICES)
@@ -198,16 +217,16 @@ export function servePublicGrpc(
     'tribune.catalog.v1.Catalog',
     catalogService((token, sender) => {
       const catalog = api.catalogFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
-      const refuses = limitOf(token, sender);
-      return refuses ? limitedCatalog(catalog, refuses) : catalog;
+      const count = limitOf(token, sender);
+      return count ? limitedCatalog(catalog, count) : catalog;
     }),
   );
   server.add(
     'tribune.kv.v1.KV',
     kvService((token, sender) => {
       const kv = api.kvFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
-      const refuses = limitOf(token, sender);
-      return refuses ? limitedKv(kv, refuses) : kv;
+      const count = limitOf(token, sender);
+      return count ? limitedKv(kv, count) : kv;
     }),
   );
   server.add(

@@ -1,11 +1,12 @@
 import { UNLIMITED } from '@tribune/acl';
 import { showTenants } from '@tribune/http-api';
-import { inPartition, NAMESPACE, qualify, tenant, TENANCY } from '@tribune/model';
+import { inPartition, NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { catalogService, connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
 import { encodeCommand } from '@tribune/state-store';
-import { LocalState } from '@tribune/testkit';
+import { LocalState, SimClock } from '@tribune/testkit';
 import { Metadata } from '@grpc/grpc-js';
+import { ClientLimits } from '@tribune/client-limits';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
 import { createPublicApi, servePublicGrpc } from './public-api';
@@ -67,7 +68,9 @@ beforeEach(async () => {
   state = new LocalState(systemClock);
   const journal = await memoryJournal(state);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-  api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, access, ...ports });
+  const clientLimits = new ClientLimits({ clock: new SimClock(), logger: silentLogger });
+  clientLimits.follow(state.view, () => undefined);
+  api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, access, clientLimits, ...ports });
   server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
   servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications' });
   await server.start();
@@ -199,6 +202,18 @@ test('a lease is renewed and released in its namespace', async () => {
   await expect(connect(connectLeases).renew(lease)).rejects.toMatchObject({ code: 'NOT_FOUND' });
   await leases.release(lease);
   expect(state.view.tables.services.size).toBe(0);
+});
+
+test('reads count for the request rate of their own namespace', async () => {
+  await enable();
+  const value = JSON.stringify({ Quota: { RequestsPerSecond: 2 } });
+  await state.propose(encodeCommand({ type: 'entry-set', kind: NAMESPACE, name: 'a', value }));
+  const readOften = (token: string) => {
+    const kv = connect(connectKv, undefined, token);
+    return Promise.all(Array.from({ length: 30 }, () => kv.get('k')));
+  };
+  await expect(readOften('a')).rejects.toThrow(/rate limit exceeded for namespace "a"/);
+  await expect(readOften('b')).resolves.toHaveLength(30);
 });
 
 test('forged names and invalid tenants are refused', async () => {

@@ -7,6 +7,7 @@ import {
   matchIntentions,
   ROUTING_KINDS,
   serviceIntentions,
+  upstreamName,
 } from '@tribune/config-entry';
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import {
@@ -20,7 +21,6 @@ import {
   type Tenant,
 } from '@tribune/model';
 import { gatewayLinks } from '../config-entry/gateways';
-import { upstreamOf } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 
@@ -106,7 +106,7 @@ class MeshCalls {
       const { DestinationType, DestinationPeer, Datacenter } = upstream;
       const isLocal = !DestinationPeer && (!Datacenter || Datacenter === this.request.datacenter);
       if (isLocal && DestinationType !== 'prepared_query')
-        this.addUpstream(proxyDestination({ service, proxy }), upstreamOf(service, upstream));
+        this.addUpstream(proxyDestination({ service, proxy }), upstreamName(service, upstream, this.entries));
     }
   }
 

@@ -1,10 +1,10 @@
-import { boundApiGateway, leadsTo, servicesLinkedTo } from '@tribune/config-entry';
+import { boundApiGateway, leadsTo, servicesLinkedTo, upstreamName } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { partitionOfName, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import type { QueryRun } from '../../http/queries/query-run';
 import { gatewayLinks } from '../config-entry/gateways';
-import { isTransparent, upstreamOf } from './service-summary';
+import { isTransparent } from './service-summary';
 
 /** Who connects to whom, as seen from one service. */
 export class MeshLinks {
@@ -31,7 +31,7 @@ export class MeshLinks {
       if (leadsTo(name, service, datacenter, entries)) sources.add(name);
     });
     const links = new MeshLinks(service, sources);
-    await run.each([...tables.services.rows()], (instance) => links.addInstance(instance));
+    await run.each([...tables.services.rows()], (instance) => links.addInstance(instance, entries));
     await run.each(await gatewayLinks(tables, run), ({ GatewayKind, Gateway, Service }) => {
       if (GatewayKind === 'ingress-gateway') links.add(Gateway.Name, Service.Name);
     });
@@ -40,7 +40,7 @@ export class MeshLinks {
     return links;
   }
 
-  private addInstance({ kind, service, proxy, connectNative }: ServiceInstance): void {
+  private addInstance({ kind, service, proxy, connectNative }: ServiceInstance, entries: StoredEntries): void {
     if (kind === '' && partitionOfName(service) === partitionOfName(this.service)) this.services.add(service);
     if (kind === 'ingress-gateway') this.ingressGateways.add(service);
     if (connectNative) this.unbound.add(service);
@@ -48,7 +48,7 @@ export class MeshLinks {
     const downstream = proxyDestination({ service, proxy });
     if (isTransparent(proxy)) this.unbound.add(downstream);
     for (const upstream of (proxy?.Upstreams ?? []) as readonly JsonObject[])
-      if (upstream.DestinationType !== 'prepared_query') this.add(downstream, upstreamOf(service, upstream));
+      if (upstream.DestinationType !== 'prepared_query') this.add(downstream, upstreamName(service, upstream, entries));
   }
 
   private add(downstream: string, upstream: string): void {

@@ -1,10 +1,9 @@
-import { compareUtf8, showsTenants } from '@tribune/http-api';
+import { compareUtf8 } from '@tribune/http-api';
 import {
   AI_ROLE_KEY,
   localName,
   proxyDestination,
   tenantOf,
-  upstreamService,
   type CheckServiceNode,
   type HealthCheck,
   type JsonObject,
@@ -55,10 +54,6 @@ export class ServiceSummary {
 }
 
 export const isTransparent = (proxy: JsonObject | null): boolean => proxy?.Mode === 'transparent';
-
-/** While tenants are off, the namespace and partition of an upstream have no effect. */
-export const upstreamOf = (owner: string, upstream: JsonObject): string =>
-  showsTenants() ? upstreamService(owner, upstream) : String(upstream.DestinationName);
 
 export class ServiceSummaries {
   private readonly byName = new Map<string, ServiceSummary>();
