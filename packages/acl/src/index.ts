@@ -31,7 +31,7 @@ export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export { visibleChange, visiblePerson } from './enforcement/history-access';
 export { enforceEnvoyCode } from './enforcement/envoy-code';
-export { canReadImports, canReadNamespace, canReadPartition, enforceNamespace } from './enforcement/tenant-access';
+export { canReadNamespace, canReadPartition, enforceNamespace } from './enforcement/tenant-access';
 export { read, sessionName, write } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';
@@ -80,12 +80,7 @@ export {
 export { policyJson, policySummaryJson, roleJson, syntheticJson, tokenJson } from './objects/json';
 export { policyNamed, policyWithId, roleNamed, roleWithId, tokenWithAccessor, tokenWithSecret } from './objects/lookup';
 export { linkedObjects } from './objects/linked-objects';
-export {
-  defaultLinks,
-  namedDefaults,
-  NAMESPACE_MANAGEMENT,
-  namespaceManagementEntry,
-} from './objects/namespace-objects';
+export { defaultLinks, namedDefaults, namespaceManagementEntry } from './objects/namespace-objects';
 export { ObjectError } from './objects/object-error';
 export {
   policyOf,
@@ -101,13 +96,13 @@ export {
   type TemplateVariables,
   type Token,
 } from './objects/objects';
-export { aclEntriesOf, ifOwnedBy, isOwnedBy, ownedBy, ownerOf, shownOwner, tenantOfEntry } from './objects/ownership';
+export { ifOwnedBy, isOwnedBy, ownedBy, ownerOf, shownOwner, tenantOfEntry } from './objects/ownership';
 export { personOf } from './objects/person';
 export { serverSecret, serverTokenCommand } from './objects/server-token';
 export { lastUse, TOKEN_USES, unusedSinceMs, useCommands, type LastUse } from './objects/token-uses';
 export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Template } from './objects/templates';
 
 export { decodeTerms, type DecodedTerms } from './resolution/grant-terms';
-export { authorizerOf, tenantOfRules, type PolicyText } from './resolution/policy-text';
+export { authorizerOf, flatRules, tenantOfRules, type PolicyText } from './resolution/policy-text';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';

@@ -4,6 +4,7 @@ import {
   entryKind,
   localName,
   NAMESPACE,
+  namespaceOfEntry,
   qualify,
   qualifyLike,
   tenant,
@@ -17,7 +18,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
 import { enforceObject } from './object-access';
 import { read, write } from './requirement';
-import { canReadNamespace, enforceNamespace, namespaceOfEntry } from './tenant-access';
+import { canReadNamespace, enforceNamespace } from './tenant-access';
 
 /** An entry that is written, or deleted if it has no value. */
 export interface GivenEntry {

@@ -4,7 +4,7 @@ import { ACL_KINDS } from '../kinds';
 import { MANAGEMENT_POLICY } from '../objects/builtin-policies';
 import { policyEntry, tokenEntry } from '../objects/entries';
 import { namespaceManagementEntry } from '../objects/namespace-objects';
-import { aclEntriesOf, ownedBy } from '../objects/ownership';
+import { ownedBy } from '../objects/ownership';
 import { decodeTerms } from '../resolution/grant-terms';
 import { TokenResolver } from '../resolution/token-resolver';
 import { vetCommand } from './command-access';
@@ -192,6 +192,5 @@ describe("commands of a namespace's administrator", () => {
       true,
       false,
     ]);
-    expect(aclEntriesOf(tables, team).map(({ kind }) => kind)).toEqual([ACL_KINDS.token, ACL_KINDS.policy]);
   });
 });

@@ -1,25 +1,10 @@
-import {
-  ANY_NAMESPACE,
-  DEFAULT_TENANT,
-  inPartition,
-  localName,
-  qualify,
-  tenantOf,
-  type Namespace,
-  type Tenant,
-} from '@tribune/model';
+import { DEFAULT_TENANT, inPartition, qualify, type Namespace, type Tenant } from '@tribune/model';
 import type { Authorizer, Resource } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';
 import { write } from './requirement';
 
 const IN_NAMESPACE: readonly Resource[] = ['namespace', 'acl', 'key', 'service', 'intention', 'session'];
-
-/** Returns the namespace that an entry of the kind `NAMESPACE` describes. */
-export const namespaceOfEntry = (name: string): Tenant => ({
-  partition: tenantOf(name).partition,
-  namespace: localName(name),
-});
 
 /** Operators see all namespaces, and other tokens those in which they may read anything. */
 export const canReadNamespace = (authorizer: Authorizer, namespace: Tenant): boolean =>
@@ -32,17 +17,6 @@ export const canReadPartition = (
   partition: string,
 ): boolean =>
   authorizer.allows('operator', 'read') || (accessor !== ANONYMOUS_ACCESSOR && tenant.partition === partition);
-
-/** Whether a token may read the services that a partition imports from peers and from other partitions. */
-export function canReadImports(
-  authorizer: Authorizer,
-  partition: string,
-  namespace = DEFAULT_TENANT.namespace,
-): boolean {
-  if (authorizer.allowsAny('service', 'write', { partition, namespace: ANY_NAMESPACE })) return true;
-  const own = { partition, namespace };
-  return authorizer.allowsAll('service', 'read', own) && authorizer.allowsAll('node', 'read', own);
-}
 
 /** Throws an `AccessError` unless the token may replace `before` by `after`. An absent `after` deletes the namespace. */
 export function enforceNamespace(
@@ -65,11 +39,7 @@ const defaultsOf = ({ ACLs }: Namespace = {}): string =>
   JSON.stringify([ACLs?.PolicyDefaults ?? [], ACLs?.RoleDefaults ?? []]);
 
 /** These members separate a namespace from an earlier one of the same name. */
-const identityOf = ({
-  ID,
-  HistoryAfter,
-}: Namespace & { readonly ID?: unknown; readonly HistoryAfter?: unknown }): string =>
-  JSON.stringify([ID, HistoryAfter]);
+const identityOf = ({ ID, HistoryAfter }: Namespace): string => JSON.stringify([ID, HistoryAfter]);
 
 const quotaOf = ({ Quota }: Namespace = {}): string =>
   Object.entries(Quota ?? {})

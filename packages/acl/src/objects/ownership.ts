@@ -1,16 +1,8 @@
-import {
-  ACL_KINDS,
-  ANY_NAMESPACE,
-  DEFAULT_TENANT,
-  isDefaultTenant,
-  tenant,
-  tenantOf,
-  type Tenant,
-} from '@tribune/model';
-import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { ACL_KINDS, DEFAULT_TENANT, isDefaultTenant, tenant, tenantOf, type Tenant } from '@tribune/model';
+import { isWithin, type EntryRow } from '@tribune/state-store';
 import { parsed, type Owned } from './objects';
 
-/** These entries are found by an id, so their tenant is in their JSON. Tokens come first, because a deletion begins with them. */
+/** These entries are found by an id, so their tenant is in their JSON. */
 const FOUND_BY_ID: readonly string[] = [ACL_KINDS.token, ACL_KINDS.bindingRule, ACL_KINDS.role, ACL_KINDS.policy];
 
 const NAMES_TENANT = /"(?:Namespace|Partition)":/;
@@ -36,15 +28,8 @@ export function tenantOfEntry(entry: Pick<EntryRow, 'kind' | 'name' | 'value'>):
 }
 
 /** Whether an entry belongs to `scope`, whose namespace can be `*`. */
-export function isOwnedBy(scope: Tenant, row: EntryRow): boolean {
-  const { partition, namespace } = tenantOfEntry(row);
-  return partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
-}
+export const isOwnedBy = (scope: Tenant, row: EntryRow): boolean => isWithin(scope, tenantOfEntry(row));
 
 /** Returns the entry only if it belongs to the tenant. */
 export const ifOwnedBy = (owner: Tenant, row: EntryRow | undefined): EntryRow | undefined =>
   row && isOwnedBy(owner, row) ? row : undefined;
-
-/** Returns the ACL objects that are deleted with a namespace, or with a partition if the namespace of `scope` is `*`. */
-export const aclEntriesOf = ({ entries }: ReadTables, scope: Tenant): readonly EntryRow[] =>
-  [...FOUND_BY_ID, ACL_KINDS.authMethod].flatMap((kind) => entries.ofKind(kind).filter((row) => isOwnedBy(scope, row)));

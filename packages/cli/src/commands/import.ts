@@ -16,6 +16,8 @@ export const importConsul = command({
 
     $ tribune import backup.snap
 
+  A snapshot of Consul Enterprise keeps its namespaces and admin partitions.
+
   From the data_dir of a server that was stopped:
 
     $ tribune import /opt/consul
@@ -30,8 +32,9 @@ export const importConsul = command({
     const path = fileOf(args);
     await checkReadable(path);
     const { listOfCounts, readConsulState } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-    const { index, contents, unsupported, archive } = await withContext('Error reading the state of Consul', () =>
-      readConsulState(path),
+    const { index, contents, unsupported, hasTenants, inferred, archive } = await withContext(
+      'Error reading the state of Consul',
+      () => readConsulState(path),
     );
     if (unsupported.size > 0 && !flags.partial) {
       throw new CommandError(
@@ -47,10 +50,15 @@ export const importConsul = command({
     );
     terminal.print(`Imported the state of Consul at index ${index}: ${listOfCounts(contents) || 'nothing'}`);
     if (unsupported.size > 0) terminal.print(`Left out: ${listOfCounts(unsupported)}`);
+    if (hasTenants) terminal.print('Namespaces and admin partitions are now enabled');
+    if (inferred.length > 0) terminal.print(`${INFERRED}: ${inferred.join(', ')}`);
     if (isLowered) terminal.print(LOWERED);
     return 0;
   },
 });
+
+const INFERRED =
+  'These tenants were inferred from the objects in them. Set their descriptions, metadata and ACL defaults again';
 
 const LOWERED =
   'The log of this cluster is shorter than that of Consul, so CreateIndex and ModifyIndex of all newer objects were\n' +

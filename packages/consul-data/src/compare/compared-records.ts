@@ -6,8 +6,11 @@ import {
   CHOSEN_ADDRESSES,
   CONFIG_ENTRY_KINDS,
   FEATURE_GATE_SETTING,
+  NAMESPACE,
+  PARTITION,
   PEERING,
   PREPARED_QUERY,
+  readable,
   SIGNING_AUTHORITY,
   VIRTUAL_ADDRESS,
   type CertificateRoot,
@@ -31,7 +34,13 @@ const INDEX_FIELDS = ['createIndex', 'modifyIndex', 'CreateIndex', 'ModifyIndex'
 
 function compared(kind: string, name: string, row: Indexed, fields: object, ...ignored: string[]): ComparedRecord {
   const kept = Object.entries(fields).filter(([field]) => !ignored.includes(field) && !INDEX_FIELDS.includes(field));
-  return { kind, name, fields: Object.fromEntries(kept), createIndex: row.createIndex, modifyIndex: row.modifyIndex };
+  return {
+    kind,
+    name: readable(name),
+    fields: Object.fromEntries(kept),
+    createIndex: row.createIndex,
+    modifyIndex: row.modifyIndex,
+  };
 }
 
 const parsed = ({ value }: Pick<EntryRow, 'value'>): Fields => JSON.parse(value) as Fields;
@@ -71,6 +80,8 @@ const ENTRY_KINDS: readonly (readonly [kind: string, shown: string, ...ignored: 
   [ACL_KINDS.bindingRule, 'ACL binding rule'],
   [ACL_KINDS.authMethod, 'ACL auth method'],
   [PREPARED_QUERY, 'prepared query'],
+  [NAMESPACE, 'namespace', 'ID'],
+  [PARTITION, 'partition'],
   [CHOSEN_ADDRESSES, 'manual virtual address', 'since'],
 ];
 

@@ -7,6 +7,7 @@ import { addressRecords } from './address-records';
 import { authorityRecords } from './authority-records';
 import { catalogRecords, federationRecords } from './catalog-records';
 import { configRecords } from './config-records';
+import { defaultTenantOf } from './default-tenant';
 import { indexRecords } from './index-records';
 import { keyRecords, sessionRecords } from './key-records';
 import { ownEntries } from './own-entries';
@@ -45,8 +46,9 @@ const SECTIONS: readonly ((tables: ReadTables, index: number) => Iterable<Export
 const PIECE_BYTES = 256 * 1024;
 
 /** The state at `index` as a snapshot of Consul. Consul continues its log above that index. */
-export async function exportToConsul(tables: ReadTables, index: number, nowMs: number): Promise<ConsulExport> {
+export async function exportToConsul(all: ReadTables, index: number, nowMs: number): Promise<ConsulExport> {
   const omissions: Omission[] = [];
+  const tables = defaultTenantOf(all, index, (omission) => omissions.push(omission));
   // The archive has the size and checksum before the content, so the records are encoded twice.
   const { size, sha256 } = await measured(stateOf(tables, index, (omission) => omissions.push(omission)));
   const bytes = (): AsyncIterable<Buffer> => stateOf(tables, index, () => undefined);

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { ACL_KINDS } from '@tribune/acl';
-import { CONFIG_ENTRY_KINDS, PREPARED_QUERY } from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, NAMESPACE, PARTITION, PREPARED_QUERY } from '@tribune/model';
 import { decodeDeltas, StateMachine, type Delta, type TableName } from '@tribune/state-store';
 import { ConsulReplay } from '../state/consul-log';
 import { ConsulRows } from '../state/consul-rows';
@@ -25,6 +25,10 @@ export interface ConsulState {
   readonly contents: ReadonlyMap<string, number>;
   /** The same of those that have no place here. */
   readonly unsupported: ReadonlyMap<string, number>;
+  /** Whether the import turns namespaces and partitions on. */
+  readonly hasTenants: boolean;
+  /** The namespaces and partitions that are created only because other objects belong to them. */
+  readonly inferred: readonly string[];
   /** A snapshot file for `PUT /v1/snapshot?partial`. */
   archive(): AsyncIterable<Uint8Array>;
 }
@@ -44,7 +48,8 @@ async function readFile(path: string): Promise<ConsulState> {
   const rows = new ConsulRows((chunk) => contents.add(chunk));
   const { Index: index } = await readConsulArchive(createReadStream(path), (record) => rows.add(record));
   await rows.flush();
-  return { index, contents: contents.counts, unsupported: rows.unsupported, archive: () => createReadStream(path) };
+  const { unsupported, hasTenants, inferred } = rows;
+  return { index, contents: contents.counts, unsupported, hasTenants, inferred, archive: () => createReadStream(path) };
 }
 
 /** What one server has on its disk, committed or not. */
@@ -60,7 +65,7 @@ export async function readConsulServer(path: string): Promise<ConsulServer> {
   const folder = await RaftFolder.open(path);
   const machine = new StateMachine();
   const builder = machine.restore(folder.snapshotIndex);
-  const rows = new ConsulRows((chunk) => builder.push(chunk));
+  const rows = new ConsulRows((chunk) => builder.push(chunk), { isBeforeLog: true });
   if (folder.snapshotIndex > 0) for await (const record of consulRecords(folder.state())) await rows.add(record);
   await rows.flush();
   builder.finish();
@@ -74,7 +79,14 @@ async function readFolder(path: string): Promise<ConsulState> {
   const contents = new Contents();
   for (const chunk of machine.snapshot().chunks()) contents.add(chunk);
   const { revision: index } = machine;
-  return { index, contents: contents.counts, unsupported, archive: () => archiveOf(machine) };
+  return {
+    index,
+    contents: contents.counts,
+    unsupported,
+    hasTenants: false,
+    inferred: [],
+    archive: () => archiveOf(machine),
+  };
 }
 
 const NAMES: Partial<Record<TableName, string>> = {
@@ -86,6 +98,8 @@ const NAMES: Partial<Record<TableName, string>> = {
 };
 
 const ENTRY_NAMES: Readonly<Record<string, string>> = {
+  [PARTITION]: 'partitions',
+  [NAMESPACE]: 'namespaces',
   [PREPARED_QUERY]: 'prepared queries',
   [ACL_KINDS.token]: 'ACL tokens',
   [ACL_KINDS.policy]: 'ACL policies',

@@ -13,7 +13,7 @@ export interface ConvertedSnapshot extends Pick<Base, 'unsupported' | 'begun'> {
 /** Converts the `state.bin` of one of Consul's snapshots. */
 export async function convertSnapshot(bytes: AsyncIterable<Uint8Array>): Promise<ConvertedSnapshot> {
   const chunks: Uint8Array[] = [];
-  const rows = new ConsulRows((chunk) => void chunks.push(Buffer.from(chunk)));
+  const rows = new ConsulRows((chunk) => void chunks.push(Buffer.from(chunk)), { isBeforeLog: true });
   for await (const record of consulRecords(bytes)) await rows.add(record);
   await rows.flush();
   const begun = rows.begun.map((part) => ({ ...part, data: part.data.toString('base64') }));

@@ -1,4 +1,5 @@
 /** Consul's Go structures in MessagePack, for its RPC protocol and its snapshots. */
+export { communityEntry, hasMarkedName, namesOtherTenant } from './community-edition';
 export { formOf, membersOf } from './described';
 export { entryForm } from './entries';
 export {

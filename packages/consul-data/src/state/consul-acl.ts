@@ -2,19 +2,24 @@ import {
   ACL_KINDS,
   BOOTSTRAP_SETTING,
   builtinPolicy,
+  hasBlocks,
+  ownedBy,
   policyEntry,
   roleEntry,
   tokenEntry,
   type Link,
+  type NamespaceRule,
   type ObjectEntry,
   type Privileges,
   METHOD_TYPES,
 } from '@tribune/acl';
 import { authMethodRecord, bindingRuleRecord, givenPolicy, givenRole, givenToken, type Type } from '@tribune/http-api';
+import { isDefaultTenant, qualify } from '@tribune/model';
 import type { SettingRow } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { plainJson } from './consul-config-entry';
 import { bytesOf, indexOf, jsonOf, membersOf, readAs, textOf } from './consul-json';
+import { isOfEnterprise, tenantIn } from './consul-tenants';
 
 /** What has no place here, by name: tokens from before Consul 1.4, which contain their rules. Consul 1.22 ignores those rules. */
 export const LEGACY_TOKENS = 'legacy ACL tokens';
@@ -34,13 +39,16 @@ const token: ReadObject = (members) => {
   if (given.AccessorID === '' || (textOf(members, 'Rules') !== '' && !hasPrivileges)) return LEGACY_TOKENS;
   const { Name, AccessorID, SecretID, Description, Local, AuthMethod, ExpirationTime, CreateTime } = given;
   const content = { Name, AccessorID, SecretID, Description, Local, AuthMethod, ExpirationTime, CreateTime };
-  return tokenEntry({ ...content, ...privileges, Roles }, hashOf(members));
+  const owner = tenantIn(members);
+  const ofMethod = textOf(members, 'AuthMethodNamespace').toLowerCase();
+  const AuthMethodNamespace = AuthMethod && ofMethod && ofMethod !== owner.namespace ? ofMethod : undefined;
+  return tokenEntry({ ...content, ...privileges, Roles, AuthMethodNamespace, ...ownedBy(owner) }, hashOf(members));
 };
 
 const role: ReadObject = (members) => {
   const given = read(givenRole, members, 'ACLRole');
   const { ID, Name, Description } = given;
-  return roleEntry({ ID, Name, Description, ...privilegesOf(given) }, hashOf(members));
+  return roleEntry({ ID, Name, Description, ...privilegesOf(given), ...ownedBy(tenantIn(members)) }, hashOf(members));
 };
 
 const policy: ReadObject = (members) => {
@@ -48,20 +56,41 @@ const policy: ReadObject = (members) => {
   const builtin = builtinPolicy(ID);
   // Those of an earlier version do not cover everything.
   if (builtin) return policyEntry({ ...builtin, Name, Description });
-  return policyEntry({ ID, Name, Description, Rules, ...limitedTo(Datacenters) }, hashOf(members));
+  const owner = tenantIn(members);
+  // The community edition stores blocks, too, but ignores them.
+  const HasBlocks = (isOfEnterprise(members) && isDefaultTenant(owner) && hasBlocks(Rules)) || undefined;
+  return policyEntry(
+    { ID, Name, Description, Rules, ...limitedTo(Datacenters), ...ownedBy(owner), HasBlocks },
+    hashOf(members),
+  );
 };
 
 const bindingRule: ReadObject = (members) => {
-  const { CreateIndex: _created, ModifyIndex: _modified, ...rule } = read(bindingRuleRecord, members, 'ACLBindingRule');
+  const rule = stored(read(bindingRuleRecord, members, 'ACLBindingRule'), members);
   return { kind: ACL_KINDS.bindingRule, name: rule.ID.toLowerCase(), value: JSON.stringify(rule) };
 };
 
 const authMethod: ReadObject = (members) => {
-  const { CreateIndex: _created, ModifyIndex: _modified, ...method } = read(authMethodRecord, members, 'ACLAuthMethod');
+  const method = stored(read(authMethodRecord, members, 'ACLAuthMethod'), members);
   if (!METHOD_TYPES.some((type) => type === method.Type)) return `ACL auth methods of type ${method.Type}`;
   const Config = plainJson(members.get('Config') ?? null);
-  return { kind: ACL_KINDS.authMethod, name: method.Name, value: JSON.stringify({ ...method, Config }) };
+  const value = JSON.stringify({ ...method, Config, NamespaceRules: namespaceRulesOf(members) });
+  return { kind: ACL_KINDS.authMethod, name: qualify(tenantIn(members), method.Name), value };
 };
+
+/** Returns an object without its indexes, and with its tenant unless that is the default one. */
+function stored<T extends object>(object: T, members: PackedMap): T {
+  const absent = { CreateIndex: undefined, ModifyIndex: undefined, Partition: undefined, Namespace: undefined };
+  return { ...object, ...absent, ...ownedBy(tenantIn(members)) };
+}
+
+function namespaceRulesOf(members: PackedMap): readonly NamespaceRule[] | undefined {
+  const rules = [members.get('NamespaceRules') ?? []]
+    .flat()
+    .map((rule) => membersOf(rule, 'ACLAuthMethod.NamespaceRules'));
+  if (rules.length === 0) return undefined;
+  return rules.map((rule) => ({ Selector: textOf(rule, 'Selector'), BindNamespace: textOf(rule, 'BindNamespace') }));
+}
 
 /** The type of a record is also that of the request that writes such objects. */
 export const ACL_RECORD = { token: 17, policy: 19, role: 23, bindingRule: 25, authMethod: 27 } as const;

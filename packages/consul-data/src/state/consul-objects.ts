@@ -9,20 +9,30 @@ import {
   preparedQuery,
   record,
   sessionRequest,
+  showTenants,
   text,
+  type ParsedObject,
+  type ValueOf,
 } from '@tribune/http-api';
 import {
   CHOSEN_ADDRESSES,
+  inPartition,
+  isDefaultTenant,
   PREPARED_QUERY,
+  qualify,
+  tenant,
   VIRTUAL_ADDRESS,
   VIRTUAL_ADDRESS_POOL,
   type KvEntry,
   type Session,
+  type Tenant,
 } from '@tribune/model';
 import type { CoordinateRow, EntryRow, SettingRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { bytesOf, indexesOf, indexOf, jsonOf, membersOf, objectOf, readAs, textOf, uint64Of } from './consul-json';
+import { isOfEnterprise, tenantIn, validName } from './consul-tenants';
+import { namesOtherTenant } from '../forms/community-edition';
 
 /** Consul's `DirEntry`. Undefined: the key is not text, so that no request could name it here. */
 export function kvEntryOf(value: PackedValue): KvEntry | undefined {
@@ -30,7 +40,7 @@ export function kvEntryOf(value: PackedValue): KvEntry | undefined {
   const key = textOf(entry, 'Key');
   if (key.includes('\ufffd') && !Buffer.from(key).equals(bytesOf(entry, 'Key'))) return undefined;
   return {
-    key,
+    key: qualify(tenantIn(entry), key),
     value: bytesOf(entry, 'Value'),
     flags: uint64Of(entry, 'Flags'),
     lockIndex: indexOf(entry, 'LockIndex'),
@@ -40,46 +50,70 @@ export function kvEntryOf(value: PackedValue): KvEntry | undefined {
 }
 
 export function sessionOf(value: PackedValue): Session {
-  const { olderChecks, ...given } = readAs(sessionRequest, jsonOf(value), 'Session');
+  const {
+    olderChecks,
+    partition: _partition,
+    namespace: _namespace,
+    ...given
+  } = readAs(sessionRequest, jsonOf(value), 'Session');
   const behavior = given.behavior || 'release';
   if (behavior !== 'release' && behavior !== 'delete') throw new ArchiveError(`Session.Behavior is ${behavior}`);
   // A request may mean seconds; this is always nanoseconds.
-  const lockDelayNs = indexOf(membersOf(value, 'Session'), 'LockDelay');
-  return { ...given, behavior, lockDelayNs, nodeChecks: given.nodeChecks ?? olderChecks };
+  const members = membersOf(value, 'Session');
+  const session: Session = {
+    ...given,
+    behavior,
+    lockDelayNs: indexOf(members, 'LockDelay'),
+    nodeChecks: given.nodeChecks ?? olderChecks,
+  };
+  return isOfEnterprise(members) || !isDefaultTenant(tenantIn(members))
+    ? sessionIn(tenantIn(members), session)
+    : session;
+}
+
+function sessionIn(own: Tenant, session: Session): Session {
+  const serviceChecks = session.serviceChecks?.map(({ id, namespace }) => ({
+    id: qualify(tenant(own.partition, namespace || own.namespace), id),
+    namespace,
+  }));
+  return {
+    ...session,
+    node: inPartition(own.partition, session.node),
+    serviceChecks: serviceChecks ?? null,
+    ...(!isDefaultTenant(own) && { tenant: own }),
+  };
 }
 
 const coordinates = list(
   record('Coordinate', {
     Node: text,
     Segment: text,
+    Partition: text,
     Coord: optional(record('Coordinate', { Vec: list(float64), Error: float64, Adjustment: float64, Height: float64 })),
   }),
 );
 
 export function coordinatesOf(value: PackedValue): readonly CoordinateRow[] {
-  return (readAs(coordinates, jsonOf(value), 'CoordinateBatchUpdate') ?? []).flatMap(({ Node, Segment, Coord }) =>
-    Coord
-      ? [
-          {
-            node: Node,
-            segment: Segment,
-            vec: Coord.Vec ?? [],
-            error: Coord.Error,
-            adjustment: Coord.Adjustment,
-            height: Coord.Height,
-          },
-        ]
-      : [],
+  return (readAs(coordinates, jsonOf(value), 'CoordinateBatchUpdate') ?? []).flatMap(
+    ({ Node, Segment, Partition, Coord }) =>
+      Coord
+        ? [
+            {
+              node: inPartition(tenant(validName('Partition', Partition)).partition, Node),
+              segment: Segment,
+              vec: Coord.Vec ?? [],
+              error: Coord.Error,
+              adjustment: Coord.Adjustment,
+              height: Coord.Height,
+            },
+          ]
+        : [],
   );
 }
 
 /** A prepared query. */
 export function queryOf(value: PackedValue): EntryRow {
-  const { CreateIndex, ModifyIndex, ...query } = readAs(
-    preparedQuery,
-    objectOf(value, 'PreparedQuery'),
-    'PreparedQuery',
-  );
+  const { CreateIndex, ModifyIndex, ...query } = readQuery(objectOf(value, 'PreparedQuery'));
   return {
     kind: PREPARED_QUERY,
     name: query.ID,
@@ -88,6 +122,16 @@ export function queryOf(value: PackedValue): EntryRow {
     createIndex: Number(CreateIndex),
     modifyIndex: Number(ModifyIndex),
   };
+}
+
+/** The members that name the tenant of a query's target are read only while tenants are shown. */
+function readQuery(json: ParsedObject): ValueOf<typeof preparedQuery> {
+  const hide = namesOtherTenant(json) ? showTenants() : undefined;
+  try {
+    return readAs(preparedQuery, json, 'PreparedQuery');
+  } finally {
+    hide?.();
+  }
 }
 
 /** The range of virtual addresses. Consul stores how far one is from its start. */
@@ -105,7 +149,7 @@ export function chosenAddressesOf(
   // Before 1.13 the name was not in a structure of its own.
   const named = service.has('ServiceName') ? membersOf(service.get('ServiceName'), 'ServiceName') : service;
   const addresses = readAs(list(text), jsonOf(members.get('ManualIPs') ?? null), 'ServiceVirtualIP') ?? [];
-  return { service: textOf(named, 'Name').toLowerCase(), addresses };
+  return { service: qualify(tenantIn(named), textOf(named, 'Name').toLowerCase()), addresses };
 }
 
 /** The virtual address of a service, and those that were chosen for it; a text names one that has no place here. */

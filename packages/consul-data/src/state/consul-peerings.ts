@@ -1,8 +1,9 @@
-import { PEERING } from '@tribune/model';
+import { inPartition, PEERING, tenant } from '@tribune/model';
 import { loadService } from '@tribune/protocol';
 import type { Command, Delta, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import { OTHER_TENANTS, validName } from './consul-tenants';
 
 /** Types of records, and of requests in the log. */
 const WRITE = 35;
@@ -14,6 +15,7 @@ export const PEERING_RECORD = { peering: WRITE, secrets: SECRETS } as const;
 interface StoredPeering {
   readonly ID: string;
   readonly Name: string;
+  readonly Partition: string;
   readonly Meta: Readonly<Record<string, string>>;
   readonly State: string;
   readonly DeletedAt: object | null;
@@ -81,13 +83,20 @@ export class ConsulPeerings {
   }
 }
 
+type Named = Pick<StoredPeering, 'Partition' | 'Name'>;
+
+const entryName = ({ Partition, Name }: Named): string =>
+  inPartition(tenant(validName('Partition', Partition)).partition, Name);
+
 const next = (nextSecret = ''): object => (nextSecret === '' ? {} : { nextSecret });
 
 function rowOf(stored: StoredPeering, secrets: Secrets): readonly Delta[] {
   if (stored.DeletedAt) return [];
   const indexes = { createIndex: Number(stored.CreateIndex), modifyIndex: Number(stored.ModifyIndex) };
   const value = JSON.stringify(ownPeering(stored, secrets));
-  return [{ table: 'entries', op: 'put', row: { kind: PEERING, name: stored.Name, value, session: '', ...indexes } }];
+  return [
+    { table: 'entries', op: 'put', row: { kind: PEERING, name: entryName(stored), value, session: '', ...indexes } },
+  ];
 }
 
 /** As it is stored here. What has been imported comes again with the next stream, as do the authorities of the peer. */
@@ -108,7 +117,7 @@ function ownPeering(stored: StoredPeering, { secret, stream }: Secrets): OwnPeer
 export const isPeeringRequest = (type: number): boolean => type >= WRITE && type <= SECRETS;
 
 /** What a request in the log does to the peerings. */
-export function peeringCommands(type: number, content: Buffer, tables: ReadTables): readonly Command[] {
+export function peeringCommands(type: number, content: Buffer, tables: ReadTables): readonly (Command | string)[] {
   const found = (id: string) =>
     tables.entries
       .ofKind(PEERING)
@@ -118,8 +127,8 @@ export function peeringCommands(type: number, content: Buffer, tables: ReadTable
     { type: 'entry-set', kind: PEERING, name, value: JSON.stringify(own) },
   ];
   if (type === DELETE) {
-    const { Name } = read<{ readonly Name: string }>('Delete', 'request', content);
-    return [{ type: 'entry-delete', kind: PEERING, name: Name }];
+    const named = read<Named>('Delete', 'request', content);
+    return [{ type: 'entry-delete', kind: PEERING, name: entryName(named) }];
   }
   if (type === TERMINATE) {
     const known = found(read<{ readonly ID: string }>('Delete', 'response', content).ID);
@@ -138,6 +147,7 @@ export function peeringCommands(type: number, content: Buffer, tables: ReadTable
     readonly Peering: StoredPeering;
     readonly SecretsRequest: SecretsRequest | null;
   }>('Write', 'request', content);
+  if (entryName(stored) !== stored.Name) return [OTHER_TENANTS];
   if (stored.DeletedAt) return [{ type: 'entry-delete', kind: PEERING, name: stored.Name }];
   const before = secretsOf(found(stored.ID)?.own);
   return set(stored.Name, ownPeering(stored, request ? changedSecrets(before, request) : before));

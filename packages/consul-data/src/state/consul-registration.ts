@@ -1,5 +1,13 @@
 import { registerRequest, type ParsedObject } from '@tribune/http-api';
-import { indexedCheck, indexedNode, indexedService, type HealthCheck } from '@tribune/model';
+import {
+  checkIn,
+  indexedCheck,
+  indexedNode,
+  indexedService,
+  inPartition,
+  instanceIn,
+  type HealthCheck,
+} from '@tribune/model';
 import {
   checkOf,
   instanceOf,
@@ -11,7 +19,8 @@ import {
   type Unindexed,
 } from '@tribune/state-store';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { objectOf, readAs } from './consul-json';
+import { membersOf, objectOf, readAs } from './consul-json';
+import { tenantIn } from './consul-tenants';
 
 /** What is written into the catalog, as Consul's servers keep it: it was checked when it was accepted, perhaps by rules of an earlier version. */
 interface Kept {
@@ -48,18 +57,27 @@ export function registrationRows(value: PackedValue, lastIndex: number): readonl
     createIndex: from.createIndex || lastIndex,
     modifyIndex: from.modifyIndex || lastIndex,
   });
-  const { node, service } = request;
+  const members = membersOf(value, 'Register');
+  const outer = tenantIn(members);
+  const { service } = request;
+  const node = inPartition(outer.partition, request.node);
   if (service) {
-    const row = indexedService({ ...instanceOf(service), node }, indexes(service));
+    const row = indexedService(
+      { ...instanceIn(tenantIn(members.get('Service'), outer), instanceOf(service)), node },
+      indexes(service),
+    );
     return [{ table: 'services', op: 'put', row }];
   }
   if (checks.length === 0) {
-    return [{ table: 'nodes', op: 'put', row: indexedNode(nodeOf(request, ''), indexes(request)) }];
+    return [{ table: 'nodes', op: 'put', row: indexedNode({ ...nodeOf(request, ''), node }, indexes(request)) }];
   }
-  return checks.map((check) => ({
+  const packed = [members.get('Checks') ?? [], members.get('Check') ?? null]
+    .flat()
+    .filter((check) => check !== null) as PackedValue[];
+  return checks.map((check, at) => ({
     table: 'checks',
     op: 'put',
-    row: indexedCheck(healthCheckOf(check, node), indexes(check)),
+    row: indexedCheck(checkIn(tenantIn(packed[at], outer), healthCheckOf(check, request.node)), indexes(check)),
   }));
 }
 

@@ -1,4 +1,5 @@
-import { encodeChunks, type Delta } from '@tribune/state-store';
+import { isDefaultTenant, qualify } from '@tribune/model';
+import { encodeChunks, tenantOfRow, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
 import { partsIn, type RequestPart } from './request-parts';
@@ -19,7 +20,8 @@ import {
 } from './consul-objects';
 import { ConsulPeerings } from './consul-peerings';
 import { registrationRows } from './consul-registration';
-import { isOfOtherTenant, OTHER_TENANTS } from './consul-tenants';
+import { isOfOtherTenant, OTHER_TENANTS, tenantIn } from './consul-tenants';
+import { SnapshotTenants } from './snapshot-tenants';
 
 /** Types of records and of entries in the log: Consul's `structs.MessageType`. */
 export const RECORD = {
@@ -65,17 +67,18 @@ const UNSUPPORTED: Readonly<Record<number, string>> = {
 
 /** Types from here on belong to Consul Enterprise. */
 const ENTERPRISE_MIN = 64;
+const OF_ENTERPRISE = 'objects of Consul Enterprise';
 
 /** The name of what has no place here; undefined for what is not needed. */
 export function unsupportedName(type: number): string | undefined {
   if (DERIVED.has(type)) return undefined;
-  if (type >= ENTERPRISE_MIN) return 'objects of Consul Enterprise';
+  if (type >= ENTERPRISE_MIN) return OF_ENTERPRISE;
   return UNSUPPORTED[type] ?? `objects of the unknown type ${type}`;
 }
 
 /** The rows of a record; a text names an object that has no place here. */
-export function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta[] | string {
-  if (isOfOtherTenant(value)) return OTHER_TENANTS;
+export function rowsOf({ type, value, lastIndex }: ConsulRecord, keepsTenants = false): readonly Delta[] | string {
+  if (!keepsTenants && isOfOtherTenant(value)) return OTHER_TENANTS;
   switch (type) {
     case RECORD.register:
       return registrationRows(value, lastIndex) ?? FROM_PEERS;
@@ -94,7 +97,7 @@ export function rowsOf({ type, value, lastIndex }: ConsulRecord): readonly Delta
     case RECORD.autopilot:
       return [{ table: 'settings', op: 'put', row: autopilotOf(value) }];
     case RECORD.configEntry: {
-      const request = configEntryRequestOf(value);
+      const request = configEntryRequestOf(value, keepsTenants);
       return typeof request === 'string' ? request : [{ table: 'entries', op: 'put', row: request.row }];
     }
     case RECORD.featureGates: {
@@ -135,7 +138,7 @@ export const BINARY_KEYS = 'keys that are not text';
 /** Written as an entry of which only key and index are filled in. */
 function tombstoneOf(value: PackedValue): Extract<Delta, { table: 'tombstones' }>['row'] {
   const entry = membersOf(value, 'Tombstone');
-  return { key: textOf(entry, 'Key'), index: indexOf(entry, 'ModifyIndex'), tree: false };
+  return { key: qualify(tenantIn(entry), textOf(entry, 'Key')), index: indexOf(entry, 'ModifyIndex'), tree: false };
 }
 
 /** Rows and bytes of values that are collected before they are encoded. */
@@ -148,25 +151,52 @@ export class ConsulRows {
   readonly unsupported = new Map<string, number>();
   /** Parts of large requests that were incomplete when the snapshot was taken. */
   readonly begun: RequestPart[] = [];
+  /** The namespaces and partitions that were created only because other rows belong to them. */
+  inferred: readonly string[] = [];
+  /** Whether the rows turn namespaces and partitions on. */
+  hasTenants = false;
+  private readonly tenants: SnapshotTenants | undefined;
   private readonly peerings = new ConsulPeerings();
   private rows: Delta[] = [];
   private valueBytes = 0;
 
-  constructor(private readonly use: (rows: Uint8Array) => void | Promise<void>) {}
+  /** @param isBeforeLog a log follows the snapshot, so other tenants are left out: see {@link OTHER_TENANTS} */
+  constructor(
+    private readonly use: (rows: Uint8Array) => void | Promise<void>,
+    { isBeforeLog = false } = {},
+  ) {
+    this.tenants = isBeforeLog ? undefined : new SnapshotTenants();
+  }
 
   add(record: ConsulRecord): void | Promise<void> {
     this.begun.push(...partsIn(record));
-    const rows = this.peerings.rowsOf(record.type, record.value) ?? rowsOf(record);
+    if (record.type >= ENTERPRISE_MIN && this.tenants?.take(record)) return;
+    const rows = this.peeringRows(record) ?? rowsOf(record, this.tenants !== undefined);
     if (typeof rows === 'string') return countUnsupported(this.unsupported, rows);
+    this.tenants?.note(record, rows);
     for (const row of rows) {
       this.rows.push(row);
       if (row.table === 'kv') this.valueBytes += row.row.value.length;
     }
-    if (this.rows.length >= ROWS_MAX || this.valueBytes >= VALUE_BYTES_MAX) return this.flush();
+    if (this.rows.length >= ROWS_MAX || this.valueBytes >= VALUE_BYTES_MAX) return this.pass();
   }
 
-  /** Gives out what is left. */
+  /** Gives out what is left, after the last record. */
   async flush(): Promise<void> {
+    const { rows = [], inferred = [], unrecognized = 0 } = this.tenants?.finish() ?? {};
+    for (const row of rows) this.rows.push({ table: 'entries', op: 'put', row });
+    for (let count = 0; count < unrecognized; count++) countUnsupported(this.unsupported, OF_ENTERPRISE);
+    this.inferred = inferred;
+    this.hasTenants = rows.length > 0;
+    await this.pass();
+  }
+
+  private peeringRows({ type, value }: ConsulRecord): readonly Delta[] | string | undefined {
+    const rows = this.peerings.rowsOf(type, value);
+    return !this.tenants && rows?.some((row) => !isDefaultTenant(tenantOfRow(row))) ? OTHER_TENANTS : rows;
+  }
+
+  private async pass(): Promise<void> {
     const { rows } = this;
     this.rows = [];
     this.valueBytes = 0;

@@ -11,10 +11,10 @@ function packed(value: object): Buffer {
   return out.finish();
 }
 
-test('records of other namespaces and partitions are counted, not merged', async () => {
+test('before a log, records of other namespaces and partitions are counted, not merged', async () => {
   const machine = new StateMachine();
   const builder = machine.restore(1);
-  const rows = new ConsulRows((chunk) => builder.push(chunk));
+  const rows = new ConsulRows((chunk) => builder.push(chunk), { isBeforeLog: true });
   const records: [number, object][] = [
     [RECORD.kv, { Key: 'a', Value: 'ours', Namespace: 'default', Partition: 'default' }],
     [RECORD.kv, { Key: 'a', Value: 'theirs', Namespace: 'team' }],

@@ -3,3 +3,4 @@
  * @packageDocumentation
  */
 export { addNetworkArea, withNetworkArea } from './network-area';
+export { consulArchiveOf, ENTERPRISE_RECORDS, ENTERPRISE_TOKENS } from './enterprise-snapshot';

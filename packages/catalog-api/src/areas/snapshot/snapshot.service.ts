@@ -13,7 +13,7 @@ import {
 } from '@tribune/consul-data';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { SAVED_SNAPSHOT } from '@tribune/model';
+import { LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { decodeDeltas, EncodingError, type View } from '@tribune/state-store';
@@ -111,13 +111,29 @@ export class SnapshotService {
     try {
       spool = await Spool.create(this.options.dataDir);
       await receive(upload, spool);
-      const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, isPartial) : ownRows(spool);
+      let inferred: readonly string[] = [];
+      const check = (rows: ConsulRows): void => {
+        if (!isPartial) refuseUnsupported(rows.unsupported);
+        if (rows.hasTenants) this.requireTenancyLevel();
+        inferred = rows.inferred;
+      };
+      const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, check) : ownRows(spool);
       const meta = await validate(readRows);
       await this.replace(readRows, meta, by);
+      if (inferred.length > 0)
+        this.logger.warn('tenants were inferred from their objects, and have no ACL defaults', { inferred });
     } finally {
       this.restoring = false;
       await spool?.close();
     }
+  }
+
+  /** An earlier server would take the objects of all tenants for those of one. */
+  private requireTenancyLevel(): void {
+    if (Number(this.view.tables.settings.get(LEVEL_SETTING)?.value ?? 0) < TENANCY_LEVEL)
+      throw badRequest(
+        'the snapshot has namespaces or partitions, which not all servers support yet: upgrade them first',
+      );
   }
 
   private async replace(readRows: ReadRows, meta: ArchiveMeta, by: Requester): Promise<void> {
@@ -157,12 +173,12 @@ const ownRows =
     readArchive(spool.read(), use);
 
 const consulRows =
-  (spool: Spool, isPartial: boolean): ReadRows =>
+  (spool: Spool, check: (rows: ConsulRows) => void): ReadRows =>
   async (use) => {
     const rows = new ConsulRows(use);
     const meta = await readConsulArchive(spool.read(), (record) => rows.add(record));
     await rows.flush();
-    if (!isPartial) refuseUnsupported(rows.unsupported);
+    check(rows);
     return meta;
   };
 
