@@ -59,8 +59,8 @@ export class ConsulRpc {
 
   constructor(private readonly parts: ConsulRpcParts) {
     this.refusals = new RefusalLog(parts.logger);
-    this.api = new ServerApi(parts.acceptHttp);
     this.state = new LocalState(parts);
+    this.api = new ServerApi(parts.acceptHttp, (token) => this.state.guard.checkToken(token));
     this.methods = allMethods(parts);
     this.subscriptions = new Subscriptions({ ...parts, api: this.api, state: this.state });
     this.grpc = new GrpcServer({ address: '', security: 'plain', reflection: false }, parts.logger);
@@ -132,6 +132,7 @@ export class ConsulRpc {
       const method = Object.hasOwn(methods, name) ? methods[name]! : undefined;
       // Consul's words: agents have other ways for some methods.
       if (!method) throw new Error(`rpc: can't find method ${name}`);
+      this.state.guard.checkRequest(request);
       return method(request, { api: this.api, state: this.state, agent, signal });
     };
   }

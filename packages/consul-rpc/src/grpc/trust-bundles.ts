@@ -1,26 +1,21 @@
 import type { UntypedServiceImplementation } from '@grpc/grpc-js';
-import { entryOf, exportedServices, isSameName, type ExportedServices } from '@tribune/config-entry';
+import { entriesIn, exportedServices, isExported, isSameName } from '@tribune/config-entry';
 import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, recognizedPeers, type PeerMesh } from '@tribune/model';
 import type { PeeringProto, Received } from '@tribune/protocol';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
-import type { LocalState } from '../methods/local-state';
+import { entriesOfKind, type LocalState } from '../methods/local-state';
 import { answeredCall } from './answered-call';
 
 type BundlesRequest = Received<PeeringProto['TrustBundleListByServiceRequest']>;
 
-const KINDS = [PEER_MESH, CERTIFICATE_ROOT, exportedServices.kind];
+const KINDS = [PEER_MESH, CERTIFICATE_ROOT, exportedServices.kind, 'sameness-group'];
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 
 /** The authorities of peered clusters to which a service is exported. */
-function peersOf({ entries }: ReadTables, { ServiceName: service, Kind: kind }: BundlesRequest): readonly EntryRow[] {
-  const row = entries.named(exportedServices.kind, 'default');
-  const exported = (row && (entryOf(row) as ExportedServices).Services) ?? [];
-  const isExportedTo = (peer: string): boolean =>
-    exported.some(
-      ({ Name, Consumers }) =>
-        (Name === '*' || isSameName(Name, service)) && Consumers?.some(({ Peer }) => Peer === peer),
-    );
-  const peers = recognizedPeers(ownTrust(entries.ofKind(CERTIFICATE_ROOT)), entries.ofKind(PEER_MESH));
+function peersOf(tables: ReadTables, { ServiceName: service, Kind: kind }: BundlesRequest): readonly EntryRow[] {
+  const { entries } = tables;
+  const isExportedTo = (peer: string): boolean => isExported(entriesIn(entries), service, { peer });
+  const peers = recognizedPeers(ownTrust(entries.ofKind(CERTIFICATE_ROOT)), entriesOfKind(tables, PEER_MESH));
   return peers.filter(({ name }) => kind === 'mesh-gateway' || isExportedTo(name));
 }
 
@@ -48,7 +43,7 @@ export function trustBundles(state: LocalState): UntypedServiceImplementation {
   return {
     trustBundleListByService: bundles<BundlesRequest>(peersOf, (Bundles) => ({ Bundles })),
     trustBundleRead: bundles<{ readonly Name: string }>(
-      ({ entries }, { Name }) => entries.ofKind(PEER_MESH).filter(({ name }) => isSameName(name, Name)),
+      (tables, { Name }) => entriesOfKind(tables, PEER_MESH).filter(({ name }) => isSameName(name, Name)),
       ([Bundle]) => ({ Bundle }),
     ),
   };

@@ -75,8 +75,11 @@ class InnerConnections extends Agent {
 export class ServerApi {
   private readonly connections: Agent;
 
-  /** `accept` serves a connection on which another agent passes requests on. */
-  constructor(accept: (connection: Duplex) => void) {
+  /** `accept` serves a connection on which another agent passes requests on. `checkToken` throws for a token that agents cannot use. */
+  constructor(
+    accept: (connection: Duplex) => void,
+    private readonly checkToken: (secret: string) => void,
+  ) {
     this.connections = new InnerConnections(accept);
   }
 
@@ -110,6 +113,7 @@ export class ServerApi {
     { agent, token, signal }: Asker,
     body: RequestBody | undefined,
   ): Promise<IncomingMessage> {
+    this.checkToken(token);
     const target = `/v1/${path.map(encodeURIComponent).join('/')}${queryText(query)}`;
     const headers = {
       'x-tribune-agent': agent.node,

@@ -1,5 +1,5 @@
-import { policyJson, policyWithId, roleJson, roleOf, roleWithId, tokenOf, tokenWithSecret } from '@tribune/acl';
-import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { flatPolicyJson, linkedObjects, roleJson, tokenOf, tokenWithSecret } from '@tribune/acl';
+import type { ReadTables } from '@tribune/state-store';
 import {
   aclPolicyBatchGetRequest,
   aclPolicyBatchResponse,
@@ -14,20 +14,10 @@ interface Linked {
   readonly ID: string;
 }
 
-/** The roles of a token. */
-function rolesOf(tables: ReadTables, secret: string): readonly EntryRow[] {
+/** Returns the roles of a token, and its policies with those of its roles. */
+function linkedBy(tables: ReadTables, secret: string): ReturnType<typeof linkedObjects> {
   const row = tokenWithSecret(tables, secret);
-  return (row ? (tokenOf(row).Roles ?? []) : []).flatMap(({ ID }) => roleWithId(tables, ID) ?? []);
-}
-
-/** Its policies, and those of its roles. */
-function policiesOf(tables: ReadTables, secret: string): readonly EntryRow[] {
-  const row = tokenWithSecret(tables, secret);
-  const links = [
-    ...(row ? (tokenOf(row).Policies ?? []) : []),
-    ...rolesOf(tables, secret).flatMap((role) => roleOf(role).Policies ?? []),
-  ];
-  return links.flatMap(({ ID }) => policyWithId(tables, ID) ?? []);
+  return linkedObjects(tables, row ? tokenOf(row) : {});
 }
 
 /** Those that were asked for. */
@@ -51,7 +41,7 @@ export const accessMethods: Methods = {
     aclPolicyBatchGetRequest,
     aclPolicyBatchResponse,
     async ({ Token, PolicyIDs }, { state: { tables } }) => ({
-      Policies: among(PolicyIDs, policiesOf(tables, Token).map(policyJson)),
+      Policies: among(PolicyIDs, linkedBy(tables, Token).policies.map(flatPolicyJson)),
       ...META,
     }),
   ),
@@ -61,7 +51,7 @@ export const accessMethods: Methods = {
     async ({ Token, RoleIDs }, { state: { tables } }) => ({
       Roles: among(
         RoleIDs,
-        rolesOf(tables, Token).map((row) => roleJson(tables, row)),
+        linkedBy(tables, Token).roles.map((row) => roleJson(tables, row)),
       ),
       ...META,
     }),

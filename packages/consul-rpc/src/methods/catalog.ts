@@ -177,6 +177,6 @@ export const catalogMethods: Methods = {
     serviceSpecificRequest,
     indexedGatewayServices,
     ({ ServiceName }) => ({ path: ['catalog', 'gateway-services', ServiceName] }),
-    (services) => ({ Services: services }),
+    (services: readonly object[] | null, _, guard) => ({ Services: guard.kept(services) }),
   ),
 };

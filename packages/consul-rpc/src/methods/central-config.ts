@@ -7,6 +7,7 @@ import {
   type Proxy,
 } from '@tribune/config-entry';
 import { type Read, sealed } from '@tribune/consul-data/forms';
+import { isQualified, upstreamService, type JsonObject } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
 import { serviceConfigRequest, serviceConfigResponse } from '../structures/mesh';
 import { method, type Methods } from './method';
@@ -15,6 +16,9 @@ type Request = Read<typeof serviceConfigRequest>;
 type Json = Readonly<Record<string, unknown>>;
 
 const WATCHES = KIND_NAMES.map((kind) => `entries/${kind}`);
+
+const isInDefault = (upstream: NonNullable<Proxy['Upstreams']>[number]): boolean =>
+  !isQualified(upstreamService('', upstream as JsonObject));
 
 /** What configuration entries say about a service and its upstreams, which the agent merges into the registration itself. */
 function centralConfig(tables: ReadTables, request: Request): Indexed<object> {
@@ -28,12 +32,12 @@ function centralConfig(tables: ReadTables, request: Request): Indexed<object> {
   const { Config, Upstreams, ...proxy } = withCentralConfig(Name, registration, entries);
   const row = tables.entries.named(serviceDefaults.kind, Name);
   const { Destination, RateLimits, Meta } = (row ? JSON.parse(row.value) : {}) as Json;
-  const upstreams = (Upstreams ?? []).map(
-    ({ DestinationName, DestinationPeer, MeshGateway: gateway, Config: own }) => ({
+  const upstreams = (Upstreams ?? [])
+    .filter(isInDefault)
+    .map(({ DestinationName, DestinationPeer, MeshGateway: gateway, Config: own }) => ({
       Upstream: { ServiceName: { Name: DestinationName }, Peer: DestinationPeer },
       Config: { ...own, ...(gateway?.Mode && { mesh_gateway: gateway }) },
-    }),
-  );
+    }));
   return {
     index: Math.max(1, latestEntryIndex(tables, KIND_NAMES)),
     watch: WATCHES,

@@ -91,22 +91,29 @@ export const entryMethods: Methods = {
     configEntryQuery,
     response,
     ({ Kind, Name }) => ({ path: ['config', Kind, Name] }),
-    (entry) => ({ Entry: entry }),
+    (entry: Entry | null, { Kind, Name }, guard) => ({
+      Entry: entry && (guard.entries([entry])[0] ?? guard.checked(entry, `The configuration entry ${Kind}/${Name}`)),
+    }),
   ),
   'ConfigEntry.List': read(
     configEntryQuery,
     entriesOfKind,
     ({ Kind }) => ({ path: ['config', Kind] }),
-    (entries, { Kind }) => ({ Kind, Entries: entries ?? [] }),
+    (entries: readonly Entry[] | null, { Kind }, guard) => ({ Kind, Entries: guard.entries(entries) }),
   ),
   'ConfigEntry.ListAll': read(
     configEntryListAllRequest,
     allEntries,
     // The path of one kind; without a name, it is about all.
     () => ({ path: ['config', ''] }),
-    (entries: readonly Entry[] | null, { Kinds }) => {
+    (entries: readonly Entry[] | null, { Kinds }, guard) => {
       const kinds = Kinds?.length ? Kinds : FIRST_KINDS;
-      return { Entries: (entries ?? []).filter(({ Kind }) => kinds.includes(Kind)).map(freeEntry) };
+      return {
+        Entries: guard
+          .entries(entries)
+          .filter(({ Kind }) => kinds.includes(Kind))
+          .map(freeEntry),
+      };
     },
   ),
   'ConfigEntry.Apply': write(entryRequest, flag, entryWrite),

@@ -24,8 +24,8 @@ export const healthMethods: Methods = {
       path: ['health', request.Ingress ? 'ingress' : request.Connect ? 'connect' : 'service', request.ServiceName],
       query: { ...chosen(request), passing: request.HealthFilterType === ONLY_PASSING },
     }),
-    (instances: readonly Instance[], { HealthFilterType: filter }) => ({
-      Nodes: filter === WITHOUT_CRITICAL ? instances.filter((one) => !isCritical(one)) : instances,
+    (instances: readonly Instance[], { HealthFilterType: filter }, guard) => ({
+      Nodes: guard.kept(filter === WITHOUT_CRITICAL ? instances.filter((one) => !isCritical(one)) : instances),
     }),
   ),
   'Health.ServiceChecks': read(

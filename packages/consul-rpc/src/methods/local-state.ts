@@ -1,8 +1,20 @@
 import { AccessError, enforce, VisibleTables, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
+import { DEFAULT_TENANT, isDefaultTenant } from '@tribune/model';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { LeaderHold, Writes } from '@tribune/replica';
-import type { Command, Indexed, ReadTables, View, WatchKey } from '@tribune/state-store';
+import {
+  hasTenants,
+  inTenant,
+  tenantOfRow,
+  type Command,
+  type EntryRow,
+  type Indexed,
+  type ReadTables,
+  type View,
+  type WatchKey,
+} from '@tribune/state-store';
+import { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import { NO_LEADER } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
@@ -29,15 +41,18 @@ const HOLD_MS = 7_000;
  * all. The HTTP API is of no use for that: its JSON does not tell an empty list from none.
  */
 export class LocalState {
+  readonly guard: CommunityGuard;
   private readonly writes: Writes;
 
   constructor(private readonly parts: LocalStateParts) {
     const { state, clock, random } = parts;
+    this.guard = new CommunityGuard(parts.view);
     this.writes = new Writes(state, new LeaderHold(clock, random, { leaderHoldMs: HOLD_MS }));
   }
 
+  /** Lists in these tables have only rows of the default tenant, except for entries: see {@link entriesOfKind}. */
   get tables(): ReadTables {
-    return this.parts.view.tables;
+    return inTenant(this.parts.view.tables, DEFAULT_TENANT);
   }
 
   get datacenter(): string {
@@ -79,12 +94,14 @@ export class LocalState {
   /** Throws an `AccessError` for an unknown token. */
   async grant(secret: string): Promise<Grant> {
     const { access, findToken } = this.parts;
+    this.guard.checkToken(secret);
     try {
       return await access.resolve(secret);
     } catch (error) {
       const lookup = error instanceof AccessError && error.code === 'UNKNOWN_TOKEN' ? findToken(secret) : undefined;
       if (!lookup) throw error;
       await lookup;
+      this.guard.checkToken(secret);
       return access.resolve(secret);
     }
   }
@@ -114,4 +131,10 @@ export class LocalState {
       throw new Error(NO_LEADER);
     }
   }
+}
+
+/** Returns the entries of a kind that belong to the default tenant. */
+export function entriesOfKind(tables: ReadTables, kind: string): readonly EntryRow[] {
+  const rows = tables.entries.ofKind(kind);
+  return hasTenants(tables) ? rows.filter((row) => isDefaultTenant(tenantOfRow({ table: 'entries', row }))) : rows;
 }

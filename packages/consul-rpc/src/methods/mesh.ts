@@ -62,8 +62,8 @@ export const meshMethods = (authority: AuthorityApi): Methods => ({
       path: ['connect', 'intentions', 'match'],
       query: { by: Match?.Type, name: Match?.Entries?.map(({ Name }: Named) => Name) },
     }),
-    (found: Readonly<Record<string, unknown>>, { Match }) => ({
-      Matches: Match?.Entries?.map(({ Name }: Named) => found[Name]),
+    (found: Readonly<Record<string, readonly object[] | null>>, { Match }, guard) => ({
+      Matches: Match?.Entries?.map(({ Name }: Named) => guard.kept(found[Name])),
     }),
   ),
   'DiscoveryChain.Get': read(
@@ -79,6 +79,7 @@ export const meshMethods = (authority: AuthorityApi): Methods => ({
         ...(OverrideMeshGateway.Mode !== '' && { OverrideMeshGateway }),
       },
     }),
-    freeChain,
+    (answer: Parameters<typeof freeChain>[0], { Name }, guard) =>
+      freeChain(guard.checked(answer, `The discovery chain of ${Name}`)),
   ),
 });

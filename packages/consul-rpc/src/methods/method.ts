@@ -1,4 +1,5 @@
 import type { Form } from '@tribune/consul-data/forms';
+import type { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import type { ApiAnswer, Asker, Parameters, Question, ServerApi } from '../http/server-api';
 import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
@@ -49,13 +50,13 @@ export const read = <Request extends Selecting>(
   request: Form<Request>,
   answer: Form<unknown>,
   ask: (request: Request) => Question,
-  shape: (json: never, request: Request) => object,
+  shape: (json: never, request: Request, guard: CommunityGuard) => object,
 ): Method =>
   method(request, answer, async (given, call) => {
     const question = ask(given);
     const query = { ...readParameters(given), ...question.query };
     const found = await call.api.ask({ ...question, query }, askerOf(call, given));
-    return { ...shape(found.json as never, given), ...metaOf(found) };
+    return { ...shape(found.json as never, given, call.state.guard), ...metaOf(found) };
   });
 
 /** A write; the answer is what `shape` makes of the JSON. */

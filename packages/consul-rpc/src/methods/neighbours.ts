@@ -38,7 +38,9 @@ export const neighbourMethods: Methods = {
   'Internal.ServiceTopology': method(serviceSpecificRequest, indexedServiceTopology, async (request, call) => {
     const path = ['internal', 'ui', 'service-topology', request.ServiceName] as const;
     const answer = await ask(call, request, path, { kind: [request.ServiceKind] });
-    const { Upstreams, Downstreams, Protocol, TransparentProxy, FilteredByACLs } = answer.json as Topology;
+    const { Protocol, TransparentProxy, FilteredByACLs, ...sides } = answer.json as Topology;
+    const Upstreams = call.state.guard.kept(sides.Upstreams) ?? [];
+    const Downstreams = call.state.guard.kept(sides.Downstreams) ?? [];
     const present = [...Upstreams, ...Downstreams].filter(({ Source }) => Source !== ROUTED);
     const names = present.map(({ Name }) => Name);
     const instances = await instancesOf(names, ['service', 'connect'], request, call);
@@ -56,7 +58,7 @@ export const neighbourMethods: Methods = {
   }),
   'Internal.GatewayServiceDump': method(serviceSpecificRequest, indexedGatewayDump, async (request, call) => {
     const answer = await ask(call, request, ['catalog', 'gateway-services', request.ServiceName]);
-    const links = (answer.json ?? []) as readonly GatewayLink[];
+    const links = call.state.guard.kept(answer.json as readonly GatewayLink[] | null) ?? [];
     const names = links.map(({ Service }) => Service.Name);
     const instances = await instancesOf(names, ['service'], request, call);
     const Dump = links.flatMap((link) => {

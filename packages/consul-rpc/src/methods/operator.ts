@@ -143,7 +143,7 @@ const mesh: Methods = {
     intentionListRequest,
     indexedIntentions,
     () => ({ path: ['connect', 'intentions'] }),
-    (found) => ({ Intentions: found }),
+    (found: readonly object[] | null, _, guard) => ({ Intentions: guard.kept(found) }),
   ),
   'Intention.Get': read(
     intentionQueryRequest,
@@ -153,7 +153,7 @@ const mesh: Methods = {
       query: Exact ? { source: sourceOf(Exact), destination: destinationOf(Exact) } : {},
       mustExist: true,
     }),
-    (found) => ({ Intentions: [found] }),
+    (found: object, _, guard) => ({ Intentions: [guard.checked(found, 'The intention')] }),
   ),
   'Intention.Check': write(intentionQueryRequest, intentionQueryCheckResponse, ({ Check }) => ({
     path: ['connect', 'intentions', 'check'],

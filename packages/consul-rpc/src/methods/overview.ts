@@ -36,7 +36,7 @@ export const overviewMethods: Methods = {
     intentionQueryRequest,
     indexedIntentions,
     ({ Match }) => ({ path: ['internal', 'ui', 'gateway-intentions', Match?.Entries?.[0]?.Name ?? ''] }),
-    (found) => ({ Intentions: found }),
+    (found: readonly object[] | null, _, guard) => ({ Intentions: guard.kept(found) }),
   ),
   'Internal.AssignManualServiceVIPs': write(
     assignServiceManualVIPsRequest,

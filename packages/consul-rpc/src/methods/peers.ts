@@ -1,5 +1,6 @@
 import { forbidden } from '@tribune/acl';
-import { PEER_ADDRESS } from '@tribune/model';
+import { namesOtherTenant } from '@tribune/consul-data/forms';
+import { DEFAULT_TENANT, PEER_ADDRESS } from '@tribune/model';
 import { latestEntryIndex } from '@tribune/state-store';
 import { dcSpecificRequest, indexedServiceList } from '../structures/catalog';
 import {
@@ -8,6 +9,7 @@ import {
   partitionSpecificRequest,
   serviceDumpRequest,
 } from '../structures/mesh';
+import { entriesOfKind } from './local-state';
 import { method, read, type Methods } from './method';
 
 interface Named {
@@ -32,24 +34,26 @@ export const peerMethods: Methods = {
     dcSpecificRequest,
     indexedExportedServiceList,
     () => ({ path: ['exported-services'] }),
-    (exported: readonly Exported[] | null) => ({ Services: byPeer(exported ?? []) }),
+    (exported: readonly Exported[] | null) => ({
+      Services: byPeer((exported ?? []).filter((one) => !namesOtherTenant(one))),
+    }),
   ),
   'Internal.ExportedServicesForPeer': read(
     serviceDumpRequest,
     indexedServiceList,
     ({ PeerName }) => ({ path: ['internal', 'ui', 'exported-services'], query: { peer: PeerName } }),
-    (services: readonly Named[] | null) => ({ Services: services ?? [] }),
+    (services: readonly Named[] | null) => ({ Services: (services ?? []).filter((one) => !namesOtherTenant(one)) }),
   ),
   'Internal.PeeredUpstreams': method(
     partitionSpecificRequest,
     indexedPeeredServiceList,
     async (request, { state, signal }) => {
       const { authorizer } = await state.grant(request.Token);
-      if (!authorizer.allowsAny('service', 'write')) throw forbidden();
+      if (!authorizer.allowsAny('service', 'write', DEFAULT_TENANT)) throw forbidden();
       const { value, ...meta } = await state.read(request, signal, (tables) => ({
         index: Math.max(1, latestEntryIndex(tables, [PEER_ADDRESS])),
         watch: [`entries/${PEER_ADDRESS}`],
-        value: tables.entries.ofKind(PEER_ADDRESS).map(({ name }) => name),
+        value: entriesOfKind(tables, PEER_ADDRESS).map(({ name }) => name),
       }));
       const Services = value.map((name) => {
         const slash = name.indexOf('/');

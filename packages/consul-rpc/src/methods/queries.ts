@@ -1,5 +1,6 @@
 import { text, type Read, healthRecord } from '@tribune/consul-data/forms';
 import type { CatalogApi } from '@tribune/protocol';
+import type { CommunityGuard } from '../community-guard';
 import type { Question } from '../http/server-api';
 import {
   indexedPreparedQueries,
@@ -19,7 +20,9 @@ function queryWrite({ Op, Query: query }: Read<typeof preparedQueryRequest>): Qu
   return { method: Op === 'create' ? 'POST' : 'PUT', path, body: query };
 }
 
-const queries = (found: unknown): object => ({ Queries: found });
+const queries = (found: readonly object[] | null, _: unknown, guard: CommunityGuard): object => ({
+  Queries: guard.kept(found),
+});
 
 export interface QueryParts {
   /** The catalog of this datacenter, as somebody with this token sees it. */
@@ -49,13 +52,13 @@ export const queryMethods = ({ catalogFor }: QueryParts): Methods => ({
       query: { limit: Limit, connect: Connect && 'true' },
       mustExist: true,
     }),
-    (result: object) => result,
+    (result: object, _, guard) => guard.checked(result, 'The prepared query'),
   ),
   'PreparedQuery.Explain': read(
     preparedQueryExecuteRequest,
     preparedQueryExplainResponse,
     ({ QueryIDOrName }) => ({ path: ['query', QueryIDOrName, 'explain'], mustExist: true }),
-    (result: object) => result,
+    (result: object, _, guard) => guard.checked(result, 'The prepared query'),
   ),
   'PreparedQuery.Get': read(
     preparedQuerySpecificRequest,

@@ -1,6 +1,7 @@
 import {
   ACL_KINDS,
-  policyJson,
+  flatPolicyJson,
+  ifOwnedBy,
   policyWithId,
   read as reading,
   roleJson,
@@ -12,7 +13,7 @@ import {
 } from '@tribune/acl';
 import { flag, text, type Form } from '@tribune/consul-data/forms';
 import { decodeJson, importedHealthRecord, list } from '@tribune/http-api';
-import { FEDERATION_STATE, type FederationState } from '@tribune/model';
+import { DEFAULT_TENANT, FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { AuthorityApi } from '@tribune/protocol';
 import { healthOf, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { encodeBody } from '../http/request-body';
@@ -50,7 +51,7 @@ const batch = <Request extends ReadOptions>(
       index: Math.max(1, latestEntryIndex(tables, [kind])),
       watch: [`entries/${kind}`],
       value: (ids(given) ?? []).flatMap((id) => {
-        const row = find(tables, id);
+        const row = ifOwnedBy(DEFAULT_TENANT, find(tables, id));
         return row ? [shape(tables, row)] : [];
       }),
     }));
@@ -63,7 +64,7 @@ const gateways = list(importedHealthRecord);
 export const secondaryMethods = (authority: AuthorityApi): Methods => ({
   'ACL.PolicyBatchRead': batch(aclPolicyBatchGetRequest, aclPolicyBatchResponse, {
     ...{ kind: ACL_KINDS.policy, needs: reading('acl'), member: 'Policies' },
-    ...{ ids: ({ PolicyIDs }) => PolicyIDs, find: policyWithId, shape: (_, row) => policyJson(row) },
+    ...{ ids: ({ PolicyIDs }) => PolicyIDs, find: policyWithId, shape: (_, row) => flatPolicyJson(row) },
   }),
   'ACL.RoleBatchRead': batch(aclRoleBatchGetRequest, aclRoleBatchResponse, {
     ...{ kind: ACL_KINDS.role, needs: reading('acl'), member: 'Roles' },

@@ -1,9 +1,10 @@
 import { apiGateway, ingressGateway, terminatingGateway } from '@tribune/config-entry';
-import { type Read, healthRecord, nodeRecord } from '@tribune/consul-data/forms';
+import { type Read, healthRecord, namesOtherTenant, nodeRecord } from '@tribune/consul-data/forms';
 import { PEERING } from '@tribune/model';
 import { instanceHealth } from '@tribune/state-store';
 import { indexedNodesWithGateways, serviceDumpRequest } from '../structures/mesh';
 import { instancesOf } from './instances';
+import { entriesOfKind } from './local-state';
 import { askerOf, method, type Call } from './method';
 
 type Request = Read<typeof serviceDumpRequest>;
@@ -22,13 +23,14 @@ async function listed(request: Request, call: Call, peer = ''): Promise<readonly
 
 /** Which services are behind which gateway. */
 async function links(request: Request, call: Call): Promise<readonly object[]> {
-  const { entries } = call.state.tables;
-  const names = GATEWAYS.flatMap((kind) => entries.ofKind(kind)).map(({ name }) => name);
+  const names = GATEWAYS.flatMap((kind) => entriesOfKind(call.state.tables, kind)).map(({ name }) => name);
   const asker = askerOf(call, request);
   const ask = (name: string) => call.api.ask({ path: ['catalog', 'gateway-services', name] }, asker);
   // A token may not read all of them.
   const answers = await Promise.allSettled(names.map(ask));
-  return answers.flatMap((one) => (one.status === 'fulfilled' ? ((one.value.json ?? []) as readonly object[]) : []));
+  return answers
+    .flatMap((one) => (one.status === 'fulfilled' ? ((one.value.json ?? []) as readonly object[]) : []))
+    .filter((link) => !namesOtherTenant(link));
 }
 
 /** All instances: for the list of services in the web UI, or those of one kind for mesh gateways. */
@@ -44,7 +46,7 @@ export const serviceDump = method(serviceDumpRequest, indexedNodesWithGateways, 
   if (NodesOnly) return { Nodes: value.map(({ node }) => ({ Node: nodeRecord(node) })), ...meta };
   const Nodes = PeerName !== '' ? [] : Filter === '' ? value.map(healthRecord) : await listed(request, call);
   if (isKind) return { Nodes, ...meta };
-  const peers = PeerName === '' ? call.state.tables.entries.ofKind(PEERING).map(({ name }) => name) : [PeerName];
+  const peers = PeerName === '' ? entriesOfKind(call.state.tables, PEERING).map(({ name }) => name) : [PeerName];
   const imported = await Promise.all(peers.map((peer) => listed(request, call, peer)));
   const Gateways = PeerName === '' ? await links(request, call) : [];
   return { Nodes, ImportedNodes: imported.flat(), Gateways, ...meta };

@@ -15,6 +15,7 @@ import { healthRecord } from '@tribune/consul-data/forms';
 import { VIRTUAL_ADDRESS, type CheckServiceNode } from '@tribune/model';
 import { latestEntryIndex, serviceHealth, type Indexed, type ReadTables } from '@tribune/state-store';
 import { indexedCheckServiceNodes, indexedServiceList, serviceSpecificRequest } from '../structures/catalog';
+import { entriesOfKind } from './local-state';
 import { method, type Method, type Methods } from './method';
 
 const KINDS = [...KIND_NAMES, VIRTUAL_ADDRESS];
@@ -41,8 +42,8 @@ function upstreamsOf(
   const intentions = matchIntentions(stored, 'source', service, wantsDestinations ? {} : { isExternal });
   const decisions = new Decisions(intentions, 'destination', isAllowedByDefault);
   const candidates = wantsDestinations
-    ? entries.ofKind(serviceDefaults.kind).map(({ name }) => name)
-    : entries.ofKind(VIRTUAL_ADDRESS).map(({ name }) => name);
+    ? entriesOfKind(tables, serviceDefaults.kind).map(({ name }) => name)
+    : entriesOfKind(tables, VIRTUAL_ADDRESS).map(({ name }) => name);
   return {
     index: Math.max(1, latestEntryIndex(tables, KINDS)),
     watch: WATCHES,
@@ -64,8 +65,7 @@ const upstreams = (isAllowedByDefault: boolean, wantsDestinations: boolean): Met
 
 /** The instances of the gateways through which the mesh reaches something outside of it. */
 function gatewaysTo(tables: ReadTables, service: string): Indexed<readonly CheckServiceNode[]> {
-  const gateways = tables.entries
-    .ofKind(terminatingGateway.kind)
+  const gateways = entriesOfKind(tables, terminatingGateway.kind)
     .map((row) => entryOf(row) as TerminatingGateway)
     .filter(({ Services }) => Services?.some(({ Name }) => Name === '*' || isSameName(Name, service)))
     .map(({ Name }) => serviceHealth(tables, Name));

@@ -1,6 +1,6 @@
 import { VisibleTables, type Grant } from '@tribune/acl';
 import { healthRecord } from '@tribune/consul-data/forms';
-import type { CheckServiceNode } from '@tribune/model';
+import { isQualified, type CheckServiceNode } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
 import type { Asker, ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
@@ -67,7 +67,9 @@ export async function* localHealth(
     const { index, value, watch } = serviceHealth(visible, service, { connect });
     // From now on: who is asked for the next one may come later than the next change.
     const changed = state.change(watch, LOOK_MS, signal);
-    yield { index, instances: value.map((row) => new LocalSight(row)) };
+    // A terminating gateway of another namespace can lead to the service.
+    const own = state.guard.isActive ? value.filter((row) => !isQualified(row.service.id)) : value;
+    yield { index, instances: own.map((row) => new LocalSight(row)) };
     await changed;
   }
 }

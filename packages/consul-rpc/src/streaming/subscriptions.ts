@@ -1,9 +1,11 @@
 import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
 import { AccessError, type Grant } from '@tribune/acl';
+import { isQualified } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { Received, SubscribeProto } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import { markedName } from '../community-guard';
 import type { ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
 import { farHealth, localHealth, type Sight, type Sighting, type Subject } from './service-health';
@@ -62,6 +64,8 @@ export class Subscriptions {
       const grant = await this.parts.state.grant(call.request.Token);
       this.open.set(ender, grant);
       const subject = this.subjectOf(call.request, topic.connect);
+      if (this.parts.state.guard.isActive && isQualified(subject.service))
+        return fail(call, status.INVALID_ARGUMENT, markedName().message);
       await this.follow(call, this.sightings(subject, grant, call, ender.signal), ender.signal);
     } catch (error) {
       if (ender.signal.aborted) return;
