@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { DEFAULT_NAME, inPartition } from '@tribune/model';
 import type { Metrics, Telemetry } from '@tribune/platform';
 import type { Call } from '../../http/call';
 import { bytes, text, type Reply } from '../../http/reply';
@@ -32,7 +33,7 @@ export class ProbesController {
   /** The same as `/v1/agent/metrics`, with the same permission. */
   @Serves('GET /metrics')
   async scrape({ caller }: Call): Promise<Reply> {
-    await caller.require('agent', 'read', this.options.nodeName);
+    await caller.require('agent', 'read', inPartition(this.options.partition ?? DEFAULT_NAME, this.options.nodeName));
     return bytes(
       'text/plain; version=0.0.4; charset=utf-8',
       (await this.metrics.expose()) + (await this.telemetry.expose()),
