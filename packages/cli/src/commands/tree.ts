@@ -8,6 +8,7 @@ import { leaf, type Group } from './node';
 import { operator } from './operator/group';
 import { peering } from './peering/group';
 import { services } from './services/group';
+import { namespace, partition } from './tenancy/group';
 import { tls } from './tls/group';
 import { troubleshoot } from './troubleshoot/group';
 
@@ -299,7 +300,9 @@ export const commands: Group['commands'] = {
     'Stream logs from an agent',
     () => (require('./local-agent') as typeof import('./local-agent')).monitor,
   ),
+  namespace,
   operator,
+  partition,
   peering,
   reload: leaf(
     'Triggers the agent to reload configuration files',

@@ -5,6 +5,7 @@ import { CommandError } from '../../errors/command-error';
 import { parseBool } from '../../flags/flag';
 import type { WatchQuery } from '../../http/follow';
 import type { Json } from '../../json/exact-json';
+import { tenancyOf } from '../../tenancy/tenancy';
 
 /** The flags that say what to watch. */
 export interface WatchFlags {
@@ -120,6 +121,7 @@ function pairs(answer: Json): Json[] {
     Flags: row['Flags']!,
     Value: row['Value']!,
     Session: row['Session']!,
+    ...tenancyOf(row),
   }));
 }
 
