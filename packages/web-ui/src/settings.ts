@@ -7,6 +7,8 @@ export interface Settings {
   readonly acls: boolean;
   readonly peering: boolean;
   readonly connect: boolean;
+  /** Namespaces and admin partitions are enabled. */
+  readonly tenants: boolean;
   /** `ui_config.dashboard_url_templates`. */
   readonly dashboards: Readonly<Record<string, string>>;
   readonly metricsProvider: string;
@@ -23,6 +25,7 @@ const UNFILLED: Settings = {
   acls: true,
   peering: true,
   connect: true,
+  tenants: false,
   dashboards: {},
   metricsProvider: '',
   metricsProviderOptions: {},

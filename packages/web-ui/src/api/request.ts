@@ -5,6 +5,7 @@ import { datacenter } from '../shell/router';
 import { settings } from '../settings';
 import { parseJson } from './json';
 import { kindOf, RequestError } from './problem';
+import { tenantParameters } from './tenancy';
 import { token } from './token';
 
 export { addressOf, type Address, type OperationName, type ParametersOf };
@@ -17,9 +18,9 @@ export type RowOf<Name extends OperationName, Given = unknown> =
 
 export type BodyTo<Name extends OperationName> = BodyOf<HttpApi[Name]>;
 
-/** Parameters that the operation has, and no others. */
+/** Parameters that the operation has, and no others. `ns` replaces the namespace of this tab. */
 export type Known<Name extends OperationName, Given> = Given &
-  Readonly<Record<Exclude<keyof Given, keyof ParametersOf<Name>>, never>>;
+  Readonly<Record<Exclude<keyof Given, keyof ParametersOf<Name> | 'ns'>, never>>;
 
 export interface Reply<T> {
   readonly data: T;
@@ -39,7 +40,7 @@ export function urlOf({ path, query }: Pick<Address, 'path' | 'query'>): string 
   const parameters = new URLSearchParams();
   const dc = datacenter.peek();
   if (dc !== settings.datacenter) parameters.set('dc', dc);
-  for (const [name, value] of Object.entries(query)) {
+  for (const [name, value] of Object.entries({ ...tenantParameters(), ...query })) {
     if (value === undefined || value === false) continue;
     for (const one of [value].flat()) parameters.append(name, String(one));
   }
@@ -47,7 +48,7 @@ export function urlOf({ path, query }: Pick<Address, 'path' | 'query'>): string 
 }
 
 /**
- * Calls an operation of the HTTP API with the token and datacenter of this tab. Throws a {@link RequestError}.
+ * Calls an operation of the HTTP API with the token, datacenter and tenant of this tab. Throws a {@link RequestError}.
  *
  *     call('GET /v1/health/service/{service}', { service, passing: true })
  */

@@ -8,6 +8,9 @@ export interface Token {
   readonly accessor: string;
   /** Its description, or the policies and roles that it has. */
   readonly name: string;
+  /** The UI starts in this tenant. Both are absent while namespaces are disabled. */
+  readonly partition?: string;
+  readonly namespace?: string;
   /** It can be ended by signing out. */
   readonly isFromLogin?: boolean;
   /** Where the session at the identity provider ends. */

@@ -12,7 +12,9 @@ import {
   type ParametersOf,
   type Reply,
 } from '../api/request';
+import { tenantParameters } from '../api/tenancy';
 import { token } from '../api/token';
+import { tenant } from '../shell/router';
 import { connection, revision } from './connection';
 
 /** The answer of a call, kept up to date. `data` is the last one: it stays while a newer one is loading or fails. */
@@ -147,7 +149,9 @@ export function useAnswer<Name extends ReadName, const Given extends ParametersO
   options: AnswerOptions = {},
 ): ReadonlySignal<Answer<AnswerTo<Name, Given>>> {
   const secret = token.value?.secret;
-  const address = given && addressOf(name, given);
+  // An answer stays with its tenant, also when it is loaded again after the user has left that.
+  void tenant.value;
+  const address = given && inTenant(addressOf(name, given));
   const one = useMemo(() => address && answerOf(address, options), [address && urlOf(address), secret]);
   useLayoutEffect(() => {
     if (!one) return undefined;
@@ -158,6 +162,8 @@ export function useAnswer<Name extends ReadName, const Given extends ParametersO
   }, [one]);
   return (one?.answer ?? NOTHING) as ReadonlySignal<Answer<AnswerTo<Name, Given>>>;
 }
+
+const inTenant = (address: Address): Address => ({ ...address, query: { ...tenantParameters(), ...address.query } });
 
 const NOTHING: ReadonlySignal<Answer<unknown>> = signal({ isFiltered: false });
 

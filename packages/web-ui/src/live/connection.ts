@@ -1,7 +1,8 @@
 import { batch, computed, effect, signal } from '@preact/signals';
+import { tenantParameters } from '../api/tenancy';
 import { token } from '../api/token';
 import { settings } from '../settings';
-import { datacenter } from '../shell/router';
+import { datacenter, tenant } from '../shell/router';
 import type { FromTab, RowsMessage, ToTab } from './messages';
 import { RowChanges } from './row-changes';
 
@@ -58,9 +59,10 @@ export const reconnect = (): void => send({ type: 'alive' });
 export function startConnection(): void {
   send = openHub(receive);
   effect(() => {
-    void [token.value, datacenter.value];
+    void [token.value, datacenter.value, tenant.value];
     refusal.value = undefined;
     revision.value = 0;
+    waiting.clear();
     tellTopics();
   });
   setInterval(() => (now.value = Date.now()), 1_000);
@@ -76,6 +78,7 @@ function tellTopics(): void {
     type: 'follow',
     secret: token.peek()?.secret ?? '',
     datacenter: dc === settings.datacenter ? '' : dc,
+    tenant: tenantParameters(),
     topics,
   });
 }

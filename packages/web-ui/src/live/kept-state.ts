@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
-import { datacenter } from '../shell/router';
+import { datacenter, tenant } from '../shell/router';
 
 const KEPT_MAX = 50;
 
 /** What the user has typed and not saved stays while he looks at other pages, or signs in again. */
 const kept = new Map<string, unknown>();
 
-const keyOf = (name: string): string => JSON.stringify([datacenter.peek(), name]);
+const keyOf = (name: string): string => JSON.stringify([datacenter.peek(), tenant.peek(), name]);
 
 export const keptState = <State>(name: string): State | undefined => kept.get(keyOf(name)) as State | undefined;
 

@@ -4,6 +4,8 @@ export type FromTab =
       readonly type: 'follow';
       readonly secret: string;
       readonly datacenter: string;
+      /** The parameters that name the partition and the namespace. */
+      readonly tenant: Readonly<Record<string, string>>;
       readonly topics: readonly string[];
     }
   | { readonly type: 'alive' }

@@ -1,7 +1,9 @@
 import { effect, signal, type Signal } from '@preact/signals';
 import { call } from '../api/request';
+import { tenantMembers } from '../api/tenancy';
 import { token } from '../api/token';
 import { settings } from '../settings';
+import { tenant } from '../shell/router';
 
 interface Question {
   readonly Resource: string;
@@ -18,12 +20,12 @@ const AGAIN_MS = 5_000;
 /** Undefined: the server has not answered yet. */
 type Asked = readonly [Question, Signal<boolean | undefined>];
 
-/** Of the token of this tab. */
+/** Of the token and the tenant of this tab. */
 const known = new Map<string, Asked>();
 let waiting: Asked[] = [];
 
 effect(() => {
-  void token.value;
+  void [token.value, tenant.value];
   known.clear();
 });
 
@@ -45,14 +47,17 @@ type Access = 'read' | 'write' | 'list';
 /** Undefined until the server has answered: for what would be false until then. */
 export function isAllowed(resource: string, access: Access, name = ''): boolean | undefined {
   if (!settings.acls) return true;
-  void token.value;
+  void [token.value, tenant.value];
   const key = JSON.stringify([resource, access, name]);
   let asked = known.get(key);
   if (!asked) {
     if (known.size >= KNOWN_MAX) known.clear();
     known.set(
       key,
-      (asked = [{ Resource: resource, Access: access, Segment: name }, signal<boolean | undefined>(undefined)]),
+      (asked = [
+        { Resource: resource, Access: access, Segment: name, ...tenantMembers() },
+        signal<boolean | undefined>(undefined),
+      ]),
     );
     if (waiting.push(asked) === 1) setTimeout(askWaiting);
   }

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { token } from '../api/token';
-import { datacenter } from '../shell/router';
+import { datacenter, tenant } from '../shell/router';
 import { follow } from './connection';
 import type { NodeRow, ServiceRow } from './rows';
 import { Table } from './table';
@@ -26,7 +26,7 @@ export function startTables(): void {
   follow('services', (change) => services.apply(change));
   follow('nodes', (change) => nodes.apply(change));
   effect(() => {
-    void [token.value, datacenter.value];
+    void [token.value, datacenter.value, tenant.value];
     // Another token may see less.
     for (const table of [services, nodes, ...Array.from(held.values(), (one) => one.table)]) table.clear();
   });

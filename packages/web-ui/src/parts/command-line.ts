@@ -4,8 +4,8 @@ import type { Address } from '../api/request';
 export interface CommandLine {
   /** `catalog drain` */
   readonly name: string;
-  /** Those without a value are left out. */
-  readonly flags?: Readonly<Record<string, string | number | boolean | undefined>>;
+  /** Those without a value are left out, and one with a list is repeated. */
+  readonly flags?: Readonly<Record<string, string | readonly string[] | number | boolean | undefined>>;
   readonly args?: readonly string[];
 }
 
@@ -15,7 +15,8 @@ export const quoted = (text: string): string =>
 
 /** `tribune catalog drain -enable -node=web-3` */
 export function commandText({ name, flags = {}, args = [] }: CommandLine): string {
-  const given = Object.entries(flags).filter(([, value]) => value !== undefined && value !== '' && value !== false);
+  const all = Object.entries(flags).flatMap(([flag, value]) => [value].flat().map((one) => [flag, one] as const));
+  const given = all.filter(([, value]) => value !== undefined && value !== '' && value !== false);
   const texts = given.map(([flag, value]) => `-${flag}${value === true ? '' : `=${quoted(String(value))}`}`);
   return ['tribune', name, ...texts, ...args.map(quoted)].join(' ');
 }

@@ -1,8 +1,10 @@
+import { settings } from '../settings';
 import { Alarm } from './alarm';
 import { address } from './router';
 import styles from './app.module.css';
 import { Help } from './help';
 import { LostBar } from './lost-bar';
+import { MissingTenantBar } from './missing-tenant-bar';
 import { PageView } from './page-view';
 import { QuestionDialog } from './question';
 import { SearchDialog } from './search';
@@ -27,6 +29,7 @@ export function App() {
         {!isAlone && <Sidebar />}
         <main id="main" tabIndex={-1}>
           <LostBar />
+          {settings.tenants && !isAlone && <MissingTenantBar />}
           <PageView />
         </main>
         {!isAlone && <TabBar />}

@@ -1,10 +1,8 @@
 import { useAnswer } from '../live/answers';
 import { Icon } from '../parts/icon';
 import { Menu, MenuLabel } from '../parts/menu';
-import { contentPath } from '../settings';
-import { addressOf } from './address';
 import styles from './datacenter-menu.module.css';
-import { address, datacenter } from './router';
+import { address, datacenter, hrefIn, tenant } from './router';
 
 const EVERY_MS = 60_000;
 
@@ -43,7 +41,7 @@ export function DatacenterMenu() {
         {data.map((one) => (
           <a
             key={one}
-            href={addressOf(contentPath, [one, address.value.place])}
+            href={hrefIn(tenant.value, one, address.value.place)}
             aria-current={one === current ? 'true' : undefined}
           >
             {one}

@@ -3,7 +3,8 @@ import { useRef } from 'preact/hooks';
 import { Empty, Loading } from '../parts/state-view';
 import { CannotBeLoaded, useLoaded } from '../parts/use-loaded';
 import { pageLoader, type PageModule } from './places';
-import { address } from './router';
+import { address, tenant } from './router';
+import { tenantText } from './tenant';
 
 interface Shown {
   readonly place: string;
@@ -21,7 +22,7 @@ export function PageView() {
   if (!shown.current) return <Loading />;
   const { page: Page } = shown.current;
   return (
-    <Guard key={shown.current.place}>
+    <Guard key={`${tenantText(tenant.value)} ${shown.current.place}`}>
       <Page />
     </Guard>
   );

@@ -11,7 +11,7 @@ export interface Place {
   /** Daily work, or the cluster itself. */
   readonly group: 'work' | 'cluster';
   /** A feature of the agent without which there is nothing to show. */
-  readonly needs?: 'acls' | 'connect' | 'peering';
+  readonly needs?: 'acls' | 'connect' | 'peering' | 'tenants';
   readonly load: () => Promise<PageModule>;
 }
 
@@ -35,6 +35,7 @@ const ALL: readonly Omit<Place, 'load'>[] = [
   { name: 'gossip', title: 'Gossip', icon: 'gossip', key: 'g', group: 'cluster' },
   { name: 'mesh', title: 'Mesh', icon: 'mesh', key: 'm', group: 'cluster', needs: 'connect' },
   { name: 'peers', title: 'Peers', icon: 'peers', key: 'p', group: 'cluster', needs: 'peering' },
+  { name: 'namespaces', title: 'Namespaces', icon: 'namespaces', key: 't', group: 'cluster', needs: 'tenants' },
   { name: 'limits', title: 'Limits', icon: 'limits', key: 'l', group: 'cluster' },
   { name: 'access', title: 'Access', icon: 'access', key: 'a', group: 'cluster', needs: 'acls' },
 ];

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api/problem';
 import { urlOf } from '../api/request';
+import { commandInTenant } from '../api/tenancy';
 import { refresh } from '../live/answers';
 import { Button } from '../parts/button';
 import { callText, commandText, type CallLine, type CommandLine } from '../parts/command-line';
@@ -123,7 +124,7 @@ function CopyCommands({ commands }: { readonly commands: NonNullable<Question['c
       commands()
         .map((line) =>
           'name' in line
-            ? commandText(withDatacenter(line))
+            ? commandInTenant(commandText(withDatacenter(line)))
             : callText({ ...line, path: urlOf(line) }, location.origin, settings.acls),
         )
         .join('\n'),

@@ -1,6 +1,8 @@
-import { computed, signal } from '@preact/signals';
+import { computed, signal, type ReadonlySignal } from '@preact/signals';
+import { token } from '../api/token';
 import { contentPath, settings } from '../settings';
-import { addressOf, parseAddress } from './address';
+import { addressOf, parseAddress, withoutTenant } from './address';
+import { DEFAULT_NAME, isSameTenant, type Tenant } from './tenant';
 
 const current = signal(new URL(location.href));
 
@@ -12,13 +14,44 @@ export const address = computed(() =>
 /** Changes only with the datacenter, not with each page. */
 export const datacenter = computed(() => address.value.datacenter);
 
-/** The address of a page in this datacenter: `href('services', name, 'instances')`. */
-export const href = (...parts: string[]): string => addressOf(contentPath, [datacenter.value, ...parts]);
+/** The tenant of the token, in which the UI starts. */
+export const homeTenant = (): Tenant => ({
+  partition: token.value?.partition ?? DEFAULT_NAME,
+  namespace: token.value?.namespace ?? DEFAULT_NAME,
+});
 
-/** The sign-in page, which leads back here. */
+const isSigningIn = computed(() => address.value.place === 'sign-in');
+
+/** The sign-in page does not use the tenant of the token that it replaces: auth methods are usually in `default`. */
+const partOfTenant = (part: keyof Tenant): ReadonlySignal<string> =>
+  computed(() =>
+    settings.tenants ? address.value[part] || (isSigningIn.value ? DEFAULT_NAME : homeTenant()[part]) : DEFAULT_NAME,
+  );
+const [partition, namespace] = [partOfTenant('partition'), partOfTenant('namespace')];
+
+/** The tenant of the address, or else that of the token. The value changes only with the tenant, not with each page. */
+export const tenant = computed((): Tenant => ({ partition: partition.value, namespace: namespace.value }));
+
+/** Returns the address of a page of any tenant and datacenter. */
+export function hrefIn(to: Tenant, inDatacenter: string, ...parts: string[]): string {
+  const prefixes = settings.tenants ? [`_${to.partition}`, `~${to.namespace}`] : [];
+  return addressOf(contentPath, [...prefixes, inDatacenter, ...parts]);
+}
+
+/**
+ * The address of a page in this tenant and datacenter: `href('services', name, 'instances')`. Links of the sign-in page name no
+ * tenant, so that they lead to that of the new token.
+ */
+export const href = (...parts: string[]): string =>
+  isSigningIn.value
+    ? addressOf(contentPath, [datacenter.value, ...parts])
+    : hrefIn(tenant.value, datacenter.value, ...parts);
+
+/** The sign-in page, which leads back here. Unless the user has chosen another tenant, it leads to that of the new token. */
 export const signInHref = (): string => {
   const { pathname, search } = current.value;
-  return addressOf(contentPath, [datacenter.value, 'sign-in'], { to: pathname + search });
+  const back = isSameTenant(tenant.value, homeTenant()) ? withoutTenant(pathname, contentPath) : pathname;
+  return addressOf(contentPath, [datacenter.value, 'sign-in'], { to: back + search });
 };
 
 /** Where the user was before he signed in. Only pages of this UI. */

@@ -1,16 +1,19 @@
 import { Icon } from '../parts/icon';
+import { settings } from '../settings';
 import { ConnectionState } from './connection-state';
 import { DatacenterMenu } from './datacenter-menu';
 import { PlaceLink } from './place-link';
 import { places } from './places';
 import { openSearch } from './search-state';
 import styles from './sidebar.module.css';
+import { TenantMenu } from './tenant-menu';
 import { switchTheme } from './theme';
 import { Who } from './who';
 
 export const Sidebar = () => (
   <header class={styles.side}>
     <DatacenterMenu />
+    {settings.tenants && <TenantMenu />}
     <button type="button" class={styles.search} onClick={openSearch} title="Search (Ctrl K)">
       <Icon name="search" />
       <span>Search</span>

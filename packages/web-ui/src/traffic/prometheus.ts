@@ -50,9 +50,14 @@ interface Question {
 }
 
 /** The questions for each number, in the order in which they are shown. */
-export function questionsFor(calls: Calls, service: string, datacenter: string): readonly Question[] {
+export function questionsFor(
+  calls: Calls,
+  service: string,
+  datacenter: string,
+  namespace = 'default',
+): readonly Question[] {
   const { http, tcp, own, others, httpOnly, tcpOnly } = SOURCES[calls];
-  const values = { service, datacenter, namespace: 'default' };
+  const values = { service, datacenter, namespace };
   const whose = Object.entries(values).map(([name, value]) => `consul_${own}_${name}=${JSON.stringify(value)}`);
   const names = others ? Object.keys(values).map((name) => `consul_${others}_${name}`) : [];
   const sum = (metric: string, more = '', by: readonly string[] = []): string =>
@@ -91,28 +96,38 @@ export class PrometheusProvider implements MetricsProvider {
     this.fetch = fetch as Fetch;
   }
 
-  async serviceRecentSummaryStats(service: string, datacenter: string): Promise<{ readonly stats: readonly Stat[] }> {
-    const groups = await this.ask('service', service, datacenter);
+  async serviceRecentSummaryStats(
+    service: string,
+    datacenter: string,
+    namespace: string,
+  ): Promise<{ readonly stats: readonly Stat[] }> {
+    const groups = await this.ask('service', service, datacenter, namespace);
     return { stats: Object.values(groups)[0] ?? [] };
   }
 
-  async upstreamRecentSummaryStats(service: string, datacenter: string) {
-    return { stats: await this.ask('upstream', service, datacenter) };
+  async upstreamRecentSummaryStats(service: string, datacenter: string, namespace: string) {
+    return { stats: await this.ask('upstream', service, datacenter, namespace) };
   }
 
-  async downstreamRecentSummaryStats(service: string, datacenter: string) {
-    return { stats: await this.ask('downstream', service, datacenter) };
+  async downstreamRecentSummaryStats(service: string, datacenter: string, namespace: string) {
+    return { stats: await this.ask('downstream', service, datacenter, namespace) };
   }
 
   /** In the last hour, by service. */
-  async limitedRequests(datacenter: string): Promise<Readonly<Record<string, number>>> {
-    const series = `${LIMITED_METRIC}{consul_source_datacenter=${JSON.stringify(datacenter)}}`;
+  async limitedRequests(datacenter: string, namespace = 'default'): Promise<Readonly<Record<string, number>>> {
+    const whose = `consul_source_datacenter=${JSON.stringify(datacenter)},consul_source_namespace=${JSON.stringify(namespace)}`;
+    const series = `${LIMITED_METRIC}{${whose}}`;
     const { data } = await this.answer(`sum by (consul_source_service) (increase(${series}[1h]))`);
     return Object.fromEntries(data.result.map(({ metric, value }) => [groupOf(metric), Math.round(Number(value[1]))]));
   }
 
-  private async ask(calls: Calls, service: string, datacenter: string): Promise<Record<string, Stat[]>> {
-    const questions = questionsFor(calls, service, datacenter);
+  private async ask(
+    calls: Calls,
+    service: string,
+    datacenter: string,
+    namespace: string,
+  ): Promise<Record<string, Stat[]>> {
+    const questions = questionsFor(calls, service, datacenter, namespace);
     const answers = await Promise.all(questions.map(({ query }) => this.answer(query)));
     const groups: Record<string, Stat[]> = {};
     answers.forEach(({ data: { result } }, at) => {

@@ -1,13 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { token } from '../api/token';
 import { settings } from '../settings';
-import { datacenter } from '../shell/router';
+import { datacenter, tenant } from '../shell/router';
 import { PrometheusProvider } from './prometheus';
 import { providerNamed, type MetricsProvider, type Stat } from './provider';
 
 /** Prometheus itself reads proxies every 15 seconds or so. */
 const EVERY_MS = 10_000;
-const NAMESPACE = 'default';
 
 /** Calls of a service, its callers and the services that it calls, by their names. */
 export interface Traffic {
@@ -65,23 +64,25 @@ export const useTraffic = (service: string, protocol: string): Traffic =>
 /** Requests above the limits of services in the last hour, by name. Providers of users have no such question. */
 export const useLimitedRequests = (): Readonly<Record<string, number>> | undefined =>
   useProvided(
-    async (place) => (provider instanceof PrometheusProvider ? provider.limitedRequests(place) : undefined),
+    async (place) =>
+      provider instanceof PrometheusProvider ? provider.limitedRequests(place, tenant.peek().namespace) : undefined,
     [],
   );
 
 async function trafficOf(service: string, place: string, protocol: string): Promise<Traffic> {
   const source = chosenProvider()!;
+  const { namespace } = tenant.peek();
   const [own, from, to] = await Promise.all([
-    source.serviceRecentSummaryStats(service, place, NAMESPACE, protocol, {}),
-    source.downstreamRecentSummaryStats(service, place, NAMESPACE, {}),
-    source.upstreamRecentSummaryStats(service, place, NAMESPACE, {}),
+    source.serviceRecentSummaryStats(service, place, namespace, protocol, {}),
+    source.downstreamRecentSummaryStats(service, place, namespace, {}),
+    source.upstreamRecentSummaryStats(service, place, namespace, {}),
   ]);
   return { own: own.stats, from: byName(from.stats, place), to: byName(to.stats, place) };
 }
 
-/** The map has the services of this datacenter. */
+/** The map has the services of this namespace and datacenter. */
 function byName(groups: Traffic['from'], place: string): Traffic['from'] {
-  const ending = `.${NAMESPACE}.${place}`;
+  const ending = `.${tenant.peek().namespace}.${place}`;
   const own = Object.entries(groups).filter(([group]) => group.endsWith(ending));
   return Object.fromEntries(own.map(([group, stats]) => [group.slice(0, -ending.length), stats]));
 }

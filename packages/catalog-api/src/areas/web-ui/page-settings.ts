@@ -1,3 +1,4 @@
+import { showsTenants } from '@tribune/http-api';
 import type { CatalogApiOptions } from '../../http/options';
 
 /** What the pages know before their first request. Nothing secret: everybody can read it. */
@@ -9,6 +10,8 @@ export interface PageSettings {
   readonly acls: boolean;
   readonly peering: boolean;
   readonly connect: boolean;
+  /** It is present while namespaces and admin partitions are enabled. */
+  readonly tenants?: true;
   readonly dashboards: Readonly<Record<string, string>>;
   readonly metricsProvider: string;
   readonly metricsProviderOptions: unknown;
@@ -25,6 +28,10 @@ export function pageSettings(options: CatalogApiOptions, acls: boolean): PageSet
     acls,
     peering: peering.isEnabled,
     connect,
+    // The switch can change while the agent runs, so each page reads it again.
+    get tenants() {
+      return showsTenants() || undefined;
+    },
     dashboards: ui.dashboards ?? {},
     metricsProvider: ui.metricsProvider ?? '',
     metricsProviderOptions: ui.metricsProviderOptions ? JSON.parse(ui.metricsProviderOptions) : {},

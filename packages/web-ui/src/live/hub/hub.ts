@@ -1,5 +1,6 @@
 import { Follower } from './follower';
 import { LISTS, type FromTab, type RowsMessage, type ToTab } from '../messages';
+import type { SourceRequest } from './source';
 
 /** A tab that says nothing for this time has crashed; hidden ones speak once a minute. Milliseconds. */
 const SILENT_MS_MAX = 180_000;
@@ -9,12 +10,12 @@ const TOPICS_MAX = 32;
 interface Tab {
   readonly port: Pick<MessagePort, 'postMessage'>;
   aliveMs: number;
-  /** Token and datacenter. */
+  /** Token, datacenter and tenant. */
   scope: string;
   topics: readonly string[];
 }
 
-/** What tabs with the same token follow in the same datacenter: the two lists, and on another connection all details. */
+/** What tabs with the same token follow in the same datacenter and tenant: the two lists, and on another connection all details. */
 interface Scope {
   readonly lists: Follower;
   details: Follower | undefined;
@@ -46,13 +47,13 @@ export class Hub {
     };
   }
 
-  private follow(tab: Tab, { secret, datacenter, topics }: FromTab & { type: 'follow' }): void {
+  private follow(tab: Tab, { secret, datacenter, tenant, topics }: FromTab & { type: 'follow' }): void {
     this.endKeeping();
     const before = { scope: tab.scope, topics: tab.topics };
-    tab.scope = JSON.stringify([datacenter, secret]);
+    tab.scope = JSON.stringify([datacenter, tenant, secret]);
     tab.topics = topics;
     this.tabs.add(tab);
-    const known = this.scopes.get(tab.scope) ?? this.open(tab.scope, secret, datacenter);
+    const known = this.scopes.get(tab.scope) ?? this.open(tab.scope, { secret, datacenter, tenant, topics: LISTS });
     if (before.scope !== tab.scope) {
       for (const topic of LISTS) this.tell(tab, known.lists.messagesOf(topic));
       if (known.beat) tab.port.postMessage(known.beat);
@@ -62,8 +63,7 @@ export class Hub {
     for (const topic of topics.filter(isNew)) this.tell(tab, known.details?.messagesOf(topic) ?? []);
   }
 
-  private open(name: string, secret: string, datacenter: string): Scope {
-    const request = { secret, datacenter, topics: LISTS };
+  private open(name: string, request: SourceRequest): Scope {
     const lists = new Follower(request, this.eventsFor(name));
     const scope: Scope = { lists, details: undefined, beat: undefined };
     this.scopes.set(name, scope);

@@ -1,5 +1,5 @@
 import { PolledRows, polledTopic } from './polled-topic';
-import { headersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
+import { headersOf, parametersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
 
 /** A browser has six connections to an agent: this many may wait for changes. Further topics are asked again and again. */
 const WAITING_MAX = 2;
@@ -23,9 +23,9 @@ export async function pollingSource(
   const either = AbortSignal.any([signal, over.signal]);
   let revision = 0;
   const get = async (url: string): Promise<Response> => {
-    const dc =
-      request.datacenter === '' ? '' : `${url.includes('?') ? '&' : '?'}dc=${encodeURIComponent(request.datacenter)}`;
-    const response = await fetch(url + dc, { headers: headersOf(request), signal: either, cache: 'no-store' });
+    const parameters = parametersOf(request);
+    const place = parameters.size === 0 ? '' : `${url.includes('?') ? '&' : '?'}${parameters}`;
+    const response = await fetch(url + place, { headers: headersOf(request), signal: either, cache: 'no-store' });
     if (response.ok || response.status === 404) return response;
     events.trouble(response.status, (await response.text()).trim());
     throw new Error(response.statusText);

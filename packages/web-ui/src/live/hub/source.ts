@@ -5,6 +5,8 @@ export interface SourceRequest {
   readonly secret: string;
   /** '' for the one of the agent. */
   readonly datacenter: string;
+  /** The parameters that name the partition and the namespace. */
+  readonly tenant: Readonly<Record<string, string>>;
   readonly topics: readonly string[];
 }
 
@@ -26,3 +28,7 @@ export const headersOf = ({ secret }: SourceRequest): Record<string, string> => 
   'X-Tribune-Ui': '1',
   ...(secret !== '' && { 'X-Consul-Token': secret }),
 });
+
+/** Returns the parameters that each request of a source has. */
+export const parametersOf = ({ datacenter, tenant }: SourceRequest): URLSearchParams =>
+  new URLSearchParams({ ...(datacenter !== '' && { dc: datacenter }), ...tenant });

@@ -1,6 +1,6 @@
 import { EventReader, type ServerEvent } from './event-reader';
 import type { ChangedRows } from '../messages';
-import { headersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
+import { headersOf, parametersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
 
 /** The server sends a heartbeat each second. A silent connection is lost, or a proxy keeps the events. Milliseconds. */
 const SILENCE_MS_MAX = 8_000;
@@ -22,11 +22,11 @@ export class StreamSource {
   ) {}
 
   async run(signal: AbortSignal): Promise<SourceEnd> {
-    const { topics, datacenter } = this.request;
+    const { topics } = this.request;
     if (this.unfinished.size > 0) this.seen = '';
     this.unfinished.clear();
     const query = new URLSearchParams(topics.map((topic) => ['topic', topic]));
-    if (datacenter !== '') query.set('dc', datacenter);
+    for (const [name, value] of parametersOf(this.request)) query.set(name, value);
     if (this.seen !== '') query.set('since', this.seen);
     const silence = new AbortController();
     const either = AbortSignal.any([signal, silence.signal]);

@@ -55,6 +55,8 @@ export interface Policy extends Stored {
   readonly Description: string;
   /** Not in lists. */
   readonly Rules: string;
+  /** Its namespace and partition blocks have no effect until its rules are edited. */
+  readonly BlocksIgnored?: boolean;
   /** None: all. */
   readonly Datacenters?: readonly string[] | null;
 }

@@ -1,12 +1,13 @@
+import { useMemo } from 'preact/hooks';
 import { useAnswer } from '../../live/answers';
 import { Button } from '../../parts/button';
 import { Command } from '../../parts/command';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import { PageHead } from '../../parts/page-head';
 import { Answered, Empty, Filtered, NoMatch } from '../../parts/state-view';
-import { address, go, withQuery } from '../../shell/router';
+import { address, go, tenant, withQuery } from '../../shell/router';
 import { askToEdit } from '../service/intentions/edit-rule';
-import type { Rule } from '../service/intentions/rule';
+import { ruleSeenFrom, type Rule } from '../service/intentions/rule';
 import { RuleList } from '../service/intentions/rule-list';
 import { hasWords, wordsOf } from '../../shell/search-names';
 import { MayItCall } from './question';
@@ -19,7 +20,11 @@ const isAbout = ({ SourceName, DestinationName, Description = '' }: Rule, text: 
 
 /** `/ui/<dc>/intentions`: which services may call each other, in the order in which the rules decide. */
 export function Page() {
-  const answer = useAnswer('GET /v1/connect/intentions', {}).value;
+  const listed = useAnswer('GET /v1/connect/intentions', {}).value;
+  const answer = useMemo(
+    () => ({ ...listed, data: listed.data?.map((rule) => ruleSeenFrom(tenant.value, rule)) }),
+    [listed],
+  );
   const text = address.value.query.get('filter') ?? '';
   return (
     <>

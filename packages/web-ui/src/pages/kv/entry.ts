@@ -1,5 +1,6 @@
 import { conflict, problemOf } from '../../api/problem';
 import { call, type AnswerTo, type RowOf } from '../../api/request';
+import { tenantMembers } from '../../api/tenancy';
 import type { Stored } from './draft';
 import { base64Of } from './value';
 
@@ -63,9 +64,10 @@ export async function renameKey(
   { value, flags, index }: Write,
   message: string,
 ): Promise<void> {
-  const created = { Verb: 'cas', Key: to, Value: base64Of(value), Index: 0 };
+  const created = { Verb: 'cas', Key: to, Value: base64Of(value), Index: 0, ...tenantMembers() };
+  const deleted = { Verb: 'delete-cas', Key: from, Index: index, ...tenantMembers() };
   // Flags have 64 bits, and JavaScript would round them.
-  const body = `[{"KV":{"Flags":${flags},${JSON.stringify(created).slice(1)}},{"KV":${JSON.stringify({ Verb: 'delete-cas', Key: from, Index: index })}}]`;
+  const body = `[{"KV":{"Flags":${flags},${JSON.stringify(created).slice(1)}},{"KV":${JSON.stringify(deleted)}}]`;
   try {
     await call('PUT /v1/txn', { message }, body);
   } catch (error) {

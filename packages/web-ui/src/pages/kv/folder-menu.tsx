@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { conflict, problemOf } from '../../api/problem';
 import { call } from '../../api/request';
+import { tenantMembers } from '../../api/tenancy';
 import { missing } from '../../live/permissions';
 import { Menu } from '../../parts/menu';
 import { counted } from '../../parts/number';
@@ -54,7 +55,9 @@ async function exportFolder(name: string): Promise<void> {
 async function deleteFolder(name: string, entries: readonly Entry[], message: string): Promise<void> {
   if (entries.length > OPERATIONS_MAX)
     return void (await call('DELETE /v1/kv/{key}', { key: name, recurse: true, message }));
-  const operations = entries.map(({ Key, ModifyIndex }) => ({ KV: { Verb: 'delete-cas', Key, Index: ModifyIndex } }));
+  const operations = entries.map(({ Key, ModifyIndex }) => ({
+    KV: { Verb: 'delete-cas', Key, Index: ModifyIndex, ...tenantMembers() },
+  }));
   await call('PUT /v1/txn', { message }, operations).catch((error: unknown) => {
     throw problemOf(error).kind === 'conflict' ? conflict(`${name} has changed meanwhile. Look at it again`) : error;
   });

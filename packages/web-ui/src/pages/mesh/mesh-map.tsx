@@ -6,7 +6,8 @@ import { Choices } from '../../parts/choices';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import { count, counted } from '../../parts/number';
 import { Answered, Empty, Filtered } from '../../parts/state-view';
-import { address, go, href, withQuery } from '../../shell/router';
+import { address, go, withQuery } from '../../shell/router';
+import { serviceHref } from '../../shell/service-href';
 import { MapPicture } from './map-picture';
 import { selectPart, VERDICTS, type MapFilter, type MapPart, type MeshCall } from './map-selection';
 import styles from './mesh.module.css';
@@ -93,7 +94,7 @@ const FocusControls = ({ filter: { focus, depth } }: { readonly filter: MapFilte
       onChange={(value) => change({ depth: value })}
       choices={DEPTHS.map((value) => ({ value, title: counted(Number(value), 'hop') }))}
     />
-    <ButtonLink to={href('services', focus)}>Open service</ButtonLink>
+    <ButtonLink to={serviceHref(focus)}>Open service</ButtonLink>
     <ButtonLink to={withQuery({ focus: undefined, depth: undefined })} icon="close">
       Clear focus
     </ButtonLink>
@@ -127,7 +128,7 @@ const DeniedCalls = ({ calls }: { readonly calls: readonly MeshCall[] }) => (
       .filter(({ Access }) => Access === 'deny')
       .map(({ Source, Destination, IsRegistered }) => (
         <li key={`${Source} ${Destination}`}>
-          <a href={href('services', Destination, 'intentions')}>
+          <a href={serviceHref(Destination, 'intentions')}>
             {Source} may not call {Destination}
           </a>
           {IsRegistered && ', although its configuration names that call'}

@@ -5,7 +5,8 @@ import { PageHead } from '../../parts/page-head';
 import { count, counted } from '../../parts/number';
 import { whyOff } from '../../parts/orders';
 import { settings } from '../../settings';
-import { datacenter, href } from '../../shell/router';
+import { datacenter, href, tenant } from '../../shell/router';
+import { dnsNameOf } from '../../shell/tenant';
 import { useShortcuts } from '../../shell/use-shortcuts';
 import { dashboardOf } from './dashboard';
 import { checksText, protectionText, stateOf, worstState, type Instance } from './instance';
@@ -23,7 +24,7 @@ export function ServiceHead({ service, instances }: HeadProps) {
   const passing = instances.filter((one) => stateOf(one) === 'passing').length;
   const rest = (): void => switchRest(service, instances);
   useShortcuts([{ keys: 'm', title: 'Maintenance', run: rest }]);
-  const dashboard = dashboardOf(settings.dashboards.service, service, datacenter.value);
+  const dashboard = dashboardOf(settings.dashboards.service, service, datacenter.value, tenant.value);
   return (
     <PageHead
       title={service}
@@ -45,7 +46,7 @@ export function ServiceHead({ service, instances }: HeadProps) {
         )
       }
     >
-      <Copy text={`${service}.service.${settings.domain}`} />
+      <Copy text={`${dnsNameOf(service, tenant.value)}.${settings.domain}`} />
       {dashboard && <ButtonLink to={dashboard}>Dashboard</ButtonLink>}
       {instances.length > 0 && (
         <Button onClick={rest} isOff={whyOff('service', [service])}>

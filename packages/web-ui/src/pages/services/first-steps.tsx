@@ -3,7 +3,8 @@ import { DEFAULT_PORTS, usePorts } from '../../live/ports';
 import { Choices } from '../../parts/choices';
 import { Command } from '../../parts/command';
 import { settings } from '../../settings';
-import { datacenter } from '../../shell/router';
+import { datacenter, tenant } from '../../shell/router';
+import { dnsNameOf } from '../../shell/tenant';
 import styles from './first-steps.module.css';
 
 type Way = 'curl' | 'file' | 'command';
@@ -15,13 +16,15 @@ type Way = 'curl' | 'file' | 'command';
 function registration(way: Way, origin: string): string {
   const header = settings.acls ? ' -H "X-Consul-Token: $CONSUL_HTTP_TOKEN"' : '';
   const check = `{ "HTTP": "${origin}/v1/status/leader", "Interval": "5s" }`;
+  const member = (name: string): string =>
+    settings.tenants ? `\n  "${name}": "${tenant.value.namespace.replace(/[^\w-]/g, '')}",` : '';
   if (way === 'curl')
     return `curl -X PUT${header} ${origin}/v1/agent/service/register -d '{
-  "Name": "web",
+  "Name": "web",${member('Namespace')}
   "Port": 8080,
   "Check": ${check}
 }'`;
-  const file = `{ "service": { "name": "web", "port": 8080,
+  const file = `{ "service": { "name": "web", "port": 8080,${member('namespace')}
   "check": { "http": "${origin}/v1/status/leader", "interval": "5s" } } }`;
   if (way === 'file') return `cat > /etc/consul.d/web.json <<'END'\n${file}\nEND\ntribune reload`;
   return 'tribune services register -name=web -port=8080';
@@ -62,7 +65,7 @@ export function FirstSteps() {
       </li>
       <li>
         <p>Find it. Only healthy instances are in the answer.</p>
-        <Command text={`dig @${host} -p ${dns} web.service.${settings.domain} SRV`} />
+        <Command text={`dig @${host} -p ${dns} ${dnsNameOf('web', tenant.value)}.${settings.domain} SRV`} />
       </li>
     </ol>
   );

@@ -1,8 +1,9 @@
 import { call, type AnswerTo } from '../../api/request';
+import type { TenantMembers } from '../../api/tenancy';
 import { useToken as keepToken } from '../../api/token';
 
 /** What a token is told about itself, and what a login answers. */
-export type OwnToken = AnswerTo<'POST /v1/acl/oidc/callback'>;
+export type OwnToken = AnswerTo<'POST /v1/acl/oidc/callback'> & TenantMembers;
 
 /** The description of a token from a login is the same for all of them. */
 function nameOf({ Description, AuthMethod, Policies, Roles }: OwnToken): string {
@@ -14,6 +15,7 @@ export const keep = (secret: string, own: OwnToken, isRemembered: boolean): void
   keepToken(
     {
       ...{ secret, accessor: own.AccessorID, name: nameOf(own) },
+      ...(own.Namespace && { partition: own.Partition, namespace: own.Namespace }),
       ...(own.AuthMethod && { isFromLogin: true }),
       ...(own.IDPLogoutURL && { logoutPage: own.IDPLogoutURL }),
     },

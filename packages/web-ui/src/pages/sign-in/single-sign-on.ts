@@ -1,4 +1,5 @@
 import { call } from '../../api/request';
+import { tenantMembers, type TenantMembers } from '../../api/tenancy';
 import { contentPath } from '../../settings';
 import { go, href } from '../../shell/router';
 import { keep } from './own-token';
@@ -9,6 +10,8 @@ const METHOD = 'tribune-auth-method';
 /** What this tab must know when the browser comes back from the identity provider. */
 interface Pending {
   readonly method: string;
+  /** The tenant of the auth method: the address to which the browser returns has none. */
+  readonly tenancy: TenantMembers;
   /** Known only here: nobody else can complete the login. */
   readonly nonce: string;
   readonly isRemembered: boolean;
@@ -30,7 +33,7 @@ export async function beginLogin(method: string, isRemembered: boolean): Promise
   const body = { AuthMethod: method, RedirectURI: redirectAddress(), ClientNonce: nonce };
   // The token of this tab may have ended: none is needed.
   const { AuthURL } = await call('POST /v1/acl/oidc/auth-url', {}, body, '');
-  const pending: Pending = { method, nonce, isRemembered, to: href('overview') };
+  const pending: Pending = { method, tenancy: tenantMembers(), nonce, isRemembered, to: href('overview') };
   sessionStorage.setItem(PENDING, JSON.stringify(pending));
   localStorage.setItem(METHOD, method);
   location.assign(AuthURL);
@@ -43,9 +46,9 @@ export async function completeLogin(query: URLSearchParams): Promise<void> {
   const refusal = query.get('error_description') ?? query.get('error');
   if (refusal) throw new Error(`The identity provider has refused: ${refusal}`);
   if (text === null) throw new Error('This login was not begun in this tab, or has been completed already.');
-  const { method, nonce, isRemembered, to } = JSON.parse(text) as Pending;
+  const { method, tenancy, nonce, isRemembered, to } = JSON.parse(text) as Pending;
   const given = { State: query.get('state') ?? '', Code: query.get('code') ?? '' };
-  const body = { AuthMethod: method, ClientNonce: nonce, ...given };
+  const body = { AuthMethod: method, ClientNonce: nonce, ...given, ...tenancy };
   const own = await call('POST /v1/acl/oidc/callback', {}, body, '');
   keep(own.SecretID, own, isRemembered);
   go(to, 'replace');

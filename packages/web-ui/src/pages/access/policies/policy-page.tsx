@@ -22,7 +22,7 @@ export const PolicyPage = ({ id }: { readonly id: string }) => (
     fields={(draft) => <PolicyFields draft={draft} />}
     aside={({ value, isChanged }) => (
       <>
-        <Allowed texts={[value.Rules]} isStored={!isChanged} />
+        <Allowed texts={[value.Rules]} isStored={!isChanged} ignoresBlocks={value.BlocksIgnored && !isChanged} />
         {value.ID !== '' && <PolicyUsers policy={value} />}
       </>
     )}

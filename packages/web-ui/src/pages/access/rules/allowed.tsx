@@ -7,6 +7,8 @@ import { Icon } from '../../../parts/icon';
 import { NODES_RULE } from '../../../parts/nothing-seen';
 import { count } from '../../../parts/number';
 import { Section } from '../../../parts/section';
+import { settings } from '../../../settings';
+import { tenant } from '../../../shell/router';
 import styles from './allowed.module.css';
 import { decidedBy, meaningsOf, type Meaning } from './meaning';
 import { lacksNodes, unknownKinds } from './warnings';
@@ -19,13 +21,19 @@ interface AllowedProps {
   readonly texts: readonly string[];
   /** What is stored may contain what is refused today. */
   readonly isStored?: boolean;
+  /** The policy was written before namespaces were enabled, so its namespace and partition blocks have no effect. */
+  readonly ignoresBlocks?: boolean;
 }
 
 type Reading = { readonly rules: PolicyRules; readonly unknown: readonly string[] } | { readonly problem: string };
 
-function read({ texts, isStored }: AllowedProps): Reading {
+function read({ texts, isStored, ignoresBlocks }: AllowedProps): Reading {
   try {
-    const rules = texts.flatMap((text) => parseRules(text, { allowsRepeated: isStored }));
+    const options = {
+      allowsRepeated: isStored,
+      tenant: settings.tenants && !ignoresBlocks ? tenant.peek() : undefined,
+    };
+    const rules = texts.flatMap((text) => parseRules(text, options));
     return { rules, unknown: texts.flatMap(unknownKinds) };
   } catch (error) {
     return { problem: (error as Error).message };

@@ -35,3 +35,13 @@ test('each name is counted for the rule that decides about it', () => {
     ['write', 1],
   ]);
 });
+
+test('a rule in a block names its namespaces and partition, and does not replace the same rule outside', () => {
+  const rules = `key_prefix "" { policy = "read" }
+    partition "eu" { namespace_prefix "team-" { key_prefix "" { policy = "write" } } }`;
+  const tenant = { partition: 'default', namespace: 'default' };
+  expect(meaningsOf(parseRules(rules, { tenant })).map(({ text }) => text)).toEqual([
+    'Read all keys',
+    'Read and write all keys in namespaces that begin with team- in the partition eu',
+  ]);
+});

@@ -27,6 +27,7 @@ const WHOLE: Partial<Readonly<Record<Resource, string>>> = {
   keyring: 'gossip keys',
   mesh: 'the configuration of the mesh',
   peering: 'peers',
+  namespace: 'the settings of the namespace',
 };
 
 const ORDER = [...Object.keys(NAMED), ...Object.keys(WHOLE)];
@@ -43,15 +44,23 @@ function subjectOf({ resource, isPrefix, name }: Rule): string {
   return resource === 'key' && name.endsWith('/') ? `keys under ${name}` : `${several} that begin with ${name}`;
 }
 
+function blockText(kind: 'namespace' | 'partition', rule: Rule): string {
+  const selector = rule[kind];
+  if (!selector) return '';
+  if (!selector.isPrefix) return ` in the ${kind} ${selector.name}`;
+  return selector.name === '' ? ` in all ${kind}s` : ` in ${kind}s that begin with ${selector.name}`;
+}
+
 function sentencesOf(rule: Rule): readonly Meaning[] {
-  const subject = subjectOf(rule);
+  const subject = subjectOf(rule) + blockText('namespace', rule) + blockText('partition', rule);
   const own = { rule, isAllowed: rule.access !== 'deny', text: `${VERBS[rule.access]} ${subject}` };
   if (rule.intentions === undefined) return [own];
   const text = `${VERBS[rule.intentions]} intentions for ${subject}`;
   return [own, { rule, isAllowed: rule.intentions !== 'deny', text }];
 }
 
-const namesOf = ({ resource, isPrefix, name }: Rule): string => JSON.stringify([resource, isPrefix, name]);
+const namesOf = ({ resource, isPrefix, name, namespace, partition }: Rule): string =>
+  JSON.stringify([resource, isPrefix, name, namespace, partition]);
 
 /** Of rules for the same names, only the one that decides. */
 function deciding(rules: PolicyRules): readonly Rule[] {
@@ -78,7 +87,7 @@ export function decidedBy(
   resource: Resource,
   names: readonly string[],
 ): ReadonlyMap<Rule, number> {
-  const own = rules.filter((rule) => rule.resource === resource);
+  const own = rules.filter((rule) => rule.resource === resource && !rule.namespace && !rule.partition);
   const counts = new Map<Rule, number>();
   for (const name of names) {
     const rule =

@@ -1,7 +1,9 @@
 import { nodes } from '../../../live/tables';
 import { Button } from '../../../parts/button';
 import { Command } from '../../../parts/command';
-import { datacenter } from '../../../shell/router';
+import { quoted } from '../../../parts/command-line';
+import { datacenter, tenant } from '../../../shell/router';
+import { DEFAULT_NAME } from '../../../shell/tenant';
 import { explain } from '../../../shell/question';
 import { isServer } from './node-filter';
 
@@ -9,12 +11,14 @@ import { isServer } from './node-filter';
 export function AddNode() {
   const add = (): void => {
     const server = nodes.all().find(isServer)?.Address ?? location.hostname;
+    const { partition } = tenant.value;
+    const setting = partition === DEFAULT_NAME ? '' : ` -hcl=${quoted(`partition = "${partition}"`)}`;
     explain({
       title: 'Add a node',
       text: 'Run an agent on the machine. It joins through any node, and appears in this list by itself.',
       children: (
         <Command
-          text={`tribune agent -datacenter=${datacenter.value} -data-dir=/var/lib/tribune -retry-join=${server}`}
+          text={`tribune agent -datacenter=${datacenter.value} -data-dir=/var/lib/tribune -retry-join=${server}${setting}`}
         />
       ),
     });

@@ -5,7 +5,8 @@ import { counted } from '../../../parts/number';
 import { Section } from '../../../parts/section';
 import { Tag } from '../../../parts/tag';
 import { settings } from '../../../settings';
-import { datacenter } from '../../../shell/router';
+import { datacenter, tenant } from '../../../shell/router';
+import { dnsNameOf } from '../../../shell/tenant';
 import { kindTitle } from '../../services/kind-title';
 import { localityOf } from '../locality';
 import { portTexts } from '../ports';
@@ -24,8 +25,8 @@ export function Details({ service, instances }: SectionProps) {
   return (
     <div class={styles.details}>
       <Section title="Names">
-        <Copy text={`${service}.service.${settings.domain}`} />
-        <Copy text={`${service}.service.${datacenter.value}.${settings.domain}`} />
+        <Copy text={`${dnsNameOf(service, tenant.value)}.${settings.domain}`} />
+        <Copy text={`${dnsNameOf(service, tenant.value, datacenter.value)}.${settings.domain}`} />
         <Facts facts={[['Kind', kindTitle(kind || (services.get(service)?.value.AIRole ?? ''))]]} />
       </Section>
       <Section title="Tags">

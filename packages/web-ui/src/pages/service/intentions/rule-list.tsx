@@ -3,11 +3,11 @@ import { Icon } from '../../../parts/icon';
 import { Cell, List } from '../../../parts/list';
 import { Menu } from '../../../parts/menu';
 import { counted } from '../../../parts/number';
-import { href } from '../../../shell/router';
+import { serviceHref } from '../../../shell/service-href';
 import { askToDelete } from './changes';
 import { askToEdit } from './edit-rule';
 import styles from './intentions.module.css';
-import { accessOf, ANY, decidingRule, nameOf, type Rule } from './rule';
+import { accessOf, decidingRule, isWildcard, nameOf, type Rule } from './rule';
 
 const COLUMNS = 'minmax(112px, 1fr) minmax(112px, 1fr) 112px minmax(96px, 2fr) 32px';
 
@@ -51,7 +51,7 @@ function Cells({ rule, rules, other }: CellsProps) {
   const note = Description || (access === 'some' ? counted((Permissions ?? []).length, 'permission') : '');
   return (
     <>
-      <Cell at="lead" to={other === ANY || SourcePeer ? undefined : href('services', other)}>
+      <Cell at="lead" to={isWildcard(other) || SourcePeer ? undefined : serviceHref(other)}>
         <b class="cut" title={source}>
           {source}
         </b>
@@ -107,7 +107,7 @@ function RuleMenu({ rule, rules }: Omit<CellsProps, 'other'>) {
           Delete
         </button>
       )}
-      <a href={`${href('services', DestinationName, 'routing')}?entry=service-intentions`}>Edit as entry</a>
+      <a href={`${serviceHref(DestinationName, 'routing')}?entry=service-intentions`}>Edit as entry</a>
     </Menu>
   );
 }

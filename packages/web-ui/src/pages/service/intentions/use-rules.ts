@@ -1,6 +1,7 @@
 import { useComputed, type ReadonlySignal } from '@preact/signals';
 import { useAnswer, type Answer } from '../../../live/answers';
-import type { Rule } from './rule';
+import { tenant } from '../../../shell/router';
+import { ruleSeenFrom, type Rule } from './rule';
 
 /** Intentions that are about a service, on either side, in the order of their precedence. Undefined until they are known. */
 export function useKnownRules(
@@ -10,7 +11,7 @@ export function useKnownRules(
   const answer = useAnswer('GET /v1/connect/intentions/match', { by, name: service });
   return useComputed(() => {
     const { data, problem } = answer.value;
-    return data || problem ? (data?.[service] ?? []) : undefined;
+    return data || problem ? (data?.[service] ?? []).map((rule) => ruleSeenFrom(tenant.value, rule)) : undefined;
   });
 }
 

@@ -4,7 +4,7 @@ import { Button } from '../../../parts/button';
 import { Facts } from '../../../parts/facts';
 import { Icon } from '../../../parts/icon';
 import { Since } from '../../../parts/time';
-import { href } from '../../../shell/router';
+import { serviceHref } from '../../../shell/service-href';
 import { askToSet } from '../intentions/changes';
 import type { Stat } from '../../../traffic/provider';
 import { accessOf, decidingRule, nameOf, type Rule } from '../intentions/rule';
@@ -49,8 +49,8 @@ export function Call({ source, destination, other, rules, stats = [] }: CallProp
           </span>
         </Button>
       )}
-      <a href={href('services', name)}>Open {name}</a>
-      <a href={href('services', destination, 'intentions')}>All rules for {destination}</a>
+      <a href={serviceHref(name)}>Open {name}</a>
+      <a href={serviceHref(destination, 'intentions')}>All rules for {destination}</a>
     </aside>
   );
 }

@@ -1,5 +1,5 @@
 import type { AnswerTo } from '../../../api/request';
-import { accessOf, ANY, type Access, type Rule } from '../intentions/rule';
+import { accessOf, isWildcard, type Access, type Rule } from '../intentions/rule';
 
 /** `Source` is `proxy-registration` if a proxy names it as an upstream. */
 export type TopologyRow = NonNullable<AnswerTo<'GET /v1/internal/ui/service-topology/{service}'>['Upstreams']>[number];
@@ -22,7 +22,7 @@ export function neighboursOf(
   const found = new Map<string, Neighbour>();
   for (const rule of rules) {
     const name = rule[side];
-    const isOther = rule.SourceName !== ANY && rule.DestinationName !== ANY && !rule.SourcePeer;
+    const isOther = !isWildcard(rule.SourceName) && !isWildcard(rule.DestinationName) && !rule.SourcePeer;
     if (isOther && !found.has(name)) found.set(name, { name, access: accessOf(rule), isRegistered: false });
   }
   for (const { Name: name, Source, Intention } of rows) {

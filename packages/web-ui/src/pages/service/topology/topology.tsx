@@ -1,9 +1,11 @@
+import type { TenantMembers } from '../../../api/tenancy';
 import { useAnswer } from '../../../live/answers';
 import { useLastHour } from '../../../live/last-hour';
 import { Health } from '../../../parts/health';
 import { Pulse } from '../../../parts/pulse';
 import { Answered } from '../../../parts/state-view';
-import { address } from '../../../shell/router';
+import { address, tenant } from '../../../shell/router';
+import { nameSeenFrom } from '../../../shell/tenant';
 import { stateOf, worstState } from '../instance';
 import { InstanceList } from '../instances/instance-list';
 import { useDefault, useKnownRules } from '../intentions/use-rules';
@@ -13,7 +15,7 @@ import type { SectionProps } from '../service-page';
 import { useInstancePulses } from '../timeline/use-instance-pulses';
 import { Call } from './call';
 import { Map } from './map';
-import { neighboursOf, type Neighbour } from './neighbours';
+import { neighboursOf, type Neighbour, type TopologyRow } from './neighbours';
 import styles from './topology.module.css';
 
 /** Who calls the service and whom it calls, with the rules that allow or deny it, and its instances. */
@@ -30,8 +32,8 @@ export function Topology({ service, instances }: SectionProps) {
       {({ Upstreams, Downstreams }) => {
         const callers = (toRules ?? []).filter(({ DestinationName }) => DestinationName === service);
         const called = (fromRules ?? []).filter(({ SourceName }) => SourceName === service);
-        const from = neighboursOf(Downstreams ?? [], callers, 'SourceName');
-        const to = neighboursOf(Upstreams ?? [], called, 'DestinationName');
+        const from = neighboursOf((Downstreams ?? []).map(seenFromHere), callers, 'SourceName');
+        const to = neighboursOf((Upstreams ?? []).map(seenFromHere), called, 'DestinationName');
         const chosen = chosenCall(address.value.query.get('call'), from, to);
         return (
           <div class={chosen && styles.withCall}>
@@ -60,6 +62,11 @@ export function Topology({ service, instances }: SectionProps) {
     </Answered>
   );
 }
+
+const seenFromHere = (row: TopologyRow & TenantMembers): TopologyRow => ({
+  ...row,
+  Name: nameSeenFrom(tenant.value, row.Name, { namespace: row.Namespace, partition: row.Partition }),
+});
 
 interface Chosen {
   readonly side: 'from' | 'to';

@@ -1,0 +1,60 @@
+import { useMemo } from 'preact/hooks';
+import { useAnswer } from '../../live/answers';
+import { missing } from '../../live/permissions';
+import { Button } from '../../parts/button';
+import { FilterBar, FilterField } from '../../parts/filter-bar';
+import { PageHead } from '../../parts/page-head';
+import { Answered, Filtered, NoMatch } from '../../parts/state-view';
+import { address, go, tenant, withQuery } from '../../shell/router';
+import { hasWords, wordsOf } from '../../shell/search-names';
+import { askToRestore, LastDeletion } from './deletion';
+import { askToCreate } from './editing';
+import type { UsedNamespace } from './namespace';
+import { NamespaceList } from './namespace-list';
+
+const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace');
+
+/** `/ui/<dc>/namespaces`: the namespaces of the partition, with what they use of their quotas. */
+export function Page() {
+  const answer = useAnswer('GET /v1/namespaces', {}).value;
+  const usages = useAnswer('GET /v1/namespace-usage', {}).value.data;
+  const namespaces = useMemo(() => {
+    const byName = new Map(usages?.map(({ Name, Usage }) => [Name, Usage]));
+    return (answer.data ?? []).map((one): UsedNamespace => ({ ...one, Usage: byName.get(one.Name) }));
+  }, [answer.data, usages]);
+  return (
+    <>
+      <PageHead
+        title="Namespaces"
+        note={`In the partition ${tenant.value.partition}. Each has its own keys, services and tokens.`}
+      >
+        <Button icon="plus" writes onClick={askToCreate}>
+          New namespace
+        </Button>
+        <Button icon="restore" writes isOff={missing('operator', 'write')} onClick={() => askToRestore()}>
+          Undo a deletion
+        </Button>
+      </PageHead>
+      <LastDeletion namespaces={namespaces} />
+      <Answered answer={answer}>{() => <Namespaces namespaces={namespaces} />}</Answered>
+      {answer.isFiltered && <Filtered />}
+    </>
+  );
+}
+
+function Namespaces({ namespaces }: { readonly namespaces: readonly UsedNamespace[] }) {
+  const text = address.value.query.get('filter') ?? '';
+  const shown = namespaces.filter(({ Name, Description = '' }) => hasWords(`${Name} ${Description}`, wordsOf(text)));
+  return (
+    <>
+      <FilterBar>
+        <FilterField label="Filter namespaces" placeholder="Name or description" value={text} onInput={setFilter} />
+      </FilterBar>
+      {shown.length === 0 && text !== '' ? (
+        <NoMatch what="namespace" hidden={namespaces.length} onClear={() => setFilter('')} />
+      ) : (
+        <NamespaceList namespaces={shown} />
+      )}
+    </>
+  );
+}

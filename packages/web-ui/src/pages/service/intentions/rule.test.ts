@@ -1,0 +1,24 @@
+import { decidingRule, ruleSeenFrom } from './rule';
+
+const shop = { partition: 'default', namespace: 'shop' };
+const from = (SourceNS, SourceName, SourcePartition = 'default') =>
+  ruleSeenFrom(shop, {
+    SourceNS,
+    SourceName,
+    SourcePartition,
+    DestinationNS: 'shop',
+    DestinationName: 'db',
+    DestinationPartition: 'default',
+  });
+const rules = [from('a', 'web'), from('shop', 'web', 'eu'), from('a', '*'), from('shop', '*'), from('*', '*')];
+
+test.each([
+  ['a/web', 'a/web'],
+  ['a/api', 'a/*'],
+  ['web', '*'],
+  ['b/web', '*/*'],
+  ['eu/shop/web', 'eu/shop/web'],
+  ['eu/a/web', undefined],
+])('a call from %s is decided by the rule for %s', (source, name) => {
+  expect(decidingRule(rules, source, 'db')?.SourceName).toBe(name);
+});
