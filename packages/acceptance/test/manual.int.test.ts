@@ -175,6 +175,7 @@ describe('the commands of the manual, on an agent with ACLs', () => {
   });
 
   test.each([
+    ["an agent's tokens", blocks.claim('access-control', 'set-agent-token'), /"agent" set.*"dns" set/s],
     ["Nomad's token", blocks.claim('nomad'), /SecretID.* - nomad$/ms],
     ["Vault's token", blocks.claim('vault'), /SecretID.* - vault$/ms],
     [

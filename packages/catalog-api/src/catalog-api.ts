@@ -34,7 +34,7 @@ import { configuredHeaders, endpointHeaders } from './http/agent-headers';
 import { Dispatcher, type DispatcherCollaborators } from './http/dispatcher';
 import { HttpServer } from './http/http-server';
 import { hasRateIn, limitedShortcut, withLimitedReads } from './http/limited-reads';
-import { CatalogApiMetrics, RequestTally } from './http/request-metrics';
+import { CatalogApiMetrics, RequestCounter } from './http/request-metrics';
 import { OutageCache } from './http/outage-cache';
 import { StandIn } from './http/stand-in';
 import { routerOf } from './http/route-table';
@@ -183,10 +183,10 @@ function serversOf(
 ): Servers {
   const logger = collaborators.logger.child('http');
   const metrics = context.get(CatalogApiMetrics);
-  const tally = new RequestTally(metrics);
+  const requestCounter = new RequestCounter(metrics);
   const parking = context.get(Parking);
   metrics.observe(parking);
-  const counted = (route: string, status: number): void => tally.counted(route, 'GET', status);
+  const counted = (route: string, status: number): void => requestCounter.counted(route, 'GET', status);
   const tokens = context.get(RequestTokens);
   const tenancy = context.get(TenancySwitch);
   const limits = collaborators.clientLimits;
@@ -213,7 +213,7 @@ function serversOf(
       limits && hasRateIn(limits),
     );
     const quick = limits ? limitedShortcut(shortcut, limits) : shortcut;
-    return new Dispatcher(routes, own, { metrics: tally, logger, shortcut: quick, tokens, tenancy, ...parts });
+    return new Dispatcher(routes, own, { metrics: requestCounter, logger, shortcut: quick, tokens, tenancy, ...parts });
   };
   const datacenters = context.get(Datacenters);
   const { audit, clock, random, permits, view } = collaborators;
@@ -256,7 +256,7 @@ function serversOf(
     router.only((reach) => reach.isForPeers),
     open,
     {
-      metrics: tally,
+      metrics: requestCounter,
       logger,
       shortcut: () => false,
       tenancy,

@@ -1,4 +1,4 @@
-import type { Latencies, Metrics, Tallies } from '@tribune/platform';
+import type { Latencies, Metrics, FastCounterVec } from '@tribune/platform';
 
 interface Count<L extends string> {
   inc(labels: Record<L, string>, value?: number): void;
@@ -12,10 +12,10 @@ export interface GossipMetrics {
   readonly members: Level<'pool' | 'status'>;
   readonly healthScore: Level<'pool'>;
   readonly broadcastsQueued: Level<'pool'>;
-  readonly packetsSent: Tallies<'pool'>;
-  readonly packetsReceived: Tallies<'pool'>;
-  readonly bytesSent: Tallies<'pool' | 'transport'>;
-  readonly bytesReceived: Tallies<'pool' | 'transport'>;
+  readonly packetsSent: FastCounterVec<'pool'>;
+  readonly packetsReceived: FastCounterVec<'pool'>;
+  readonly bytesSent: FastCounterVec<'pool' | 'transport'>;
+  readonly bytesReceived: FastCounterVec<'pool' | 'transport'>;
   readonly malformed: Count<'pool' | 'transport'>;
   readonly ignored: Count<'pool' | 'reason'>;
   readonly probeRoundTrip: Latencies<'pool'>;
@@ -37,10 +37,10 @@ export function gossipMetrics(metrics: Metrics): GossipMetrics {
     broadcastsQueued: metrics.gauge('tribune_gossip_broadcasts_queued_count', 'Broadcasts waiting to be sent', [
       'pool',
     ]),
-    packetsSent: metrics.tallies('tribune_gossip_packets_sent_total', 'UDP packets sent'),
-    packetsReceived: metrics.tallies('tribune_gossip_packets_received_total', 'UDP packets received'),
-    bytesSent: metrics.tallies('tribune_gossip_sent_bytes_total', 'Bytes sent'),
-    bytesReceived: metrics.tallies('tribune_gossip_received_bytes_total', 'Bytes received'),
+    packetsSent: metrics.fastCounterVec('tribune_gossip_packets_sent_total', 'UDP packets sent'),
+    packetsReceived: metrics.fastCounterVec('tribune_gossip_packets_received_total', 'UDP packets received'),
+    bytesSent: metrics.fastCounterVec('tribune_gossip_sent_bytes_total', 'Bytes sent'),
+    bytesReceived: metrics.fastCounterVec('tribune_gossip_received_bytes_total', 'Bytes received'),
     malformed: metrics.counter('tribune_gossip_malformed_total', 'Inputs dropped because they are malformed', [
       'pool',
       'transport',

@@ -74,8 +74,8 @@ export {
   type Latencies,
   type Latency,
   type Observations,
-  type Tallies,
-  type Tally,
+  type FastCounterVec,
+  type FastCounter,
 } from './metrics/metrics';
 export { withinMemory } from './memory/memory-limit';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';

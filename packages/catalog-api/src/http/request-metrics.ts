@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Count, Counter, Gauge, Latencies, Metrics, Observations, Tallies } from '@tribune/platform';
+import type { Count, Counter, Gauge, Latencies, Metrics, Observations, FastCounterVec } from '@tribune/platform';
 import { METRICS } from './tokens';
 
 /** The metrics of this package. Blocking queries are counted but not timed: the client chooses their duration. */
 @Injectable()
 export class CatalogApiMetrics {
-  readonly requests: Tallies<'route' | 'method' | 'status'>;
+  readonly requests: FastCounterVec<'route' | 'method' | 'status'>;
   readonly seconds: Latencies<'route' | 'method'>;
   readonly connectionsRefused: Counter;
   readonly connections: Gauge;
@@ -13,7 +13,7 @@ export class CatalogApiMetrics {
   readonly answersBytes: Gauge;
 
   constructor(@Inject(METRICS) metrics: Metrics) {
-    this.requests = metrics.tallies('tribune_catalog_api_requests_total', 'HTTP requests answered');
+    this.requests = metrics.fastCounterVec('tribune_catalog_api_requests_total', 'HTTP requests answered');
     this.seconds = metrics.latencies('tribune_catalog_api_request_seconds', 'Time to answer');
     this.connectionsRefused = metrics.counter(
       'tribune_catalog_api_connections_refused_total',
@@ -51,7 +51,7 @@ interface Answered {
 }
 
 /** Keeps the series of each kind of request: to find them by their labels takes longer than finding a cached answer. */
-export class RequestTally implements RequestMetrics {
+export class RequestCounter implements RequestMetrics {
   private readonly all = new Map<string, Answered>();
 
   constructor(private readonly metrics: CatalogApiMetrics) {}

@@ -19,7 +19,7 @@ const drain = tool({
     node,
     service: service.optional().describe('The id of the instance. Without it, the whole node is meant'),
     enable: z.boolean().describe('false ends draining'),
-    until: name('When draining ends by itself: 30m, or 2026-01-31T18:00:00Z').optional(),
+    until: name('When the drain expires: 30m, or 2026-01-31T18:00:00Z').optional(),
     reason,
   },
   async run(given, client) {

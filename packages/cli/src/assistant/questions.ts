@@ -44,9 +44,9 @@ const services = tool({
 
 const explanation = tool({
   name: 'explain_health',
-  title: 'Why instances are or are not in answers',
+  title: 'Why instances are or are not in responses',
   about:
-    'Lists all instances of a service, tells whether HTTP, gRPC and DNS answer with them, and if not, why: the failing check with its output, a failed node, maintenance.',
+    'Lists all instances of a service, shows whether HTTP, gRPC and DNS return them, and if not, why: the failing check with its output, a failed node, maintenance.',
   input: { service: name('The name of the service') },
   async run({ service }, client) {
     const { Instances, ResultsFilteredByACLs } = await client.ask('GET /v1/health/service/{service}', {
@@ -84,10 +84,10 @@ const events = tool({
 
 const search = tool({
   name: 'search',
-  title: 'Finds a text',
+  title: 'Searches for a string',
   about:
     'Finds a text in names of services, nodes and keys, in tags, addresses, metadata and check outputs. Values of keys are not searched.',
-  input: { text: z.string().min(1).max(128).describe('One line, in any letter case') },
+  input: { text: z.string().min(1).max(128).describe('One line, case-insensitive') },
   async run({ text }, client) {
     const searchIn = (areas: string) => client.ask('GET /v1/search', { q: text, in: areas, limit: RESULTS_MAX });
     const page = await searchIn(`${NAMES},outputs`).catch((error: unknown) => {

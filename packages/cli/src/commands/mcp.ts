@@ -21,14 +21,14 @@ export const mcp = command({
 
       $ tribune mcp -allow=drain -allow=weight
 
-  With a port, programs on this machine ask by HTTP, each with the token in the
+  With a port, programs on this machine use HTTP, each with the token in the
   header X-Consul-Token or Authorization:
 
       $ tribune mcp -port=8580`,
   api: 'server',
   flags: {
     allow: texts(`What assistants may change: ${CHANGES}. This flag may be specified multiple times.`, 'string'),
-    port: int('Answer HTTP at this port of 127.0.0.1, in the place of standard input and output.'),
+    port: int('Serve HTTP on this port of 127.0.0.1, instead of standard input and output.'),
     ...tenancyFlags,
   },
   async run({ flags: { allow, port }, args, terminal, client }) {

@@ -14,9 +14,9 @@ type Result = AnswerOf<HttpApi['GET /v1/search']>['Results'][number];
 
 export const search = command({
   usage: 'search [options] TEXT',
-  about: `  Finds a text in keys and their values, in services, tags, nodes, addresses,
-  metadata and check outputs, in any letter case. Values that are not text are
-  left out.
+  about: `  Searches for a string in keys, values, services, tags, nodes, addresses,
+  metadata and check outputs. The search is case-insensitive, and skips binary
+  values.
 
       $ tribune search payments
       $ tribune search -in=keys,values 10.0.0.7

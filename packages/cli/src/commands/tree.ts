@@ -62,15 +62,15 @@ const kv: Group = {
     ),
     put: leaf('Sets or updates data in the KV store', () => (require('./kv/put') as typeof import('./kv/put')).kvPut),
     replicate: leaf(
-      'Copies keys from another datacenter',
+      'Replicates keys from another datacenter once',
       () => (require('./kv/replicate') as typeof import('./kv/replicate')).kvReplicate,
     ),
     restore: leaf(
-      'Brings keys back to an earlier version',
+      'Rolls keys back to an earlier version',
       () => (require('./kv/restore') as typeof import('./kv/restore')).kvRestore,
     ),
     propose: leaf(
-      'Proposes a value that a second person approves, or some clients get first',
+      'Proposes a value for approval or a canary rollout',
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvPropose,
     ),
     approve: leaf(
@@ -78,15 +78,15 @@ const kv: Group = {
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvApprove,
     ),
     changes: leaf(
-      'Lists changes that do not hold for everybody yet',
+      'Lists pending proposals and canary rollouts',
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvChanges,
     ),
     release: leaf(
-      'Gives all clients the value that some have',
+      'Releases a canary value to all clients',
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvRelease,
     ),
     withdraw: leaf(
-      'Ends a change that does not hold for everybody yet',
+      'Withdraws a proposal, or rolls back a canary value',
       () => (require('./kv/changes') as typeof import('./kv/changes')).kvWithdraw,
     ),
     purge: leaf('Erases the history of keys', () => (require('./kv/purge') as typeof import('./kv/purge')).kvPurge),
@@ -154,7 +154,7 @@ const catalog: Group = {
 
 const health: Group = {
   kind: 'group',
-  synopsis: 'Explains answers, and shows how health has changed',
+  synopsis: 'Explains missing instances, and shows the health history',
   usage: 'health <subcommand> [options] [args]',
   about: `  This command has subcommands for the health of services and nodes.
 
@@ -162,12 +162,12 @@ const health: Group = {
 
       $ tribune health history web
 
-  Find out why an instance is missing from the answers of HTTP or DNS:
+  Find out why an instance is missing from HTTP or DNS responses:
 
       $ tribune health explain web`,
   commands: {
     explain: leaf(
-      'Tells which answers have the instances of a service, and why not',
+      "Explains which responses include a service's instances",
       () => (require('./health/explain') as typeof import('./health/explain')).healthExplain,
     ),
     history: leaf(

@@ -51,7 +51,7 @@ export function manPage({ version, date }: Edition): string {
     'Commands that send requests to an agent take these options:',
     ...flagList(clientFlags),
     '.PP',
-    'Commands whose requests are answered by a server also take these:',
+    'Commands whose requests a server handles also take these:',
     ...flagList(serverFlags),
     '.SH ENVIRONMENT',
     ...ENVIRONMENT.flatMap(([names, text]) => ['.TP', `.B ${names}`, text]),

@@ -61,7 +61,7 @@ const entries = operations({
   'PUT /v1/config/{kind}/{name}': {
     hasAnyNamespace: true,
     shared: 'configuration',
-    summary: 'Brings a configuration entry back to an earlier version; false if the condition does not hold',
+    summary: 'Rolls a configuration entry back to an earlier version; false if the condition does not hold',
     needs: 'varies',
     query: [
       'dc',

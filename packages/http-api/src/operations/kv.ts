@@ -25,7 +25,7 @@ export const kv = operations(COMMON, {
       ofServers(
         parameter(
           'watchers',
-          'Returns who waits for changes of the key, at all agents; `local`: at the server that answers',
+          'Returns who waits for changes of the key, at all agents; `local`: at the responding server',
         ),
       ),
       ...PAST,

@@ -67,7 +67,7 @@ const raft = operations(COMMON, {
   },
   'GET /v1/operator/raft/servers': {
     answeredBy: 'servers',
-    summary: 'The log and the disk of each Raft server and how long writes take, as the server itself tells it',
+    summary: 'The log and the disk of each Raft server and its write latency, as the server reports them',
     needs: ['operator:read'],
     query: ['dc'],
     answer: json(
@@ -87,7 +87,7 @@ const raft = operations(COMMON, {
             AppliedIndex: integer,
             SnapshotIndex: integer,
             DiskFreeBytes: described('Free space of the disk with the log', integer),
-            DiskRequiredBytes: described('With less free space, the server refuses writes', integer),
+            DiskRequiredBytes: described('With less free space, the server rejects writes', integer),
             CommitP99Ms: described(
               'From a command to its result: 99 of 100 took no longer in the last minute. Only on the leader',
               number,
@@ -106,7 +106,7 @@ const raft = operations(COMMON, {
   },
   'POST /v1/operator/raft/transfer-leader': {
     hasHistory: false,
-    summary: 'Makes another server the leader',
+    summary: 'Transfers the leadership to another server',
     needs: ['operator:write'],
     query: ['dc', parameter('id', 'The id of the next leader. Default: the most current server')],
     answer: json(object({ Success: boolean })),
@@ -342,7 +342,7 @@ const others = operations(COMMON, {
     answeredBy: 'servers',
     summary: 'How many requests were above each limit of clients, at all servers since their start',
     needs: ['operator:read'],
-    query: ['dc', parameter('local', 'Only at the server that answers', flag)],
+    query: ['dc', parameter('local', 'Only at the responding server', flag)],
     answer: json(
       object(
         {
@@ -353,7 +353,7 @@ const others = operations(COMMON, {
               Permitted: described('Above the limit in a dry run', integer),
             }),
           ),
-          ServersMissing: described('Servers that did not answer: their requests are not counted', integer),
+          ServersMissing: described('Servers that did not respond: their requests are not counted', integer),
         },
         {
           Clients: described(
@@ -381,7 +381,7 @@ const others = operations(COMMON, {
   'GET /v1/internal/rpc/methods': {
     limitedAs: 'Internal',
     answeredBy: 'agent',
-    summary: 'Names of the calls with which agents of Consul ask servers: for the exceptions of rate limits',
+    summary: "The RPC methods of Consul's agents, for the exceptions of rate limits",
     needs: ['operator:read'],
     answer: json(list(string)),
   },

@@ -32,7 +32,7 @@ export interface PiecesConfig {
   /** Pieces of `here` that this process starts as others, and how many of each. */
   readonly processes: Partial<Readonly<Record<PieceName, number>>>;
   /** Processes that share the ports of `here`, and which of them this is. */
-  readonly copy: { readonly count: number; readonly index: number };
+  readonly worker: { readonly count: number; readonly index: number };
   /** Undefined: this process is configured by the agent's files and flags. */
   readonly program?: ProgramConfig;
 }
@@ -158,7 +158,7 @@ export interface AgentConfig {
   readonly autopilot: NonNullable<RaftServerOptions['autopilot']>;
   readonly accessControl: AccessControlConfig;
   /** `kv_replication` */
-  readonly keyRules: NonNullable<CatalogApiSettings['keyRules']>;
+  readonly kvReplication: NonNullable<CatalogApiSettings['keyRules']>;
   /** `connect`; undefined: off. */
   readonly certificateAuthority: RaftServerOptions['certificateAuthority'];
   /** Whether services may connect where no intention says anything. @default that of access control */

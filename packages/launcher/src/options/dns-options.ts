@@ -12,7 +12,7 @@ export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
     altDomain: withoutDot(config.keys.alt_domain),
     addresses: config.dns.map(({ host }) => host),
     port: config.dns[0]?.port ?? 0,
-    sharesPort: config.pieces.copy.count > 1,
+    sharesPort: config.pieces.worker.count > 1,
     datacenter: config.datacenter,
     partition: config.partition,
     // A client agent must not hold the whole catalog for DNS alone.

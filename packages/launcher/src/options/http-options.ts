@@ -10,7 +10,7 @@ import { telemetryOptionsOf } from '../config/telemetry-settings';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
   const { limits, http_config: httpConfig } = config.keys;
-  const { copy } = config.pieces;
+  const { worker } = config.pieces;
   const rpcRate = rpcRateOf(config);
   const { domain, altDomain } = dnsOptionsOf(config);
   return {
@@ -30,8 +30,8 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     dataDir: config.keys.data_dir || undefined,
     downPolicy: config.accessControl.downPolicy,
     replicatesTokens: config.accessControl.replicateTokens,
-    keyRules: config.keyRules,
-    copy,
+    keyRules: config.kvReplication,
+    copy: worker,
     dev: config.isDev,
     connect: config.certificateAuthority !== undefined,
     defaultIntentionPolicy: config.defaultIntentionPolicy,

@@ -130,7 +130,7 @@ class HttpPart {
         serverSecurity: security.internalRpc,
       },
       otherConnections: owner?.connections('http'),
-      takeServerRequest: owner && config.pieces.copy.count > 1 ? () => owner.takeServerRequest() : undefined,
+      takeServerRequest: owner && config.pieces.worker.count > 1 ? () => owner.takeServerRequest() : undefined,
       userToken: () => tokens.secretOf('default'),
       agentToken: () => ownTokenOf(tokens),
       replicationToken: () => tokens.secretOf('replication'),

@@ -121,9 +121,9 @@ class AgentProcesses {
     this.serverRequests = rate && new TokenBucket(rate, this.input.ports.clock);
   }
 
-  private processOf(name: PieceName, copy: PieceProcess['copy'], counted: CountedConnections): PieceProcess {
+  private processOf(name: PieceName, worker: PieceProcess['worker'], counted: CountedConnections): PieceProcess {
     const { identity, ports, security, log } = this.input;
-    const { count, index } = copy;
+    const { count, index } = worker;
     const others = (): readonly PieceProcess[] => this.all.filter((one) => one !== process && one.piece === name);
     const connections = (kind: ConnectionKind, counts: ConnectionCounts | undefined): void => {
       counted.take(index, kind, counts);
@@ -131,7 +131,7 @@ class AgentProcesses {
     };
     const process: PieceProcess = new PieceProcess(
       {
-        ...{ piece: name, copy, log },
+        ...{ piece: name, worker, log },
         // Left by an earlier process; gRPC cannot bind to an existing socket file. Those of several processes belong to this one.
         starting: () => count === 1 && rmSync(join(this.folder, `${name}.sock`), { force: true }),
         calls: agentCalls(this.input, this.audit, {
@@ -164,14 +164,14 @@ class AgentProcesses {
   }
 
   /** The same for all, except for what belongs to the process. Tokens that were set by the API count, too. */
-  private configOf({ piece, copy }: PieceProcess): AgentConfig {
+  private configOf({ piece, worker }: PieceProcess): AgentConfig {
     const { accessControl, pieces, log, ...config } = this.current;
     return {
       ...config,
       // This process writes the files.
       log: { ...log, file: '', syslogFacility: undefined },
       accessControl: { ...accessControl, persistTokens: false, tokens: this.input.tokens.secrets() },
-      pieces: { ...pieces, here: [piece], processes: {}, copy },
+      pieces: { ...pieces, here: [piece], processes: {}, worker },
     };
   }
 }

@@ -14,7 +14,7 @@ import { childEnvironment } from '../host/child-environment';
 export interface PieceProcessOptions {
   readonly piece: PieceName;
   /** How many processes serve the same ports, and which of them this is. */
-  readonly copy: { readonly count: number; readonly index: number };
+  readonly worker: { readonly count: number; readonly index: number };
   /** What the process can ask of this agent. */
   readonly calls: Omit<AgentCalls, 'started' | 'failed'>;
   /** Gets its log. @default standard output, directly */
@@ -34,7 +34,7 @@ const STOP_TIMEOUT_MS = 2_800;
 export class PieceProcess implements Component {
   readonly name: string;
   readonly piece: PieceName;
-  readonly copy: PieceProcessOptions['copy'];
+  readonly worker: PieceProcessOptions['worker'];
   private child: ChildProcess | undefined;
   private channel: ProcessChannel<PieceCalls> | undefined;
 
@@ -42,10 +42,10 @@ export class PieceProcess implements Component {
     private readonly options: PieceProcessOptions,
     private readonly clock: Clock,
   ) {
-    const { piece, copy } = options;
-    this.name = copy.count === 1 ? piece : `${piece} ${copy.index + 1}`;
+    const { piece, worker } = options;
+    this.name = worker.count === 1 ? piece : `${piece} ${worker.index + 1}`;
     this.piece = piece;
-    this.copy = copy;
+    this.worker = worker;
   }
 
   get pid(): number | undefined {
@@ -111,13 +111,13 @@ export class PieceProcess implements Component {
   }
 
   private spawn(): ChildProcess {
-    const { piece, copy, log } = this.options;
+    const { piece, worker, log } = this.options;
     const stdio: (IOType | 'ipc')[] = ['ignore', log ? 'pipe' : 'inherit', 'inherit', 'ipc'];
     // Plain JSON would lose what is infinite or undefined in the configuration.
     const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: childEnvironment() };
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the pieces in order.
     const child =
-      copy.count > 1 ? forkWorker(PROGRAM, [piece], options) : fork(PROGRAM, [piece], { ...options, detached: true });
+      worker.count > 1 ? forkWorker(PROGRAM, [piece], options) : fork(PROGRAM, [piece], { ...options, detached: true });
     if (log && child.stdout) createInterface(child.stdout).on('line', (line) => void log.write(`${line}\n`));
     return child;
   }

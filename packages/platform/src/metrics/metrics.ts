@@ -3,15 +3,15 @@ import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
 import { Latencies, Latency } from './latency';
 import { mergedReadings } from './merged-readings';
 import type { MetricReading } from './reading';
-import { Tallies, type Count } from './tallies';
-import { Tally } from './tally';
+import { FastCounterVec, type Count } from './fast-counter-vec';
+import { FastCounter } from './fast-counter';
 
 const SHARES: readonly number[] = Array.from({ length: 20 }, (_, step) => (step + 1) / 20);
 
 type OtherPrograms = (names?: readonly string[]) => Promise<readonly (readonly MetricReading[])[]>;
 
 export type { Counter, Gauge, Histogram };
-export type { Count, Tallies, Tally };
+export type { Count, FastCounterVec, FastCounter };
 export { LATENCY_BUCKETS, type Latencies, type Latency, type Observations } from './latency';
 
 /**
@@ -66,13 +66,13 @@ export class Metrics {
   }
 
   /** A counter that costs nothing but an addition. */
-  tally(name: string, help: string): Tally {
-    return this.existing<Tally>(name) ?? new Tally(name, help, this.registry);
+  fastCounter(name: string, help: string): FastCounter {
+    return this.existing<FastCounter>(name) ?? new FastCounter(name, help, this.registry);
   }
 
   /** The same with labels. */
-  tallies<L extends string>(name: string, help: string): Tallies<L> {
-    return this.existing<Tallies<L>>(name) ?? new Tallies(name, help, this.registry);
+  fastCounterVec<L extends string>(name: string, help: string): FastCounterVec<L> {
+    return this.existing<FastCounterVec<L>>(name) ?? new FastCounterVec(name, help, this.registry);
   }
 
   histogram<L extends string = never>(

@@ -22,7 +22,7 @@ import {
   type OtherConnections,
   type Security,
   type Startable,
-  type Tally,
+  type FastCounter,
   type TransportSecurity,
 } from '@tribune/platform';
 import { ConnectionGate, type Caller } from './connection-gate';
@@ -63,7 +63,7 @@ export interface GrpcServerOptions {
   /** Of clients, to other processes that serve the same port. @default there are none */
   readonly otherConnections?: OtherConnections;
   /** Counts the connections that are accepted, if there is a limit for each client. */
-  readonly accepted?: Tally;
+  readonly accepted?: FastCounter;
   /** Without TLS, requests without an authority are answered, too: `consul-dataplane` sends them. @default false */
   readonly acceptsEmptyAuthority?: boolean;
   /** Connections whose client does not answer are closed. Milliseconds. @default every 30000, after 20000 */

@@ -1,4 +1,4 @@
-import { Metrics, type Tallies } from '@tribune/platform';
+import { Metrics, type FastCounterVec } from '@tribune/platform';
 import type { DriveLoop } from './drive-loop';
 import type { SpaceGuard } from './space-guard';
 
@@ -15,7 +15,7 @@ export interface RaftMetrics {
   readonly leaderChanges: Counter;
   readonly elections: Counter;
   readonly roles: Counter<'role'>;
-  readonly proposals: Tallies<'outcome'>;
+  readonly proposals: FastCounterVec<'outcome'>;
   readonly commitSeconds: Latency;
   readonly persistSeconds: Latency;
   /** The same only on the leader, and only on followers. */
@@ -47,7 +47,7 @@ export function raftMetrics(metrics: Metrics = new Metrics()): RaftMetrics {
     ),
     elections: metrics.counter('tribune_raft_elections_total', 'Elections started by this server'),
     roles: metrics.counter('tribune_raft_roles_total', 'Changes of the role of this server', ['role']),
-    proposals: metrics.tallies('tribune_raft_proposals_total', 'Commands proposed here, by outcome'),
+    proposals: metrics.fastCounterVec('tribune_raft_proposals_total', 'Commands proposed here, by outcome'),
     commitSeconds: metrics.latency('tribune_raft_commit_seconds', 'From proposal to applied'),
     persistSeconds: metrics.latency('tribune_raft_persist_seconds', 'Time to write a batch to the log'),
     dispatchSeconds: metrics.latency('tribune_raft_dispatch_seconds', 'Time of the leader to write a batch to its log'),

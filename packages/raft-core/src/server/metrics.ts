@@ -5,12 +5,12 @@ export type ServerMetrics = ReturnType<typeof serverMetrics>;
 /** Metrics of the server around consensus; those of consensus are in `node/`. */
 export function serverMetrics(metrics: Metrics) {
   return {
-    connections: metrics.tally('tribune_raft_core_connections_total', 'Connections of other agents'),
-    requests: metrics.tally(
+    connections: metrics.fastCounter('tribune_raft_core_connections_total', 'Connections of other agents'),
+    requests: metrics.fastCounter(
       'tribune_raft_core_requests_total',
       'Commands and read fences that other agents have sent to the state service',
     ),
-    proposals: metrics.tallies<'result'>('tribune_raft_core_proposals_total', 'Commands by result'),
+    proposals: metrics.fastCounterVec<'result'>('tribune_raft_core_proposals_total', 'Commands by result'),
     quotaRefusals: metrics.counter('tribune_raft_core_quota_refusals_total', 'Writes that would have exceeded a quota'),
     proposeSeconds: metrics.latency(
       'tribune_raft_core_propose_seconds',
@@ -28,7 +28,7 @@ export function serverMetrics(metrics: Metrics) {
       'tribune_raft_last_contact_seconds',
       'Time since the leader has heard from a follower, each second',
     ),
-    fences: metrics.tallies<'result'>('tribune_raft_core_read_fences_total', 'Read fences by result'),
+    fences: metrics.fastCounterVec<'result'>('tribune_raft_core_read_fences_total', 'Read fences by result'),
     divergences: metrics.counter('tribune_raft_core_divergences_total', 'State divergences between servers, by table', [
       'table',
     ]),

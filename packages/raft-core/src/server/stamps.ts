@@ -4,7 +4,7 @@ import type { Author, Origin } from '@tribune/protocol';
 import { stampCommand } from '@tribune/state-store';
 
 /** On whose behalf a command is written. */
-export interface Requester {
+export interface Proponent {
   /** The secret of the access token; undefined for the leader's own commands, which need none. */
   readonly token: string | undefined;
   readonly origin: Origin;
@@ -42,7 +42,7 @@ export class Stamps {
     this.leader = { accessor: '', description: '', node, address: '' };
   }
 
-  add(command: Uint8Array, { token, origin }: Requester): Uint8Array {
+  add(command: Uint8Array, { token, origin }: Proponent): Uint8Array {
     const author = token === undefined ? this.leader : this.authorOf(token, origin);
     return stampCommand(command, { timeMs: this.nextMs(), author, message: origin.message });
   }

@@ -1,5 +1,5 @@
 import { write } from '@tribune/acl';
-import { sleep, type Clock, type Tally } from '@tribune/platform';
+import { sleep, type Clock, type FastCounter } from '@tribune/platform';
 import { leasedNodeOf } from '@tribune/model';
 import { permissionDenied, rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
@@ -41,7 +41,7 @@ export interface OperatorTarget {
 export interface StateBindingParts {
   readonly clock: Clock;
   /** Of other agents. */
-  readonly requests: Tally;
+  readonly requests: FastCounter;
   readonly node: OperatorTarget;
   readonly router: LeaderRouter;
   readonly gate: LeaderGate;

@@ -1,4 +1,4 @@
-import { TokenBucket, type Clock, type Metrics, type Rate, type Tally } from '@tribune/platform';
+import { TokenBucket, type Clock, type Metrics, type Rate, type FastCounter } from '@tribune/platform';
 import { rateLimited, type StateApi } from '@tribune/protocol';
 
 /** Consul's sentence. */
@@ -6,19 +6,19 @@ const EXCEEDED = 'RPC rate limit exceeded';
 
 /** What a client agent asks its servers. */
 export interface ServerRequests {
-  readonly sent: Tally;
-  readonly failed: Tally;
-  readonly refused: Tally;
+  readonly sent: FastCounter;
+  readonly failed: FastCounter;
+  readonly refused: FastCounter;
 }
 
 export function serverRequests(metrics: Metrics): ServerRequests {
   return {
-    sent: metrics.tally('tribune_catalog_api_server_requests_total', 'Requests of this client agent to servers'),
-    failed: metrics.tally(
+    sent: metrics.fastCounter('tribune_catalog_api_server_requests_total', 'Requests of this client agent to servers'),
+    failed: metrics.fastCounter(
       'tribune_catalog_api_server_requests_failed_total',
       'Requests of this client agent that no server answered',
     ),
-    refused: metrics.tally(
+    refused: metrics.fastCounter(
       'tribune_catalog_api_server_requests_refused_total',
       'Requests of this client agent that were not sent because of rpc_rate',
     ),

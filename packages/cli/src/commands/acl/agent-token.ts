@@ -22,7 +22,7 @@ export const aclSetAgentToken = command({
 
     default                           for requests without a token, and where none
                                       of the following is set
-    agent                             for what the agent does by itself
+    agent                             for the agent's own requests
     recovery                          allows access to this agent while no server
                                       can be reached
     replication                       for copying from the primary datacenter

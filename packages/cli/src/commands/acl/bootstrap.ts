@@ -12,7 +12,7 @@ import { tokenText } from './token/token-text';
 
 export const aclBootstrap = command({
   usage: 'acl bootstrap [options] [FILE]',
-  about: `  Creates the first token, which has all permissions, and prints it. That is
+  about: `  Creates the bootstrap token, which has all permissions, and prints it. That is
   possible once. When all tokens are lost, the error of this command names the
   index that allows it again.
 

@@ -14,7 +14,7 @@ const DENIED = 2;
 
 export const aclExplain = command({
   usage: 'acl explain [options] RESOURCE:PERMISSION [NAME]',
-  about: `  Tells whether a token may do something, and which rule decides. It is about the
+  about: `  Shows whether a token may do something, and which rule decides. It is about the
   token of the request, or about the one that -token-id names.
 
       $ tribune acl explain -token-id 4be56c77-82 key:write app/x

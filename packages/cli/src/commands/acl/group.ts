@@ -182,7 +182,7 @@ export const acl: Group = {
   usage: 'acl <subcommand> [options] [args]',
   about: `  This command has subcommands for access control: which token may do what.
 
-  Create the first token, which may do everything:
+  Create the bootstrap token, which may do everything:
 
       $ tribune acl bootstrap
 
@@ -191,7 +191,7 @@ export const acl: Group = {
       $ tribune acl policy create -name app -rules @rules.hcl
       $ tribune acl token create -policy-name app
 
-  Find out why a request is refused:
+  Find out why a request is denied:
 
       $ tribune acl explain -token-id 986193 key:write app/x`,
   commands: {
@@ -202,7 +202,7 @@ export const acl: Group = {
       () => (require('./bootstrap') as typeof import('./bootstrap')).aclBootstrap,
     ),
     explain: leaf(
-      'Tells whether a token may do something, and why',
+      'Explains whether a token may do something, and why',
       () => (require('./explain') as typeof import('./explain')).aclExplain,
     ),
     policy,

@@ -8,10 +8,10 @@ import { nameOf, oneOf, setOverride, subjectFlags } from './subject';
 export const catalogDrain = command({
   usage: 'catalog drain [options]',
   about: `  Drains a service instance or a whole node: it gets no new requests, as it has
-  a critical check and healthy answers do not contain it. It stays registered,
+  a critical check and health-filtered responses omit it. It stays registered,
   its own checks run, and its sessions and locks stay.
 
-  Any agent can be asked. The agent of the node follows, also after a restart.
+  Any agent accepts it. The agent of the node follows, also after a restart.
 
   Drain one instance for maintenance, and take it back:
 
@@ -29,7 +29,7 @@ export const catalogDrain = command({
     disable: toggle('End draining.'),
     reason: text('Why. It appears in the "Notes" field of the check.'),
     until: text(
-      'When draining ends by itself: a duration such as 30m, or a time such as 2026-01-31T18:00:00Z.',
+      'When the drain expires: a duration such as 30m, or a time such as 2026-01-31T18:00:00Z.',
       '',
       'duration or time',
     ),

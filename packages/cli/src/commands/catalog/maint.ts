@@ -8,7 +8,7 @@ import { nameOf, oneOf, setOverride, subjectFlags } from './subject';
 export const catalogMaint = command({
   usage: 'catalog maint [options]',
   about: `  Places a service instance or a whole node into maintenance mode, or ends it.
-  Unlike "tribune maint", it works for every node, whichever agent is asked,
+  Unlike "tribune maint", it works for every node, from any agent,
   also while the agent of the node is not running.
 
       $ tribune catalog maint -enable -node=web-3 -service=web -reason="new disk"

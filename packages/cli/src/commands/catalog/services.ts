@@ -35,7 +35,7 @@ export const catalogServices = command({
     'node-meta': pairs(
       'Metadata to filter nodes with the given `key=value` pairs. If specified, only services running on nodes matching the given metadata will be returned. This flag may be specified multiple times.',
     ),
-    tags: toggle("Display each service's tags as a comma-separated list beside each service entry."),
+    tags: toggle("Display each service's tags as a comma-separated list next to each service entry."),
     ...formatFlag,
     ...tenancyFlags,
   },

@@ -41,7 +41,7 @@ export const config: Group = {
     ),
     read: leaf('Read a centralized config entry', () => (require('./read') as typeof import('./read')).configRead),
     restore: leaf(
-      'Bring a centralized config entry back to an earlier version',
+      'Restore an earlier version of a centralized config entry',
       () => (require('./restore') as typeof import('./restore')).configRestore,
     ),
     write: leaf(

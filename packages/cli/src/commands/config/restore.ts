@@ -8,13 +8,13 @@ import { entryFlags, requireNames } from './read';
 /** Not in Consul. */
 export const configRestore = command({
   usage: 'config restore [options] -kind <kind> -name <name> REV|TIME',
-  about: `  Brings a config entry back to what it was at a revision or time. Deleted
+  about: `  Rolls a config entry back to a revision or time. Deleted
   entries come back, too.
 
       $ tribune config restore -kind service-router -name web 1042
       $ tribune config restore -kind service-router -name web 2h
 
-  To take back the last change, whatever it was, specify the -undo option:
+  To revert the last change, specify the -undo option:
 
       $ tribune config restore -undo -kind service-router -name web`,
   api: 'server',

@@ -3,7 +3,7 @@ import { leaf, type Group } from '../node';
 const load = () => require('./ca') as typeof import('./ca');
 const ca: Group = {
   kind: 'group',
-  synopsis: 'Shows and changes how the certificates of services are made',
+  synopsis: "Shows and changes the mesh's certificate authority",
   usage: 'connect ca <subcommand> [options] [args]',
   about: `  This command has subcommands for the certificate authority of the service mesh.
 
@@ -44,7 +44,7 @@ export const connect: Group = {
       () => (require('./proxy/proxy') as typeof import('./proxy/proxy')).connectProxy,
     ),
     'redirect-traffic': leaf(
-      'Has a transparent proxy take over connections',
+      'Redirects connections to a transparent proxy',
       () =>
         (require('./redirect/redirect-traffic') as typeof import('./redirect/redirect-traffic')).connectRedirectTraffic,
     ),

@@ -13,17 +13,16 @@ type Instance = Explanation['Instances'][number];
 
 export const healthExplain = command({
   usage: 'health explain [options] SERVICE',
-  about: `  Lists all instances of a service, and tells which answers have them: those of
-  the HTTP API (also with ?passing), of gRPC and of DNS. For each instance that is
-  missing somewhere it tells why: the check that fails with its output, a failed
-  node, maintenance, or a parameter of the request. Where callers use the nearest
-  instances first, it tells why one comes first.
+  about: `  Lists all instances of a service, and shows which HTTP, ?passing, gRPC and DNS
+  responses include them. For each missing instance it gives the reason: a failing
+  check with its output, a failed node, maintenance, or a request parameter. With
+  locality-aware routing, it also explains the order.
 
       $ tribune health explain web
       $ tribune health explain -locality=eu/a web
       $ tribune health explain -tag=blue -filter='ServiceMeta.version == "2"' web
 
-  The answers of DNS are those of the server that answers this request.`,
+  The DNS column applies to the server that handles this request.`,
   api: 'server',
   flags: {
     filter: text('Filter to use with the request'),

@@ -47,13 +47,13 @@ const idOf = ({ id }: { readonly id: string }): { id?: string } => (id === '' ? 
 /** None of these is in Consul. */
 export const kvPropose = command({
   usage: 'kv propose [options] KEY [DATA]',
-  about: `  Proposes a value for a key. Where a rule asks for it, a second person has to
-  approve the value before anybody gets it.
+  about: `  Proposes a value for a key. If a rule requires approval, a second person must
+  approve the value before any client gets it.
 
       $ tribune kv propose -message="more connections" shop/db '{"pool": 50}'
 
-  Some clients can get the value before all others: a share of the machines, or
-  those whose agents have a label (node_meta). It goes back after an hour, unless
+  A canary rollout gives the value to a share of the machines first, or to those
+  whose agents have a label (node_meta). It is rolled back after an hour, unless
   it was released:
 
       $ tribune kv propose -first=ring=canary -service=shop shop/db @db.json
@@ -107,7 +107,7 @@ export const kvApprove = command({
 
 export const kvRelease = command({
   usage: 'kv release [options] KEY',
-  about: `  Gives a value to all clients that only the first ones have.
+  about: `  Releases a canary value to all clients.
 
       $ tribune kv release shop/db`,
   api: 'server',
@@ -122,8 +122,8 @@ export const kvRelease = command({
 
 export const kvWithdraw = command({
   usage: 'kv withdraw [options] KEY',
-  about: `  Ends a change that does not hold for everybody yet: a proposal, or a value
-  that only the first clients have. They get the value of all others back.
+  about: `  Withdraws a proposal, or rolls back a canary value. The canaries then read the
+  stored value again.
 
       $ tribune kv withdraw shop/db`,
   api: 'server',
@@ -140,8 +140,7 @@ export const kvWithdraw = command({
 
 export const kvChanges = command({
   usage: 'kv changes [options] [PREFIX]',
-  about: `  Lists changes of keys that wait for a second person, or that only some clients
-  have.
+  about: `  Lists the proposals that await approval, and the canary rollouts.
 
       $ tribune kv changes
       $ tribune kv changes -diff shop/`,

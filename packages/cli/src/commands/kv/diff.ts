@@ -9,7 +9,7 @@ import { describeDifference, sideOf, type Side } from './value-difference';
 /** Not in Consul. */
 export const kvDiff = command({
   usage: 'kv diff [options] KEY [REV [REV]]',
-  about: `  Compares two versions of a key. Texts are shown as a unified diff, other
+  about: `  Compares two versions of a key. Text is shown as a unified diff, other
   values by their size.
 
   Show what the last change did:

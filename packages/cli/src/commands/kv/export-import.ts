@@ -58,7 +58,7 @@ export const kvImport = command({
 
   Alternatively the data may be provided as the final parameter to the command,
   though care must be taken with regards to shell escaping. What the HTTP API
-  answers for ?recurse can be imported, too.
+  returns for ?recurse can be imported, too.
 
   Keys return to the namespace and partition that the data names. With
   -namespace or -partition, they are written there instead.`,

@@ -9,9 +9,9 @@ import { oneLine } from '../../output/printable';
 /** Not in Consul. */
 export const kvReplicate = command({
   usage: 'kv replicate [options] -source=DATACENTER [PREFIX]',
-  about: `  Copies the keys below a prefix from another datacenter, once. Keys that the
-  source does not have are deleted. Locks are not copied. To do this all the
-  time, add a "kv_replication" block to the configuration of the servers.
+  about: `  Replicates the keys below a prefix from another datacenter, once. Keys that the
+  source lacks are deleted, and locks are not replicated. For continuous
+  replication, add a "kv_replication" block to the configuration of the servers.
 
   Show what would be written:
 
@@ -22,9 +22,9 @@ export const kvReplicate = command({
       $ tribune kv replicate -source=dc1 -destination=dc1/app/ app/`,
   api: 'server',
   flags: {
-    source: text('Datacenter from which the keys are copied.'),
-    destination: text('Prefix of the copies. Defaults to the prefix in the source.'),
-    exclude: texts('Prefix of keys that are not copied. Can be specified multiple times.'),
+    source: text('Datacenter from which the keys are replicated.'),
+    destination: text('Prefix in this datacenter. Defaults to the prefix in the source.'),
+    exclude: texts('Prefix of keys that are not replicated. Can be specified multiple times.'),
     'both-ways': toggle('Also copy what has changed here to the source. The newer change wins.'),
     conflict: text('With -both-ways, which change stays: "newest", "source" or "destination".', 'newest'),
     'dry-run': toggle('Only list what would be written.'),

@@ -21,14 +21,14 @@ export const kvRestore = command({
       $ tribune kv restore app/color 1042
       $ tribune kv restore app/color 2026-12-23T15:04:05Z
 
-  Bring all keys which start with a prefix back to what they were two hours ago,
-  in one transaction. Look first at what would be written:
+  Roll all keys with a prefix back by two hours, in one transaction. Preview the
+  rollback first:
 
       $ tribune kv restore -recurse -dry-run app/ 2h
       $ tribune kv restore -recurse app/ 2h
 
-  To take back one change alone, for example a recursive delete, and keep what
-  was written since, specify the -undo option. Without a revision, it takes back
+  To revert a single change, for example a recursive delete, and keep what
+  was written since, specify the -undo option. Without a revision, it reverts
   the last change:
 
       $ tribune kv restore -undo -recurse app/`,

@@ -20,7 +20,7 @@ export const leaseRegister = command({
 
       $ tribune lease register -name=web -port=8080 -ttl=1m -check-http=/health
 
-  Any server or client agent can be asked. The address is by default that from
+  Any server or client agent accepts it. The address is by default that from
   which the command reaches the agent.`,
   api: 'server',
   flags: {

@@ -45,7 +45,7 @@ export const login = command({
     meta: pairs('Metadata for the description of the new token. Can be given several times.'),
     method: text('The name of the auth method. Required.'),
     'oidc-callback-listen-addr': text(
-      'Where this command waits for the answer of the browser. http://ADDRESS/oidc/callback must be among the redirect URIs that the method and the provider allow.',
+      "Where this command waits for the browser's callback. http://ADDRESS/oidc/callback must be among the redirect URIs that the method and the provider allow.",
       'localhost:8550',
       'address',
     ),

@@ -18,7 +18,7 @@ export const migrateCheck = command({
 
     $ tribune migrate check /etc/consul.d
 
-  To check a file that "consul snapshot save" made instead of the cluster:
+  To check a file that "consul snapshot save" wrote instead of the cluster:
 
     $ tribune migrate check -snapshot=backup.snap
 

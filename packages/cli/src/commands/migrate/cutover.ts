@@ -25,7 +25,7 @@ export const migrateCutover = command({
   Returns 0 if the cutover is complete or possible, 2 if the datacenter is not
   ready for it, and 1 after an error.`,
   api: 'server',
-  flags: { 'dry-run': toggle('Only tell whether the datacenter is ready.') },
+  flags: { 'dry-run': toggle('Only report whether the datacenter is ready.') },
   async run({ flags, args, terminal, client: connect }) {
     if (args.length > 0) throw usageError(`Expected no arguments, got ${args.length}`);
     const client = connect();

@@ -28,7 +28,7 @@ export const migrateExport = command({
     $ tribune migrate export -snapshot=backup.snap rollback.snap
 
   As a directory to copy to data_dir/raft on each stopped server. Consul then
-  has the state before it answers any request:
+  has the state before it serves any request:
 
     $ tribune migrate export -raft-dir rollback`,
   api: 'server',

@@ -9,6 +9,6 @@ test('replaces the servers that do not follow yet, and hands over from the leade
 });
 
 test('says that a single server has downtime, and puts the primary datacenter last', () => {
-  expect(stepsFor({ servers: ['a'], followers: [], clientAgents: 0 })[1]).toContain('Nobody answers meanwhile');
+  expect(stepsFor({ servers: ['a'], followers: [], clientAgents: 0 })[1]).toContain('This causes downtime');
   expect(datacenterOrder({ primary: 'dc1', datacenters: ['dc1', 'dc2'] })).toEqual(['dc2', 'dc1']);
 });

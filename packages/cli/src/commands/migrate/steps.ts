@@ -18,7 +18,7 @@ export function stepsFor({ servers, followers, clientAgents }: RunningCluster): 
     ...(clientAgents === 0
       ? []
       : [
-          `Replace the client agents (${clientAgents}) later, or never. An agent that leaves ends the sessions of its node.`,
+          `Replace the client agents (${clientAgents}) later, or never. An agent that leaves invalidates the sessions of its node.`,
         ]),
   ];
 }
@@ -27,7 +27,7 @@ export function stepsFor({ servers, followers, clientAgents }: RunningCluster): 
 function serverSteps(others: readonly string[], leader: string, followers: readonly string[]): readonly string[] {
   if (others.length < 2)
     return [
-      `On ${[...others, leader].join(' and ')}: stop Consul, ${REPLACE}. Nobody answers meanwhile. To avoid that, first add servers of Tribune with follow_consul = true, and run this check again.`,
+      `On ${[...others, leader].join(' and ')}: stop Consul, ${REPLACE}. This causes downtime. To avoid that, first add servers of Tribune with follow_consul = true, and run this check again.`,
     ];
   return [
     ...others

@@ -84,7 +84,7 @@ const gossip: Group = {
   kind: 'group',
   synopsis: 'Shows how members watch each other',
   usage: 'operator gossip <subcommand> [options]',
-  about: `  The gossip operator command tells how an agent came to know that a member has
+  about: `  The gossip operator command shows how an agent came to know that a member has
   failed.`,
   commands: {
     log: leaf(

@@ -12,10 +12,10 @@ const HEADER = ['Node', 'State', 'Last Entry', 'Applied', 'Disk Free', 'Disk Req
 
 export const raftServers = command({
   usage: 'operator raft servers [options]',
-  about: `  Displays the log and the disk of each Raft server, as the server itself tells
-  it. A server refuses writes when its disk has less free space than required.
-  99 of 100 commits, and of 100 writes to the disk, took no longer than the last
-  columns tell in the last minute. Only the leader knows the time of commits.`,
+  about: `  Displays the log and the disk of each Raft server, as the server reports them.
+  A server rejects writes when its disk has less free space than required. The
+  last columns are the p99 latency of commits and of disk writes in the last
+  minute. Only the leader measures commits.`,
   api: 'server',
   flags: formatFlag,
   async run({ flags: { format }, args, terminal, client }) {

@@ -60,7 +60,7 @@ export const peeringGenerateToken = command({
 
 export const peeringEstablish = command({
   usage: 'peering establish [options] -name NAME -peering-token TOKEN',
-  about: `  Connects this cluster with the one that made the peering token. A token can be
+  about: `  Connects this cluster with the issuer of the peering token. A token can be
   used once.
 
       $ tribune peering establish -name east-dc -peering-token @east.token`,

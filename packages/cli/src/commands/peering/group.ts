@@ -9,7 +9,7 @@ export const peering: Group = {
   usage: 'peering <subcommand> [options] [args]',
   about: `  Peered clusters use services of each other, and share nothing else.
 
-  In one cluster, make a token for the other, and export a service to it:
+  In one cluster, generate a token for the other, and export a service to it:
 
       $ tribune peering generate-token -name west > west.token
       $ tribune services export -name web -consumer-peers west

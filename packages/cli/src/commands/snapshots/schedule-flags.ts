@@ -13,7 +13,7 @@ const choice = (place: string, help: string): Placed<boolean | undefined> => ({ 
 export const settingFlags = {
   interval: setting(
     'snapshot.interval',
-    'Time between two snapshots. With 0, one is saved and the command ends. The default value is 1h.',
+    'Time between two snapshots. With 0, one is saved and the command exits. The default value is 1h.',
     'duration',
   ),
   retain: setting(
@@ -23,7 +23,7 @@ export const settingFlags = {
   ),
   service: setting(
     'snapshot.service',
-    'Name of the service whose checks tell whether snapshots are saved. The default value is consul-snapshot.',
+    'Name of the service whose checks report whether snapshots are saved. The default value is consul-snapshot.',
   ),
   'deregister-after': setting(
     'snapshot.deregister_after',
@@ -41,7 +41,7 @@ export const settingFlags = {
   ),
   'local-scratch-path': setting(
     'snapshot.local_scratch_path',
-    'Folder for a snapshot on its way to a bucket. The default is that of the system for temporary files.',
+    'Directory that holds a snapshot until it is uploaded. The default is the system temporary directory.',
   ),
   'local-path': setting('local_storage.path', 'Folder for the snapshots. The default is the current one.'),
   'aws-s3-bucket': setting('aws_storage.s3_bucket', 'Bucket for the snapshots, which are not kept in a folder then.'),
@@ -53,7 +53,7 @@ export const settingFlags = {
   ),
   'aws-s3-key-prefix': setting(
     'aws_storage.s3_key_prefix',
-    'Folder in the bucket. The default value is consul-snapshot.',
+    'Key prefix in the bucket. The default value is consul-snapshot.',
   ),
   'aws-s3-static-snapshot-name': setting(
     'aws_storage.s3_static_snapshot_name',
@@ -104,7 +104,7 @@ export const settingFlags = {
 
 export const scheduleFlags = {
   ...settingFlags,
-  'config-dir': texts('Folder with JSON files. Can be given several times.', 'path'),
+  'config-dir': texts('Directory with JSON files. Can be given several times.', 'path'),
   'config-file': texts('JSON file with an object "snapshot_agent". Can be given several times.', 'path'),
   'login-meta': pairs('Metadata for the description of the new token. Can be given several times.'),
 };

@@ -66,7 +66,7 @@ async function storeOf(
   if (s3) return new S3Store(s3, scratchPath || tmpdir(), env);
   if (bucket)
     return withContext('Error opening the bucket', async () => new BucketStore(bucket, scratchPath || tmpdir(), env));
-  return withContext('Error opening the folder for snapshots', () => new FolderStore(localPath).open());
+  return withContext('Error opening the snapshot directory', () => new FolderStore(localPath).open());
 }
 
 interface Connection {

@@ -11,7 +11,7 @@ import { savedAtMs } from './snapshot-store';
 export const snapshotList = command({
   usage: 'snapshot list [options] PLACE',
   about: `  Lists the snapshots that "tribune snapshot agent" has saved, the newest first,
-  with their age, the cluster that made them, and what they hold. Each one is
+  with their age, the cluster that saved them, and what they hold. Each one is
   read and verified; the exit code is 1 if one is damaged.
 
     $ tribune snapshot list /backups

@@ -19,7 +19,7 @@ import { checkListeners, checkRules, checkSocketRights } from './rules';
 import { buildFeatureGates, featureGateWarnings } from './feature-gates';
 import { buildGatewayFederation } from './gateway-federation';
 import { buildVirtualNetwork } from './virtual-network';
-import { buildKeyRules } from './key-rules';
+import { buildKvReplication } from './kv-replication';
 import { buildPieces } from './pieces';
 import { buildMetricsPush, buildTelemetry, telemetryWarnings } from './telemetry';
 import { buildTls, tlsWarnings } from './tls';
@@ -72,7 +72,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     configEntries: readConfigEntries(given.config_entries.bootstrap, report),
     featureGates: buildFeatureGates(given, report),
     accessControl: buildAccessControl(given),
-    keyRules: buildKeyRules(given, report),
+    kvReplication: buildKvReplication(given, report),
     audit: buildAudit(given, report),
     grpcKeepalive: {
       timeMs: given.performance.grpc_keepalive_interval,

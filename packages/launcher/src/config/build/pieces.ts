@@ -30,7 +30,7 @@ export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
         .map((name) => [name, countOf(pieces[name].instances)] as const)
         .filter(([, count]) => count > 1),
     ]),
-    copy: { count: 1, index: 0 },
+    worker: { count: 1, index: 0 },
   };
 }
 

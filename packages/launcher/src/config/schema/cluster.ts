@@ -10,7 +10,7 @@ export const clusterFields = {
   bootstrap_expect: int(0, { min: 0 }, { flag: 'bootstrap-expect', help: 'Sets server to expect bootstrap mode.' }),
   read_replica: bool(false, {
     flag: 'read-replica',
-    help: 'A server that answers requests from its own copy of the state and never votes.',
+    help: 'Runs a server that serves requests from its own replica and never votes.',
   }),
   non_voting_server: retired(
     bool(false, { flag: 'non-voting-server', help: 'An older name of -read-replica.' }),

@@ -55,7 +55,7 @@ export const identityFields = {
   ),
   layout: choice('inline', ['inline', 'processes'], {
     flag: 'layout',
-    help: 'How the services of the agent run: "inline" in one process, or "processes", each in its own.',
+    help: 'How the components of the agent run: "inline" in one process, or "processes", each in its own.',
   }),
 
   log_level: choice('info', ['trace', 'debug', 'info', 'warn', 'err', 'error'], {
@@ -96,7 +96,7 @@ export const identityFields = {
       enabled: bool(true),
       critical_threshold_days: int(7, { min: 0 }),
       warning_threshold_days: int(30, { min: 0 }),
-      info_threshold_days: ignored(int(90), 'the log tells of certificates from warning_threshold_days on'),
+      info_threshold_days: ignored(int(90), 'the log warns of certificates from warning_threshold_days on'),
       exclude_auto_renewable: ignored(bool(false), 'all certificates have metrics'),
       cache_duration: ignored(duration('5m'), 'metrics of certificates are always current'),
     }),

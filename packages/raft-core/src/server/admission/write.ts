@@ -1,6 +1,6 @@
 import type { ProposeResult } from '@tribune/protocol';
 import { commandKind, decodeCommand, type Command } from '@tribune/state-store';
-import type { Requester } from '../stamps';
+import type { Proponent } from '../stamps';
 
 /** Where a write comes from: a duty of this leader, this process, another process, or a server that forwards it to its leader. */
 export type Source = 'leader' | 'process' | 'client' | 'server';
@@ -17,7 +17,7 @@ export class Write {
   constructor(
     /** The encoded command. While servers of level 1 exist, admission removes the fields that they would drop. */
     public bytes: Uint8Array,
-    readonly by: Requester,
+    readonly by: Proponent,
     readonly source: Source,
   ) {}
 

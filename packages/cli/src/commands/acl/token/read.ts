@@ -117,7 +117,7 @@ export const tokenClone = command({
 
 export const tokenDelete = command({
   usage: 'acl token delete -accessor-id ID [options]',
-  about: `  Deletes a token. Requests with it are refused from then on.
+  about: `  Deletes a token. Requests with it are denied from then on.
 
       $ tribune acl token delete -accessor-id b6b856da-5193-4e78-845a-7d61ca8371ba`,
   api: 'server',

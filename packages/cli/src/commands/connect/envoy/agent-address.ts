@@ -49,7 +49,7 @@ export async function agentAddress(
   }
   const known = ports.tls > 0 || ports.plain > 0;
   if (flags.address === '' && !known)
-    terminal.printError(`-grpc-addr is not given and the agent tells no address: using ${loopback}:${DEFAULT_PORT}`);
+    terminal.printError(`-grpc-addr is not given and the agent reports no address: using ${loopback}:${DEFAULT_PORT}`);
   const isTls = flags.address === '' ? ports.tls > 0 : /^https:/i.test(flags.address);
   const found = { host: loopback, port: ports.tls > 0 ? ports.tls : ports.plain > 0 ? ports.plain : DEFAULT_PORT };
   const given = flags.address === '' ? found : splitAddress(flags.address.replace(/^https?:\/\//i, ''));

@@ -28,10 +28,10 @@ export const envoyFlags = {
     'Where Envoy reaches the agent: http(s)://address:port or unix:///path. This can also be specified via the TRIBUNE_GRPC_ADDR or CONSUL_GRPC_ADDR environment variable. By default the agent at the HTTP address is asked.',
   ),
   'grpc-ca-file': text(
-    'File with the certificate authority of the agent. This can also be specified via the TRIBUNE_GRPC_CACERT or CONSUL_GRPC_CACERT environment variable.',
+    "File with the agent's CA certificate. This can also be specified via the TRIBUNE_GRPC_CACERT or CONSUL_GRPC_CACERT environment variable.",
   ),
   'grpc-ca-path': text(
-    'Folder with certificate authorities of the agent. This can also be specified via the TRIBUNE_GRPC_CAPATH or CONSUL_GRPC_CAPATH environment variable.',
+    "Directory with the agent's CA certificates. This can also be specified via the TRIBUNE_GRPC_CAPATH or CONSUL_GRPC_CAPATH environment variable.",
   ),
   'ignore-envoy-compatibility': toggle('Start Envoy whatever its version.'),
   'mesh-gateway': toggle('DEPRECATED: use -gateway=mesh.'),

@@ -23,7 +23,7 @@ type Flags = FlagValues<typeof envoyFlags>;
 export const connectEnvoy = command({
   usage: 'connect envoy [options] [-- options of Envoy]',
   about: `  Starts an Envoy proxy that gets its configuration from the agent, and runs
-  until Envoy ends. The proxy must be registered, for example as the sidecar of a
+  until Envoy exits. The proxy must be registered, for example as the sidecar of a
   service:
 
       $ tribune connect envoy -sidecar-for web

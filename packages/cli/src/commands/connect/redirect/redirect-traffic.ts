@@ -18,7 +18,7 @@ const redirectFlags = {
   'consul-dns-ip': text('Address of DNS: questions to other servers are redirected there.'),
   'consul-dns-port': int('Port of DNS: questions to port 53 of its address are redirected there.'),
   'dry-run': toggle('Print the rules, and apply none.'),
-  'exclude-inbound-port': texts('Port that the proxy does not take over. This flag may be specified multiple times.'),
+  'exclude-inbound-port': texts('Inbound port that bypasses the proxy. This flag may be specified multiple times.'),
   'exclude-outbound-cidr': texts(
     'Network that is reached without the proxy. This flag may be specified multiple times.',
   ),

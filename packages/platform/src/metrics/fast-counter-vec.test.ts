@@ -2,7 +2,7 @@ import { Metrics } from './metrics';
 
 it('exposes one series for each set of labels, also after they are declared again', async () => {
   const metrics = new Metrics();
-  const declare = () => metrics.tallies<'pool'>('packets_total', 'Packets');
+  const declare = () => metrics.fastCounterVec<'pool'>('packets_total', 'Packets');
   declare().of({ pool: 'lan' }).count += 2;
   declare().of({ pool: 'wan' }).count++;
   declare().of({ pool: 'lan' }).count++;

@@ -7,7 +7,7 @@ const load = (hcl: string): AgentConfig =>
   loadConfig(parseFlags(['-data-dir=/d', '-datacenter=dc2', '-hcl', hcl]), testMachine('eth0 10.1.2.3/16'));
 
 test('a rule needs only its source', () => {
-  expect(load('kv_replication { source = "DC1" }').keyRules).toEqual([
+  expect(load('kv_replication { source = "DC1" }').kvReplication).toEqual([
     {
       ...{ source: 'dc1', prefix: '', destination: '', exclude: [], token: '' },
       ...{ bothWays: false, conflict: 'newest', dryRun: false },
@@ -16,10 +16,10 @@ test('a rule needs only its source', () => {
 });
 
 test('several rules, with all keys', () => {
-  const { keyRules } = load(`
+  const { kvReplication } = load(`
     kv_replication { source = "dc1" prefix = "app/" exclude = ["app/private/"] both_ways = true conflict = "source" }
     kv_replication { source = "dc3" prefix = "app/" destination = "dc3/app/" dry_run = true token = "t" }`);
-  expect(keyRules).toMatchObject([
+  expect(kvReplication).toMatchObject([
     { destination: 'app/', exclude: ['app/private/'], bothWays: true, conflict: 'source' },
     { destination: 'dc3/app/', dryRun: true, token: 't' },
   ]);

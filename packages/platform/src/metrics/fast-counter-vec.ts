@@ -1,12 +1,12 @@
 import type { Registry } from 'prom-client';
 
-/** One series of {@link Tallies}. */
+/** One series of {@link FastCounterVec}. */
 export interface Count {
   count: number;
 }
 
 /** A counter with labels for what happens with every packet or command. Whoever counts often keeps what {@link of} returns. */
-export class Tallies<L extends string> {
+export class FastCounterVec<L extends string> {
   readonly type = 'counter';
   readonly aggregator = 'sum';
   private readonly all = new Map<string, Count & { readonly labels: object }>();

@@ -9,7 +9,7 @@ const KNOWN = ['source', 'prefix', 'destination', 'exclude', 'both_ways', 'confl
 const CONFLICTS = ['newest', 'source', 'destination'] as const;
 
 /** `kv_replication`: which keys are copied from other datacenters. */
-export function buildKeyRules(given: DecodedAgent, report: Report): readonly ReplicationRule[] {
+export function buildKvReplication(given: DecodedAgent, report: Report): readonly ReplicationRule[] {
   const own = given.datacenter.toLowerCase();
   const rules = given.kv_replication.map((block, at) =>
     ruleOf(block, own, (key, text) => report(`kv_replication[${at}].${key}`, text)),

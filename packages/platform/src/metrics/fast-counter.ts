@@ -1,7 +1,7 @@
 import type { Registry } from 'prom-client';
 
 /** A counter without labels for what happens with every request: nothing but a number. */
-export class Tally {
+export class FastCounter {
   readonly type = 'counter';
   readonly aggregator = 'sum';
   count = 0;
