@@ -94,4 +94,16 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
     const { text } = await agent.http.send('GET', '/metrics');
     expect(text).toMatch(/^tribune_client_limited_total\{limit="all",op="read",mode="permissive".*\} 2$/m);
   });
+
+  it('counts reads by gRPC for the request rate of their namespace', async () => {
+    await limit({ Health: ONE });
+    await agent.http.put('/v1/operator/tenancy', { Enabled: true });
+    await agent.http.put('/v1/namespace/busy', { Quota: { RequestsPerSecond: 1 } });
+    const list = (namespace: string): Promise<number> =>
+      codeOf(call(clients.kv, 'list', {}, Metadata.fromHttp2Headers({ 'x-consul-namespace': namespace })));
+    await eventually('a refusal', async () =>
+      (await Promise.all(Array.from({ length: 12 }, () => list('busy')))).includes(status.RESOURCE_EXHAUSTED),
+    );
+    expect(await list('default')).toBe(status.OK);
+  });
 });

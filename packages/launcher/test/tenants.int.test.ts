@@ -144,6 +144,8 @@ test('a deletion is undone', async () => {
   await ok('DELETE kv/gone', undefined, team);
   const { ID } = await ok('PUT session/create', { Behavior: 'delete' }, team);
   await ok(`PUT kv/ephemeral?acquire=${ID}`, '', team);
+  await ok('PUT config', { Kind: 'service-defaults', Name: 'db', Protocol: 'http' }, team);
+  await ok('PUT config', { Kind: 'service-intentions', Name: 'db', Sources: [{ Name: 'web', Action: 'allow' }] }, team);
   const Check = { Name: 'up', Status: 'warning', ServiceID: 'db' };
   await ok('PUT catalog/register?ns=lost', { Node: 'far', Address: '192.0.2.1', Service: { Service: 'db' }, Check });
   expect((await ok('GET operator/usage')).Usage.dc1.PartitionNamespaceServices.default.lost).toBe(1);
@@ -154,7 +156,7 @@ test('a deletion is undone', async () => {
   expect(await ask('GET kv/k?ns=lost')).toMatchObject({ status: 404 });
   expect(await ok('PUT namespace-restore/lost')).toEqual({
     Namespace: { ...before, CreateIndex: expect.any(Number), ModifyIndex: expect.any(Number) },
-    Restored: { Keys: 1, ConfigEntries: 0, ACLObjects: 1, Instances: 1 },
+    Restored: { Keys: 1, ConfigEntries: 2, ACLObjects: 1, Instances: 1 },
     NotRestored: [/^sessions/, /^keys that existed only/, /^ACL tokens.*\(1\)$/].map((text) =>
       expect.stringMatching(text),
     ),
@@ -163,6 +165,7 @@ test('a deletion is undone', async () => {
   const next = await teamToken('lost');
   expect(await ok('GET kv/?recurse', undefined, next)).toMatchObject([{ Key: 'k', Flags: 7, Value: btoa('value') }]);
   expect(await ok('GET health/service/db', undefined, next)).toMatchObject([{ Checks: [{ Status: 'warning' }] }]);
+  expect(await ok('GET config/service-defaults/db', undefined, next)).toMatchObject({ Protocol: 'http' });
   expect((await ok('PUT namespace-restore/lost')).Restored.Keys).toBe(0);
 
   await ok('DELETE namespace/lost');

@@ -1,4 +1,4 @@
-import { segmentsOf, type Member } from '@tribune/model';
+import { DEFAULT_NAME, partitionOfMember, partitionPool, segmentsOf, tenantOf, type Member } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import type { WatcherReport } from '../../../watch/key-watchers';
 import { watchersIn } from './watcher-text';
@@ -18,14 +18,22 @@ export async function askClientAgents(
   key: string,
 ): Promise<readonly (WatcherReport | undefined)[]> {
   const members = await membership.members('lan');
-  const agents = members.filter(({ tags, status }) => tags.role === 'node' && status === 'alive');
-  const segments = [...new Set(agents.flatMap(segmentsOf))];
-  const answers = await Promise.all(segments.map((segment) => askSegment(membership, segment, key)));
-  const byNode = new Map(answers.flatMap((one) => [...one]));
-  return agents.map(({ name }: Member) => {
-    const answer = byNode.get(name);
-    return answer && watchersIn(Buffer.from(answer).toString(), name);
+  // The agents of other partitions must not learn the key.
+  const partitions = [DEFAULT_NAME, tenantOf(key).partition];
+  const agents = members.filter(
+    (one) => one.tags.role === 'node' && one.status === 'alive' && partitions.includes(partitionOfMember(one)),
+  );
+  const pools = [...new Set(agents.map(poolOf))];
+  const answers = await Promise.all(pools.map((pool) => askSegment(membership, pool, key)));
+  return agents.map((agent) => {
+    const answer = answers[pools.indexOf(poolOf(agent))]!.get(agent.name);
+    return answer && watchersIn(Buffer.from(answer).toString(), agent.name);
   });
+}
+
+function poolOf(agent: Member): string {
+  const partition = partitionOfMember(agent);
+  return partition === DEFAULT_NAME ? segmentsOf(agent)[0]! : partitionPool(partition);
 }
 
 async function askSegment(

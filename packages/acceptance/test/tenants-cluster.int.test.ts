@@ -1,0 +1,144 @@
+import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { eventually } from '@tribune/testkit';
+import { AgentProcess } from '../src/agent-process';
+import { TRIBUNE } from '../src/child';
+import { ServerCluster } from '../src/server-cluster';
+
+const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
+const KEYS = 6_400;
+
+const send = (agent, line, body, token = ROOT) => {
+  const [method, path] = line.split(' ');
+  const text = typeof body === 'object' ? JSON.stringify(body) : body;
+  return agent.http.send(method, `/v1/${path}`, text, { 'X-Consul-Token': token });
+};
+
+/** Repeats a request until it succeeds, because agents restart and leaders change in these tests. */
+async function ok(...request) {
+  let last;
+  await eventually(request[1], async () => (last = await send(...request)).status === 200).catch((error) => {
+    throw new Error(`${error.message}: ${last?.status} ${last?.text}`);
+  });
+  return last.text && JSON.parse(last.text);
+}
+
+/** Three servers with ACLs, TLS and encrypted gossip, and a client agent in the partition `shop`. */
+describe('a cluster with tenants', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'tribune-tenants-'));
+  const tribune = (line, agent) =>
+    promisify(execFile)(process.execPath, [TRIBUNE, ...line.split(' ')], {
+      cwd: folder,
+      env: { ...process.env, CONSUL_HTTP_TOKEN: ROOT, CONSUL_HTTP_ADDR: agent && `127.0.0.1:${agent.ports.http}` },
+    });
+  let cluster;
+  let client;
+  let server;
+  const health = async (node) =>
+    (await ok(server, `GET health/node/${node}?partition=shop`)).map(({ Status }) => Status).join();
+
+  beforeAll(async () => {
+    await tribune('tls ca create');
+    await tribune('tls cert create -server');
+    const [ca_file, cert_file, key_file] = ['consul-agent-ca', 'dc1-server-consul-0', 'dc1-server-consul-0-key'].map(
+      (name) => join(folder, `${name}.pem`),
+    );
+    const acl = { enabled: true, default_policy: 'deny' };
+    const encrypt = randomBytes(32).toString('base64');
+    const configuration = {
+      encrypt,
+      acl: { ...acl, tokens: { initial_management: ROOT, agent: ROOT } },
+      auto_encrypt: { allow_tls: true },
+      tls: {
+        defaults: { ca_file, cert_file, key_file, verify_outgoing: true },
+        internal_rpc: { verify_incoming: true, verify_server_hostname: true },
+      },
+    };
+    cluster = await ServerCluster.start(3, { configuration });
+    [server] = cluster.servers;
+    await ok(server, 'PUT kv/old', 'before');
+    await tribune('snapshot save plain.snap', server);
+    await ok(server, 'PUT operator/tenancy', { Enabled: true });
+    await ok(server, 'PUT partition/shop', {});
+    await ok(server, 'PUT namespace/a?partition=shop', {});
+    const identity = { NodeIdentities: [{ NodeName: 'c', Datacenter: 'dc1' }] };
+    const { SecretID: agent } = await ok(server, 'PUT acl/token?partition=shop', identity);
+    const ports = await AgentProcess.choosePorts();
+    const settings = {
+      encrypt,
+      partition: 'shop',
+      acl: { ...acl, tokens: { agent, config_file_service_registration: ROOT } },
+      service: { name: 'web', namespace: 'a', port: 80 },
+      retry_join: cluster.servers.map((one) => `127.0.0.1:${one.ports.serf_lan}`),
+      retry_interval: '1s',
+      ports: { ...ports, server: server.ports.server },
+      auto_encrypt: { tls: true },
+      tls: { defaults: { ca_file, verify_outgoing: true } },
+    };
+    client = await AgentProcess.create('c', settings, ports);
+    client.start();
+  });
+  afterAll(async () => {
+    await client?.dispose();
+    await cluster?.dispose();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it('a client agent becomes a node of its partition', async () => {
+    await eventually('the node is alive', async () => (await health('c')) === 'passing');
+    await eventually(
+      'its service is registered',
+      async () => (await ok(client, 'GET catalog/service/web?partition=shop&ns=a')).length === 1,
+    );
+    const names = async (line) =>
+      (await ok(server, line)).map(({ Node, Name }) => Node ?? Name).sort((a, b) => a.localeCompare(b));
+    expect(await names('GET catalog/nodes')).not.toContain('c');
+    expect(await names('GET agent/members')).toEqual(['s0', 's1', 's2']);
+    expect(await names('GET agent/members?partition=shop')).toContain('c');
+    expect((await ok(client, 'GET agent/self')).Config).toMatchObject({ Partition: 'shop', NodeName: 'c' });
+  });
+
+  it('a deletion outlasts its leader, and is undone', async () => {
+    await ok(client, 'PUT namespace/big', { Quota: { Keys: KEYS } });
+    for (let first = 0; first < KEYS; first += 64) {
+      const operations = Array.from({ length: 64 }, (_, at) => ({
+        KV: { Verb: 'set', Key: `k${first + at}`, Namespace: 'big' },
+      }));
+      await ok(server, 'PUT txn', operations);
+    }
+    const leader = await cluster.leader();
+    [server] = cluster.followersOf(leader);
+    const { headers } = await send(leader, 'GET namespace/big');
+    const marked = send(leader, `GET namespace/big?index=${headers['x-consul-index']}`);
+    send(leader, 'DELETE namespace/big').catch(() => undefined);
+    expect((await marked).text).toContain('DeletedAt');
+    await leader.kill();
+    await eventually('the end of the deletion', async () => (await send(client, 'GET namespace/big')).status === 404);
+    leader.start();
+    expect((await ok(client, 'PUT namespace-restore/big')).Restored.Keys).toBe(KEYS);
+    const refused = await send(client, 'PUT kv/more?ns=big', 'x');
+    expect(refused.text).toContain(`uses ${KEYS} of ${KEYS} keys`);
+    await cluster.ready();
+  });
+
+  it('snapshots are restored across the switch', async () => {
+    await tribune('snapshot save tenants.snap', server);
+    await tribune('snapshot restore plain.snap', server);
+    await eventually('tenants are off', async () => (await send(server, 'GET namespaces')).status === 404);
+    expect(await ok(server, 'GET kv/old')).toEqual([expect.not.objectContaining({ Namespace: 'default' })]);
+    expect(await ok(server, 'GET catalog/services')).not.toHaveProperty('web');
+    await tribune('snapshot restore tenants.snap', server);
+    expect(await ok(server, 'GET namespace-usage')).toMatchObject([{ Name: 'big', Usage: { Keys: KEYS } }, {}]);
+  });
+
+  it('an agent that restarts without a leader still knows that there are tenants', async () => {
+    await Promise.all(cluster.servers.map((one) => one.kill()));
+    server.start();
+    const answer = await eventually('an answer', () => send(server, 'GET agent/version').catch(() => undefined));
+    expect(answer.text).toContain('+ent');
+  });
+});
