@@ -1,4 +1,13 @@
-import { DEFAULT_NAME, inPartition, isQualified, qualify, qualifyLike, tenantOf, type Tenant } from '@tribune/http-api';
+import {
+  DEFAULT_NAME,
+  inPartition,
+  isQualified,
+  qualify,
+  qualifyLike,
+  tenant,
+  tenantOf,
+  type Tenant,
+} from '@tribune/http-api';
 import type { HealthCheck, JsonObject, JsonValue, ServiceInstance } from './catalog';
 import type { CheckDefinition, ServiceDefinition } from './service-definition';
 
@@ -23,6 +32,16 @@ export const proxyDestination = ({ service, proxy }: Proxied): string =>
 /** Returns the stored ID of the instance that a sidecar proxy stands for, or '' if it names none. */
 export const proxyDestinationId = ({ service, proxy }: Proxied): string =>
   nameLike(service, proxy?.DestinationServiceID);
+
+/** Returns the stored name of an upstream's service. The parts of the tenant that it does not name are those of the proxy `owner`. */
+export function upstreamService(owner: string, upstream: JsonObject): string {
+  const { partition, namespace } = tenantOf(owner);
+  const of = tenant(
+    String(upstream.DestinationPartition || partition),
+    String(upstream.DestinationNamespace || namespace),
+  );
+  return qualify(of, String(upstream.DestinationName ?? ''));
+}
 
 /** Returns the labels by which a DNS name says the tenant of a stored name. Those of `default` are left out. */
 export function dnsTenantLabels(name: string): readonly string[] {

@@ -198,6 +198,7 @@ export {
   proxyDestinationId,
   recordsOf,
   serviceDefinitionIn,
+  upstreamService,
 } from './catalog-tenants';
 export { checkOfFile, serviceOfFile } from './definitions/file-tenant';
 export { checkDefinitionFromJson } from './definitions/check-definition-json';

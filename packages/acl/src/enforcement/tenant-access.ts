@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, inPartition, qualify, type Namespace, type Tenant } from '@tribune/model';
+import { ANY_NAMESPACE, DEFAULT_TENANT, inPartition, qualify, type Namespace, type Tenant } from '@tribune/model';
 import type { Authorizer, Resource } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';
@@ -17,6 +17,17 @@ export const canReadPartition = (
   partition: string,
 ): boolean =>
   authorizer.allows('operator', 'read') || (accessor !== ANONYMOUS_ACCESSOR && tenant.partition === partition);
+
+/** Whether a token may read the services that a partition imports from peers and from other partitions. */
+export function canReadImports(
+  authorizer: Authorizer,
+  partition: string,
+  namespace = DEFAULT_TENANT.namespace,
+): boolean {
+  if (authorizer.allowsAny('service', 'write', { partition, namespace: ANY_NAMESPACE })) return true;
+  const own = { partition, namespace };
+  return authorizer.allowsAll('service', 'read', own) && authorizer.allowsAll('node', 'read', own);
+}
 
 /** Throws an `AccessError` unless the token may replace `before` by `after`. An absent `after` deletes the namespace. */
 export function enforceNamespace(

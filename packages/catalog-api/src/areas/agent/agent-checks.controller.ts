@@ -14,7 +14,7 @@ import { AGENT, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
 import { checkEntryJson } from './check-entry.json';
 import { outcomeReply, readCheckDefinition } from './agent-request';
 import { LocalAccess } from './local-access';
-import { localTenant, storedTail } from './local-tenant';
+import { localTenant, storedTail } from '../../http/local-tenant';
 
 const STATUSES = ['passing', 'warning', 'critical'];
 

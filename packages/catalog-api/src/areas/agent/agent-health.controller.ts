@@ -10,7 +10,7 @@ import { AGENT, OPTIONS } from '../../http/tokens';
 import { aggregatedCheckJson } from './check-entry.json';
 import { LocalServices } from './local-services';
 import { serviceEntryJson } from './service-entry.json';
-import { storedTail } from './local-tenant';
+import { storedTail } from '../../http/local-tenant';
 
 type Aggregate = 'passing' | 'warning' | 'critical' | 'maintenance';
 

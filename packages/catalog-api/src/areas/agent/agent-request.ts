@@ -17,7 +17,7 @@ import type { Call } from '../../http/call';
 import { empty, type Reply } from '../../http/reply';
 import type { CatalogApiOptions } from '../../http/options';
 import { refuseMarkedNames } from '../catalog/registration-tenant';
-import { localTenant } from './local-tenant';
+import { localTenant } from '../../http/local-tenant';
 
 const PREFIX = 'Request decode failed: ';
 

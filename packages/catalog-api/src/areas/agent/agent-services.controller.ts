@@ -16,7 +16,7 @@ import { LocalBlocking } from './local-blocking';
 import { LocalServices } from './local-services';
 import { enableFlag, outcomeReply, readServiceDefinition } from './agent-request';
 import { serviceEntryJson } from './service-entry.json';
-import { localTenant, storedTail } from './local-tenant';
+import { localTenant, storedTail } from '../../http/local-tenant';
 
 /** `/v1/agent/services` and `/v1/agent/service/…`: this agent's own services. */
 @Controller()

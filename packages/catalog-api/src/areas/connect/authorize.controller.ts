@@ -21,7 +21,7 @@ import { Serves } from '../../http/route';
 import { decodeBody } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
-import { localTenant } from '../agent/local-tenant';
+import { localTenant } from '../../http/local-tenant';
 import { connectDisabled } from './connect-disabled';
 import { isAllowedByDefault } from './default-intention';
 

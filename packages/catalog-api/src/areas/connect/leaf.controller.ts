@@ -11,7 +11,7 @@ import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
-import { storedTail } from '../agent/local-tenant';
+import { storedTail } from '../../http/local-tenant';
 import { byAuthority } from './authority-error';
 
 /** The certificates of the services on this agent. */

@@ -1,8 +1,8 @@
 import { DEFAULT_NAME, type Tenant } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
-import type { Call } from '../../http/call';
-import type { CatalogApiOptions } from '../../http/options';
-import { namedTenant, type NamedTenant } from '../../http/request-tenant';
+import type { Call } from './call';
+import type { CatalogApiOptions } from './options';
+import { namedTenant, type NamedTenant } from './request-tenant';
 
 /** Returns the tenant of a request about the agent's own services and checks, whose partition is always that of the agent. */
 export function localTenant(
