@@ -7,6 +7,8 @@ import { openClient } from './channel';
 import { kvService } from './kv-service';
 import { addRelay } from './relayed-service';
 import { GrpcServer } from './server';
+import { connectCatalog } from '../client/catalog-client';
+import { catalogService } from './catalog-service';
 
 const newServer = (): GrpcServer => new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
 
@@ -48,5 +50,22 @@ it('calls, streams, tokens, errors and ends pass through', async () => {
   }
   while (!watched!.aborted) await new Promise((resolve) => setTimeout(resolve, 5));
   for (const one of [kv, relaying, client]) one.close();
+  await Promise.all([front.stop(), behind.stop()]);
+});
+
+it('the tenant of a call passes through', async () => {
+  const apiFor = (_token: string, sender?: CallSender) => ({
+    listDatacenters: async () => [`${sender?.tenant?.partition}/${sender?.tenant?.namespace}`],
+  });
+  const behind = newServer().add('tribune.catalog.v1.Catalog', catalogService(apiFor as never));
+  await behind.start();
+  const client = openClient('tribune.catalog.v1.Catalog', { address: `127.0.0.1:${behind.port}`, security: 'plain' });
+  const front = newServer();
+  addRelay(front, 'tribune.catalog.v1.Catalog', { client: () => client });
+  await front.start();
+  const tenant = { partition: 'eu', namespace: 'a' };
+  const catalog = connectCatalog({ address: `127.0.0.1:${front.port}`, security: 'plain', tenant });
+  expect(await catalog.listDatacenters()).toEqual(['eu/a']);
+  for (const one of [catalog, client]) one.close();
   await Promise.all([front.stop(), behind.stop()]);
 });

@@ -14,7 +14,7 @@ import {
 } from '@grpc/grpc-js';
 import type { Sender } from '../api/origin';
 import { apiErrorToStatus } from './api-status';
-import { senderOf, withSender, type CallSender } from './call-sender';
+import { senderOf, withSender, withTenant, type CallSender } from './call-sender';
 import { serveDirectly } from './direct-stream';
 import { rawDefinition, type ServiceName } from './load-service';
 import { tokenOf, withToken } from './permission';
@@ -47,7 +47,7 @@ type Method = MethodDefinition<Buffer, Buffer>;
 type ServerStream = ServerWritableStream<Buffer, Buffer> | ServerDuplexStream<Buffer, Buffer>;
 
 /**
- * Has another process answer the calls of a service: requests, answers, streams, ends and tokens. Messages are passed on as bytes: what
+ * Has another process answer the calls of a service: requests, answers, streams, ends, tokens and tenants. Messages are passed on as bytes: what
  * they contain costs this process nothing.
  */
 export function addRelay(server: GrpcServer, name: ServiceName, options: RelayOptions): void {
@@ -125,7 +125,8 @@ function metadataOf(
   { sender = asSaid, isPatient = false }: RelayOptions,
 ): Metadata {
   const metadata = new Metadata({ waitForReady: isPatient });
-  return withSender(withToken(metadata, tokenOf(call)), sender(senderOf(call)));
+  const from = senderOf(call);
+  return withTenant(withSender(withToken(metadata, tokenOf(call)), sender(from)), from.tenant);
 }
 
 const asSaid = ({ address, relayed = { node: '', address } }: CallSender): Sender => relayed;
