@@ -1,9 +1,10 @@
-import { ACL_KINDS, inPartition, qualify, TENANCY, tenant } from '@tribune/model';
+import { ACL_KINDS, inPartition, PREPARED_QUERY, qualify, TENANCY, tenant } from '@tribune/model';
 import { decodeDeltas } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import { FeedHub } from './feed-hub';
 import { feedSourceOf } from './feed-source';
+import { ofDefaultTenant } from './earlier-subscribers';
 
 const team = tenant('', 'team');
 
@@ -55,6 +56,16 @@ test('a subscriber that does not know tenants gets only the rows of the default 
   expect(earlier).toMatch(/"id":"before".*"id":"after"/);
   expect(earlier).not.toMatch(/team|u001f/);
   expect(current).toMatch(/team\\u001fbefore.*before-session.*team\\u001fafter.*after-session/);
+});
+
+test.each([
+  [{ Namespace: 'team' }, 'delete'],
+  [{ SamenessGroup: 'all' }, 'delete'],
+  [{ Failover: { Targets: [{ Partition: 'eu' }] } }, 'delete'],
+  [{ Namespace: 'default', Partition: '', SamenessGroup: '', ServiceMeta: { Namespace: 'team' } }, 'put'],
+])('for it, a prepared query with %j is a %s', (Service, op) => {
+  const row = { kind: PREPARED_QUERY, name: 'id', value: JSON.stringify({ Service }) };
+  expect(ofDefaultTenant([{ table: 'entries', op: 'put', row }])).toMatchObject([{ op }]);
 });
 
 test('it cannot take a backup, which would lack the other tenants', async () => {
