@@ -51,6 +51,13 @@ describe('logins by gRPC', () => {
     expect(asked).toEqual(['POST /v1/acl/login?dc=dc%202 ', 'POST /v1/acl/logout s']);
   });
 
+  it('look for the auth method in the tenant that is named', async () => {
+    answer = [200, JSON.stringify(TOKEN)];
+    await call('login', { authMethod: 'k8s', namespace: 'team', partition: 'eu' });
+    await call('login', { authMethod: 'k8s', namespace: 'default', partition: 'default' });
+    expect(asked).toEqual(['POST /v1/acl/login?ns=team&partition=eu ', 'POST /v1/acl/login ']);
+  });
+
   it.each([
     [401, 'ACL support disabled', status.FAILED_PRECONDITION, 'ACL support disabled'],
     [403, 'auth method "x" not found: ACL not found', status.INVALID_ARGUMENT, 'auth method "x" not found'],

@@ -64,7 +64,8 @@ function post(
   { body = '', token = '' }: { readonly body?: string; readonly token?: string },
 ): Promise<Answer> {
   const given = Object.entries(parameters).filter(([, value]) => value !== '');
-  const query = given.length === 0 ? '' : `?${new URLSearchParams(given).toString()}`;
+  const query =
+    given.length === 0 ? '' : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
   return new Promise((resolve, reject) => {
     const headers = { 'x-consul-token': token };
     const asked = { agent, path: path + query, method: 'POST', headers, timeout: TIMEOUT_MS };
