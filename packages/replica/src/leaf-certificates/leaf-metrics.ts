@@ -1,3 +1,4 @@
+import { displayName } from '@tribune/model';
 import type { Metrics } from '@tribune/platform';
 import type { LeafCertificates } from './leaf-certificates';
 
@@ -18,7 +19,7 @@ export function leafMetrics(metrics: Metrics, receivers: Receivers, leaves: Leaf
     () =>
       all()
         .flatMap(({ valid }) => valid)
-        .map(({ service, validBefore }) => [{ service }, Date.parse(validBefore) / 1000] as const)
+        .map(({ service, validBefore }) => [{ service: displayName(service) }, Date.parse(validBefore) / 1000] as const)
         // Of several of one service, the first to expire is set last.
         .sort(([, a], [, b]) => b - a),
     ['service'],
