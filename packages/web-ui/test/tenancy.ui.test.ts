@@ -75,7 +75,12 @@ describe('with namespaces', () => {
       await shop.call(`PUT /v1/connect/intentions/exact?source=${source}&destination=billing/invoices`, {
         Action: 'allow',
       });
-    const page = await tabAt('~billing/eu-central/intentions');
+    const page = await tabAt('~billing/eu-central/mesh');
+    await page
+      .getByRole('link', { name: /default\/web/ })
+      .first()
+      .waitFor();
+    await page.getByRole('link', { name: 'Intentions', exact: true }).first().click();
     await button(page, 'Actions for default/web → invoices').click();
     await button(row(page, 'default/web'), 'Delete').click();
     await button(page.getByRole('dialog'), 'Delete').click();

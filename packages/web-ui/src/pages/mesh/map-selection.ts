@@ -1,6 +1,17 @@
 import type { AnswerTo } from '../../api/request';
+import { nameSeenFrom, type Tenant } from '../../shell/tenant';
 
 export type MeshCall = AnswerTo<'GET /v1/internal/ui/mesh-calls'>['Calls'][number];
+
+/** Names a service of another tenant with that tenant, so that it is not drawn as the local service of the same name. */
+export const callSeenFrom = (here: Tenant, call: MeshCall): MeshCall => ({
+  ...call,
+  Source: nameSeenFrom(here, call.Source, { namespace: call.SourceNamespace, partition: call.SourcePartition }),
+  Destination: nameSeenFrom(here, call.Destination, {
+    namespace: call.DestinationNamespace,
+    partition: call.DestinationPartition,
+  }),
+});
 
 export const VERDICTS: Readonly<Record<MeshCall['Access'], string>> = {
   allow: 'allowed',

@@ -1,3 +1,4 @@
+import { useMemo } from 'preact/hooks';
 import { useAnswer } from '../../live/answers';
 import { serviceState } from '../../live/row-state';
 import { services } from '../../live/tables';
@@ -6,10 +7,10 @@ import { Choices } from '../../parts/choices';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import { count, counted } from '../../parts/number';
 import { Answered, Empty, Filtered } from '../../parts/state-view';
-import { address, go, withQuery } from '../../shell/router';
+import { address, go, tenant, withQuery } from '../../shell/router';
 import { serviceHref } from '../../shell/service-href';
 import { MapPicture } from './map-picture';
-import { selectPart, VERDICTS, type MapFilter, type MapPart, type MeshCall } from './map-selection';
+import { callSeenFrom, selectPart, VERDICTS, type MapFilter, type MapPart, type MeshCall } from './map-selection';
 import styles from './mesh.module.css';
 
 /** Calls change rarely. The health of services comes from the event stream. */
@@ -33,12 +34,16 @@ function isFailing(name: string): boolean {
 /** Shows who calls whom in the datacenter, from one request. Focus and filter are in the address. */
 export function MeshMap() {
   const answer = useAnswer('GET /v1/internal/ui/mesh-calls', {}, { everyMs: EVERY_MS }).value;
+  const calls = useMemo(
+    () => (answer.data?.Calls ?? []).map((call) => callSeenFrom(tenant.value, call)),
+    [answer.data],
+  );
   return (
     <Answered answer={answer}>
       {({ Calls, IsCut }) => (
         <>
           {Calls.length > 0 ? (
-            <FilteredMap calls={Calls} />
+            <FilteredMap calls={calls} />
           ) : (
             <p class="quiet">No proxy, gateway or intention names a call between two services.</p>
           )}
