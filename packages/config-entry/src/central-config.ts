@@ -1,14 +1,5 @@
 import type { Type } from '@tribune/http-api';
-import {
-  isQualified,
-  localName,
-  namedPort,
-  partitionOfName,
-  portNameOf,
-  qualifyLike,
-  referredName,
-  tenantOf,
-} from '@tribune/model';
+import { localName, namedPort, partitionOfName, portNameOf, qualifyLike, referredName, tenantOf } from '@tribune/model';
 import type { Entries } from './entries';
 import { proxyDefaultsFor } from './kinds/proxy-defaults';
 import {
@@ -84,8 +75,7 @@ export function upstreamName(
   entries: Entries,
 ): string {
   const { DestinationName: name = '', DestinationNamespace: Namespace, DestinationPartition: Partition } = upstream;
-  const stored = referredName(owner, name, { Namespace, Partition });
-  return stored === name || isQualified(owner) || entries.hasTenants ? stored : name;
+  return entries.hasTenants === false ? name : referredName(owner, name, { Namespace, Partition });
 }
 
 /** Whether connections without a certificate of the mesh are allowed, too (`permissive`). */

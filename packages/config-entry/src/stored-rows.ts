@@ -64,13 +64,14 @@ export function unsetMembers(kind: string): Readonly<Record<string, unknown>> {
 }
 
 /** The entries of a table. */
-export const entriesIn = (rows: {
-  get(kind: string, name: string): EntryText | undefined;
-  ofKind(kind: string): readonly EntryText[];
-}): Entries => ({
-  get hasTenants() {
-    return rows.get(TENANCY.kind, TENANCY.name) !== undefined;
+export const entriesIn = (
+  rows: {
+    get(kind: string, name: string): EntryText | undefined;
+    ofKind(kind: string): readonly EntryText[];
   },
+  hasTenants = rows.get(TENANCY.kind, TENANCY.name) !== undefined,
+): Entries => ({
+  hasTenants,
   get: <E extends Entry>({ kind }: Kind<E>, name: string) => {
     const row = rows.get(kind, name);
     return row && (entryOf(row) as E);

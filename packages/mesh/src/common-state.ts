@@ -55,7 +55,7 @@ export function sharedState(registration: Registration, place: Place, surroundin
       revision: {},
       identity,
       datacenter: sources.datacenter,
-      hasTenants: configuration.entries.hasTenants === true,
+      hasTenants: configuration.hasTenants,
       protocol: settings.Protocol.toLowerCase() || 'tcp',
       settings,
       accessLogs,

@@ -6,9 +6,11 @@ import {
   gateChoices,
   PARTITION,
   partitionOfName,
+  TENANCY,
 } from '@tribune/model';
 import {
   entryWatch,
+  hasTenants,
   latestEntryIndex,
   partitionOf,
   settingWatch,
@@ -26,11 +28,15 @@ export class Configuration {
     private readonly recorder: Recorder,
     /** The partition of the proxies. Each partition has results of its own, so their keys need not name it. */
     readonly partition: string,
+    readonly hasTenants: boolean,
   ) {
-    this.entries = entriesIn({
-      get: (kind, name) => this.row(kind, name),
-      ofKind: (kind) => this.rows(kind),
-    });
+    this.entries = entriesIn(
+      {
+        get: (kind, name) => this.row(kind, name),
+        ofKind: (kind) => this.rows(kind),
+      },
+      hasTenants,
+    );
   }
 
   /** Whether an operator has switched a feature on. */
@@ -42,6 +48,7 @@ export class Configuration {
 
   /** The partitions other than that of the proxies. */
   get otherPartitions(): readonly string[] {
+    if (!this.hasTenants) return [];
     return this.once('other partitions', () => {
       const names = new Set([DEFAULT_NAME, ...this.rows(PARTITION).map(({ name }) => name)]);
       return [...names].filter((name) => name !== this.partition);
@@ -109,12 +116,17 @@ function namesByWatch(tables: ReadTables, kind: string): ReadonlyMap<string, rea
   });
 }
 
-const known = new WeakMap<
-  ReadTables,
-  { readonly rootsIndex: number; readonly byPartition: Map<string, SharedResults> }
->();
+interface Known {
+  readonly index: number;
+  /** Whether the cluster has tenants. Results do not record it, so clusters without them pay nothing for each one. */
+  readonly isOn: boolean;
+  readonly byPartition: Map<string, SharedResults>;
+}
 
-/** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change. */
+const known = new WeakMap<ReadTables, Known>();
+const FOUNDATIONS = [CERTIFICATE_ROOT, TENANCY.kind];
+
+/** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change, and with the switch for tenants. */
 export function readingOf(
   sources: ReadSources,
   partition = DEFAULT_NAME,
@@ -123,13 +135,14 @@ export function readingOf(
   readonly configuration: Configuration;
 } {
   const { tables } = sources;
-  const rootsIndex = latestEntryIndex(tables, [CERTIFICATE_ROOT]);
-  if (known.get(tables)?.rootsIndex !== rootsIndex) known.set(tables, { rootsIndex, byPartition: new Map() });
-  const { byPartition } = known.get(tables)!;
+  const index = latestEntryIndex(tables, FOUNDATIONS);
+  if (known.get(tables)?.index !== index)
+    known.set(tables, { index, isOn: hasTenants(tables), byPartition: new Map() });
+  const { isOn, byPartition } = known.get(tables)!;
   if (!byPartition.has(partition)) {
     for (const name of byPartition.keys()) if (!partitionOf(tables, name)) byPartition.delete(name);
     byPartition.set(partition, new SharedResults(tables));
   }
   const recorder = new Recorder(sources, byPartition.get(partition)!);
-  return { recorder, configuration: new Configuration(tables, recorder, partition) };
+  return { recorder, configuration: new Configuration(tables, recorder, partition, isOn) };
 }

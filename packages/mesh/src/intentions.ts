@@ -19,7 +19,7 @@ export function intentionsFor(
   { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
 ): readonly Intention[] {
   const intentions = configuration.once(`intentions for ${service}`, () => {
-    const entries = [...withService(service), ...wildcardsOf(service)].flatMap(
+    const entries = [...withService(service), ...(configuration.hasTenants ? wildcardsOf(service) : ['*'])].flatMap(
       (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
     );
     return matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));

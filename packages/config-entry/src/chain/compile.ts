@@ -62,10 +62,13 @@ class Compilation {
     private readonly request: ChainRequest,
     private readonly allEntries: Entries,
   ) {
-    this.entries = {
-      get: (kind, name) => (kind.scope || !this.isHidden(name) ? allEntries.get(kind, name) : undefined),
-      ofKind: (kind) => allEntries.ofKind(kind),
-    };
+    this.entries =
+      allEntries.hasTenants === false
+        ? allEntries
+        : {
+            get: (kind, name) => (kind.scope || !this.isHidden(name) ? allEntries.get(kind, name) : undefined),
+            ofKind: (kind) => allEntries.ofKind(kind),
+          };
     const protocol = request.overrides?.protocol ?? '';
     this.ignoresRouting = protocol !== '' && !isHttpLike(protocol);
   }

@@ -87,16 +87,18 @@ function intentionsTo(entries: Entries, name: string): readonly Intention[] {
 type MembersOf = (partition: string, group: string) => readonly GroupMember[] | undefined;
 
 const forMembers = (intentions: readonly Intention[], membersOf: MembersOf | undefined): readonly Intention[] =>
-  intentions.flatMap((one) => {
-    if (!one.SourceSamenessGroup) return one;
-    const members = membersOf?.(partitionOfName(one.DestinationName), one.SourceSamenessGroup) ?? [];
-    return members.map(({ partition, peer = '' }) => ({
-      ...one,
-      SourceName: partition ? movedTo(partition, one.SourceName) : one.SourceName,
-      SourcePeer: peer,
-      SourceSamenessGroup: '',
-    }));
-  });
+  !intentions.some((one) => one.SourceSamenessGroup)
+    ? intentions
+    : intentions.flatMap((one) => {
+        if (!one.SourceSamenessGroup) return one;
+        const members = membersOf?.(partitionOfName(one.DestinationName), one.SourceSamenessGroup) ?? [];
+        return members.map(({ partition, peer = '' }) => ({
+          ...one,
+          SourceName: partition ? movedTo(partition, one.SourceName) : one.SourceName,
+          SourcePeer: peer,
+          SourceSamenessGroup: '',
+        }));
+      });
 
 export interface CheckOptions extends MatchOptions {
   /** Whether a service may connect when no intention says anything. @default true */

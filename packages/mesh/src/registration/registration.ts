@@ -73,7 +73,9 @@ export function registrationOf(instance: ServiceInstance, configuration: Configu
     const { entries } = configuration;
     const reading = new MapReading();
     const values = type.read(withCentralConfig(identity, proxy, entries), reading);
-    const Upstreams = values.Upstreams && values.Upstreams.map((one) => qualifiedUpstream(one, identity, entries));
+    const Upstreams = configuration.hasTenants
+      ? (values.Upstreams?.map((one) => qualifiedUpstream(one, identity, entries)) ?? null)
+      : values.Upstreams;
     return { ...values, Upstreams, identity, problems: reading.problems };
   });
 }

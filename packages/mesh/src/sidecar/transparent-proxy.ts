@@ -103,7 +103,7 @@ function reachableServices(
     sources.isAllowedByDefault ||
     intentions.some(({ DestinationName, Action }) => isWildcard(DestinationName) && Action === 'allow');
   const candidates =
-    decisions.mayConnect(qualifyLike(own, '*')) || (configuration.entries.hasTenants && isOpenElsewhere())
+    decisions.mayConnect(qualifyLike(own, '*')) || (configuration.hasTenants && isOpenElsewhere())
       ? configuration.rows(listedIn).map(({ name }) => name)
       : [
           ...new Set(intentions.flatMap(({ DestinationName }) => configuration.namesAround(listedIn, DestinationName))),

@@ -25,7 +25,7 @@ function chainOf(
   const request = {
     service,
     datacenter,
-    partition: configuration.partition,
+    partition: configuration.hasTenants ? configuration.partition : undefined,
     ignoresGroups: isExported,
     trustDomain: trust.trustDomain,
     overrides,

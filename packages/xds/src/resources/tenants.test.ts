@@ -113,10 +113,12 @@ test('an upstream is in the tenant of its proxy unless it names another', () => 
   expect(text).toContain('"upstream.db.b.default.dc1"');
 });
 
-test('without tenants, the namespace of an upstream means nothing', () => {
+test('the namespace of an upstream means nothing until the switch is turned on', () => {
   const Upstreams = [{ DestinationName: 'db', DestinationNamespace: 'b', LocalBindPort: 1 }];
   const mesh = new TestMesh().sidecar('db').sidecar('web', { Upstreams });
   expect(resources(mesh, 'web-sidecar-proxy').ports(`db.default.dc1.internal.${DOMAIN}`)).toEqual([21_000]);
+  expect(mesh.result('web-sidecar-proxy').watch).toContain('entries/tenancy');
+  expect(resources(mesh.withTenants(), 'web-sidecar-proxy').ports(`db.b.dc1.internal.${DOMAIN}`)).toEqual([]);
 });
 
 describe('a service of another partition', () => {

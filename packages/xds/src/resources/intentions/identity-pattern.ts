@@ -6,8 +6,10 @@ const ANY = '[^/;,]+';
 
 /** Matches the identity of a service, or of each one that a wildcard covers, in a trust domain, from any datacenter, and no other text. */
 export function servicePattern(trustDomain: string, service: string): string {
-  const start = serviceIdentity(literally(trustDomain), ANY, qualifyLike(service, '')).replace('/ns/*/', `/ns/${ANY}/`);
-  return `${start}${isWildcard(service) ? ANY : literally(encodeURIComponent(localName(service)))}`;
+  const start = serviceIdentity(literally(trustDomain), ANY, qualifyLike(service, ''));
+  return isWildcard(service)
+    ? start.replace('/ns/*/', `/ns/${ANY}/`) + ANY
+    : start + literally(encodeURIComponent(localName(service)));
 }
 
 /** Matches the identity of the mesh gateways of a partition. */
