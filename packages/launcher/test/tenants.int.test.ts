@@ -114,6 +114,9 @@ test('only operators see the metrics of namespaces', async () => {
     Labels: { partition: 'default', namespace: 'team', resource: 'bytes' },
   });
   expect(await ofTeam(SecretID)).toEqual([]);
+  const scraped = async (token) => (await ask('GET ../metrics', undefined, token, server)).text;
+  expect(await scraped(ROOT)).toContain('namespace="team"');
+  expect(await scraped(SecretID)).toMatch(/^(?![^]*namespace="team")[^]*tribune_raft_core_objects/);
 });
 
 test('the request rate limits the reads and writes of one namespace, also cached ones', async () => {

@@ -1,11 +1,11 @@
 import { Controller, Inject } from '@nestjs/common';
-import { NAMESPACE_METRICS } from '@tribune/model';
 import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics, type Telemetry } from '@tribune/platform';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
 import type { Call } from '../../http/call';
 import { bytes, empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
+import { shownMetrics } from '../../http/shown-metrics';
 import type { AgentControl, CatalogApiOptions } from '../../http/options';
 import { AGENT, CLOCK, CONTROL, LOG_SOURCE, METRICS, OPTIONS, TELEMETRY } from '../../http/tokens';
 import { agentMetricsJson } from './agent-metrics.json';
@@ -103,10 +103,4 @@ export class AgentSelfController {
     await this.access.requireNode(call.caller);
     return outcomeReply(await this.agent.nodeMaintenance(enable, call.query.get('reason'), call.caller));
   }
-}
-
-/** The metrics of single namespaces name all tenants, so they need `operator:read`. Undefined shows all metrics. */
-async function shownMetrics({ hasTenants, caller }: Call): Promise<((name: string) => boolean) | undefined> {
-  if (!hasTenants || (await caller.grant()).authorizer.allows('operator', 'read')) return undefined;
-  return (name) => !name.startsWith(NAMESPACE_METRICS);
 }

@@ -4,6 +4,7 @@ import type { Metrics, Telemetry } from '@tribune/platform';
 import type { Call } from '../../http/call';
 import { bytes, text, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
+import { shownMetrics } from '../../http/shown-metrics';
 import type { AgentControl, CatalogApiOptions } from '../../http/options';
 import { CONTROL, METRICS, OPTIONS, TELEMETRY } from '../../http/tokens';
 
@@ -32,11 +33,15 @@ export class ProbesController {
 
   /** The same as `/v1/agent/metrics`, with the same permission. */
   @Serves('GET /metrics')
-  async scrape({ caller }: Call): Promise<Reply> {
-    await caller.require('agent', 'read', inPartition(this.options.partition ?? DEFAULT_NAME, this.options.nodeName));
+  async scrape(call: Call): Promise<Reply> {
+    await call.caller.require(
+      'agent',
+      'read',
+      inPartition(this.options.partition ?? DEFAULT_NAME, this.options.nodeName),
+    );
     return bytes(
       'text/plain; version=0.0.4; charset=utf-8',
-      (await this.metrics.expose()) + (await this.telemetry.expose()),
+      (await this.metrics.expose(await shownMetrics(call))) + (await this.telemetry.expose()),
     );
   }
 }

@@ -41,3 +41,10 @@ test('the name of an agent cannot end the text in an assertion', async () => {
 test('an assertion that cannot be read is found at the start', async () => {
   await expect(checker(['value.node ==='])).rejects.toThrow();
 });
+
+test("an assertion can name the agent's partition", async () => {
+  const check = await checker(['value.node == "${partition}"']);
+  await expect(check(token({ host: 'shop' }), 'a', 'shop')).resolves.toBeUndefined();
+  await expect(check(token({ host: 'shop' }), 'a', 'bank')).rejects.toThrow('Failed JWT claim assertion');
+  await expect(check(token({ host: 'shop' }), 'a', 'x" or "a" == "a')).rejects.toThrow(/Invalid request field/);
+});
