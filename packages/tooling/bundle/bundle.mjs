@@ -144,7 +144,7 @@ async function bundle(folder) {
     ...AS_FUNCTION,
     entryPoints: command,
     outdir: folder,
-    plugins: [sharedPackages, ownFile, commandFile, koffi],
+    plugins: [sharedPackages(exported), ownFile, commandFile, koffi],
   });
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });

@@ -119,16 +119,23 @@ function codeOf(exported) {
   return `const values = [${values}];\n${tables.join('\n')}`;
 }
 
-/** Lets the command take whole packages from the file of the services when it needs them. */
-export const sharedPackages = {
+/**
+ * Lets the command take whole packages from the file of the services when it needs them. A package that this file does not export
+ * would fail only at run time, so it fails the build. `http-api` has no side effects, so the command bundles what it uses of it.
+ */
+export const sharedPackages = (exported) => ({
   name: 'shared-packages',
   setup(context) {
-    context.onResolve({ filter: /^@tribune\/([^/]+|platform\/x509)$/ }, ({ path }) => ({ path, namespace: 'shared' }));
+    context.onResolve({ filter: /^@tribune\/([^/]+|platform\/x509)$/ }, ({ path }) => {
+      if (path === '@tribune/http-api') return undefined;
+      if (exported.includes(path)) return { path, namespace: 'shared' };
+      return { errors: [{ text: `The command imports ${path}: add it to SHARED in bundle.mjs` }] };
+    });
     context.onLoad({ filter: /.*/, namespace: 'shared' }, ({ path }) => ({
       contents: `module.exports = require('./load-bundle.js').load('services')['${path}']();`,
     }));
   },
-};
+});
 
 /** What only `tribune mcp` needs is a file of its own, which no other command reads. */
 export const ownFile = {
