@@ -196,6 +196,14 @@ describe('the commands of the manual, on an agent with ACLs', () => {
     const script = `${MANAGER}${second}export CONSUL_HTTP_TOKEN_FILE=second.token\n${approve!.replace('42', id)}`;
     expect(paste(server, `${script}\ntribune kv get shop/config/db`)).toContain('{"pool": 50}');
   });
+
+  const untilDeleted = 'while tribune namespace read shop > /dev/null 2>&1; do sleep 0.1; done\n$&';
+  const tenancy = blocks.claim('namespaces').replace('tribune namespace restore', untilDeleted);
+  test('a namespace with a quota, its deletion and undo, and a partition', () => {
+    const output = paste(server, `${MANAGER}${tenancy}tribune kv get -namespace shop app/color`);
+    expect(output).toMatch(/^shop .*\b1\b.*10,?000.*^blue$/ms);
+    expect(paste(server, `${MANAGER}tribune kv get app/color`, 1)).toContain('No key exists');
+  });
 });
 
 test('every block of the tutorial and the guides is run above, or listed with the reason why not', () => {

@@ -24,7 +24,8 @@ export const clusterTopics: readonly Topic[] = [
       advertise_reconnect_timeout:
         "Overrides the other agents' `reconnect_timeout` for this client agent, such as a short-lived machine.",
       serf_lan_allowed_cidrs: 'The networks from which agents may join. By default all may.',
-      partition: 'The admin partition of a client agent. It cannot be combined with `segment`.',
+      partition:
+        'The [admin partition](../guides/namespaces.md#partitions) of a client agent. It cannot be combined with `segment`.',
       segment: 'The [network segment](../guides/datacenters.md#network-segments) of a client agent.',
       segments: "The servers' network segments, each with these fields:",
       'segments.name': "The segment's name.",
@@ -43,6 +44,8 @@ export const clusterTopics: readonly Topic[] = [
       bootstrap_expect:
         'A new cluster elects its first leader when this many servers have joined. It must be the same on all of them.',
       bootstrap: 'Lets this server found a cluster alone. At most one server may have it; prefer `bootstrap_expect`.',
+      'tenancy.enabled':
+        'Lets the leader of the primary datacenter enable [namespaces and partitions](../concepts/namespaces.md). `TRIBUNE_TENANCY=1` does the same.',
       read_replica: 'Runs a [server that never votes](../guides/servers.md#standby-servers-and-read-replicas).',
       server_rejoin_age_max:
         'A server that was down for longer does not start, because the cluster may have been replaced.',
@@ -93,8 +96,6 @@ export const clusterTopics: readonly Topic[] = [
       primary_gateways:
         "Addresses or auto-join queries of the primary's mesh gateways, for the first contact. The default port is 443.",
       primary_gateways_interval: 'The pause between attempts to find them.',
-      'tenancy.enabled':
-        'On servers of the primary datacenter: the leader enables namespaces and admin partitions. `TRIBUNE_TENANCY=1` does the same.',
       'peering.enabled': 'Allows [cluster peering](../guides/datacenters.md#cluster-peering).',
       kv_replication:
         'Rules that [replicate keys](../guides/datacenters.md#kv-replication) from other datacenters, each with these fields:',
