@@ -50,7 +50,7 @@ export { udpAnswersMax } from './discovery/dns-limits';
 export {
   drainCheck,
   isDrain,
-  isOrder,
+  isOverrideCheck,
   maintenanceCheck,
   OVERRIDE_KINDS,
   overriddenWeights,

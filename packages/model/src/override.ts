@@ -49,7 +49,7 @@ export const isDrain = ({ checkId }: Pick<HealthCheck, 'checkId'>): boolean =>
   checkId === NODE_DRAIN || localName(checkId).startsWith(SERVICE_DRAIN_PREFIX);
 
 /** Whether a check stands for a drain or for maintenance: its node or instance is out of use, but not ill. */
-export const isOrder = (check: Pick<HealthCheck, 'checkId'>): boolean => isMaintenance(check) || isDrain(check);
+export const isOverrideCheck = (check: Pick<HealthCheck, 'checkId'>): boolean => isMaintenance(check) || isDrain(check);
 
 /** What a check is about: a node, or an instance on it. */
 export interface CheckSubject {

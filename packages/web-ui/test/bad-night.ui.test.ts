@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { ByteCount } from './harness/byte-count';
 import { Shop } from './harness/shop';
 
-// 1,500 services on 800 nodes. 270 services have lost one database, and one instance of 160 does not answer.
+// 1,500 services on 800 nodes. 270 services have lost one database, and one instance of 160 does not respond.
 let shop: Shop;
 beforeAll(async () => void (shop = await Shop.open('', 'large')));
 afterAll(() => shop.close());
@@ -193,7 +193,7 @@ test('when the agent goes, what is known stays, and pages open that nobody has o
   await shop.killAgent();
   await page.getByText(/No connection for \d+ s/).waitFor();
   await page.getByRole('link', { name: 'Key/value' }).first().click();
-  await page.getByText('The agent does not answer').first().waitFor();
+  await page.getByText('The agent does not respond').first().waitFor();
   await page.getByRole('link', { name: 'Nodes' }).first().click();
   await page.getByText('ip-10-20-0-210', { exact: true }).first().waitFor();
   await page.getByRole('link', { name: 'Services' }).first().click();

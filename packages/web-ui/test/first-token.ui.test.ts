@@ -16,8 +16,8 @@ afterAll(async () => {
 test('the first token is created, shown once and used', async () => {
   const page = await (await browser.window()).newPage();
   await page.goto(`${servers.url(0)}/ui/`);
-  await page.getByRole('link', { name: 'First token' }).click();
-  await page.getByRole('button', { name: 'Create the first token' }).click();
+  await page.getByRole('link', { name: 'Bootstrap ACLs' }).click();
+  await page.getByRole('button', { name: 'Create the bootstrap token' }).click();
   const secret = await page.locator('pre').textContent();
   expect(secret).toMatch(/^[0-9a-f-]{36}$/);
   await page.getByRole('button', { name: 'I have kept it' }).click();

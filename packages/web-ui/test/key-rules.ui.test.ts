@@ -37,7 +37,7 @@ test('a folder gets a schema; a value that breaks it is refused with the place a
   await button(page, 'Save').click();
   await page.locator('[data-row]', { hasText: 'pools' }).getByText('schema').waitFor();
   const writer = await shop.tab('kv/shop/pools/db/edit', 'release-pipeline');
-  await writer.getByText('Values must fit the schema of the rule pools.').click();
+  await writer.getByText('Values must match the schema of the rule pools.').click();
   await writer.getByText('"type": "integer"').waitFor();
   await write(writer, { pool: 'many' });
   await button(writer, 'Save').click();

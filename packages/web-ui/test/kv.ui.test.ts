@@ -110,7 +110,7 @@ test('who watches a key is told, also before it changes', async () => {
 
 test('a key is created, renamed, copied, deleted and brought back', async () => {
   const page = await shop.tab('kv/shop/create');
-  await page.getByLabel('Key: slashes make folders').fill('shop/new/a b ç?#&');
+  await page.getByLabel('Key: slashes separate prefixes').fill('shop/new/a b ç?#&');
   await write(page, '{"a": 1}');
   await button(page, 'Create').click();
   await page.waitForURL(/edit$/);
@@ -129,8 +129,8 @@ test('a key is created, renamed, copied, deleted and brought back', async () => 
   await choose(page, 'Delete…');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await page.getByText(/Deleted by on-call/).waitFor();
-  await button(page, 'Bring it back').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Bring it back' }).click();
+  await button(page, 'Restore').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await told(page, /Restored/);
   expect(await valueOf('shop/new/copy')).toBe('{"a": 1}');
 });
@@ -158,9 +158,9 @@ test('a folder: deleted, undone, and restored to a moment with a preview', async
   await choose(page, 'Delete…');
   await page.getByRole('dialog').getByText('2 keys').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
-  await page.getByText('There is nothing in this folder').waitFor();
+  await page.getByText('There are no keys with this prefix').waitFor();
   await page.locator('aside li', { hasText: '2 keys' }).getByRole('button', { name: 'Undo' }).click();
-  await page.getByRole('dialog').getByText('Brought back').waitFor();
+  await page.getByRole('dialog').getByText('Restored').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
   await page.locator('[data-row]').nth(1).waitFor();
   await choose(page, 'Restore to a moment…');

@@ -63,7 +63,7 @@ test('a limit begins as a dry run, is counted at all servers, and then refuses',
   await saveLimit(page, 'enforcing');
   await row(page, 'clients').getByText('enforced').waitFor();
   expect(await readAt(1)).toEqual([200, 429, 429]);
-  await row(page, 'clients').getByText('2 refused, 4 in the dry run').waitFor();
+  await row(page, 'clients').getByText('2 rejected, 4 in the dry run').waitFor();
 });
 
 test('all clients together have a limit, and its event leads to the difference', async () => {
@@ -80,5 +80,5 @@ test('all clients together have a limit, and its event leads to the difference',
 
 test('the counts say when a server is missing', async () => {
   await servers.kill((await servers.leader()) === 2 ? 1 : 2);
-  await (await open()).getByText('The counts lack 1 server that did not answer.').waitFor();
+  await (await open()).getByText('The counts lack 1 server that did not respond.').waitFor();
 });

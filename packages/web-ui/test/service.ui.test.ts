@@ -55,7 +55,7 @@ test('drain and weight of instances on other nodes change what DNS answers, and 
   await confirm(page, 'Start maintenance');
   await row(page, 'payments-6').getByText('maintenance').waitFor();
   expect(Object.values(await dig()).sort()).toEqual([10, 40]);
-  await page.getByRole('link', { name: 'Answers', exact: true }).click();
+  await page.getByRole('link', { name: 'Responses', exact: true }).click();
   await page.getByText('2 of 6', { exact: true }).waitFor();
   await row(page, 'payments-1').getByText('left out: the instance is drained: new kernel').waitFor();
   await row(page, 'payments-2').getByText('weight 40 of 50').waitFor();
@@ -166,9 +166,9 @@ test('when most instances fail, the pages say that answers keep them', async () 
   await register('critical');
   await row(list, service).getByText('protected').waitFor();
   const page = await shop.tab(`services/${service}/instances`);
-  await page.getByText('0 of 3 instances passing. Too few are healthy, so answers keep 3 that are not.').waitFor();
+  await page.getByText('0 of 3 instances passing. Too few are healthy, so responses keep 3 that are not.').waitFor();
   await row(page, `${service}-1`).getByText('up: no route (protected)').waitFor();
-  await page.getByRole('link', { name: 'Answers', exact: true }).click();
+  await page.getByRole('link', { name: 'Responses', exact: true }).click();
   await row(page, `${service}-1`)
     .getByText('Protected, as too few instances are healthy. The check "up" is critical')
     .waitFor();
@@ -222,9 +222,9 @@ test('named ports have their own intentions, and instances of the own zone come 
   for (const text of ['admin: 9001', 'eu/a']) await page.getByText(text).waitFor();
   await page.locator('main').getByRole('link', { name: 'Intentions' }).click();
   await page.getByRole('table', { name: 'Calls to ledger:admin' }).getByText('deny').waitFor();
-  await page.getByRole('link', { name: 'Answers' }).click();
+  await page.getByRole('link', { name: 'Responses' }).click();
   await button(page, 'HTTP').click();
-  await button(page, 'Own zone first').click();
+  await button(page, 'Locality-aware routing').click();
   await button(page, 'Callers in eu/b').click();
   await page.locator('[data-row]').first().getByText('First for eu/b: the zone eu/b gets 100 %').waitFor();
   await row(page, 'First for').getByRole('link', { name: 'ledger-b' }).click();

@@ -65,5 +65,5 @@ test('the limit of a service tells how many requests its dry run has counted', a
   const row = page.locator('[data-row]', { hasText: 'tax' });
   for (const text of ['100 requests', 'dry run', '1,204 in the last hour']) await row.getByText(text).waitFor();
   await row.getByRole('link').click();
-  await page.getByText('It is a dry run: nothing is refused.').waitFor();
+  await page.getByText('It is a dry run: nothing is rejected.').waitFor();
 });

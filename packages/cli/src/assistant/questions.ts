@@ -86,7 +86,7 @@ const search = tool({
   name: 'search',
   title: 'Searches for a string',
   about:
-    'Finds a text in names of services, nodes and keys, in tags, addresses, metadata and check outputs. Values of keys are not searched.',
+    'Searches for a string in names of services, nodes and keys, in tags, addresses, metadata and check outputs. Values of keys are not searched.',
   input: { text: z.string().min(1).max(128).describe('One line, case-insensitive') },
   async run({ text }, client) {
     const searchIn = (areas: string) => client.ask('GET /v1/search', { q: text, in: areas, limit: RESULTS_MAX });

@@ -7,12 +7,12 @@ import { checkReadable, fileOf } from './snapshot';
 
 export const importConsul = command({
   usage: 'import [options] FILE|DATA_DIR',
-  about: `  Moves a datacenter over from Consul: keys, sessions, the catalog, prepared
+  about: `  Imports the state of a Consul datacenter: keys, sessions, the catalog, prepared
   queries, configuration entries, access tokens with their policies and roles,
   and the certificate authority. The state of the whole datacenter is replaced
   at once: from then on Consul's tokens are valid, and no others.
 
-  From a snapshot that "consul snapshot save" made:
+  From a snapshot that "consul snapshot save" wrote:
 
     $ tribune import backup.snap
 

@@ -260,7 +260,7 @@ export const commands: Group['commands'] = {
   ),
   health,
   import: leaf(
-    'Moves a datacenter over from Consul',
+    'Imports the state of a Consul datacenter',
     () => (require('./import') as typeof import('./import')).importConsul,
   ),
   info: leaf(
@@ -310,7 +310,7 @@ export const commands: Group['commands'] = {
   ),
   rtt: leaf('Estimates network round trip time between nodes', () => (require('./rtt') as typeof import('./rtt')).rtt),
   search: leaf(
-    'Finds a text in keys, values, services, nodes and metadata',
+    'Searches for a string in keys, values, services, nodes and metadata',
     () => (require('./search') as typeof import('./search')).search,
   ),
   services,

@@ -1,4 +1,4 @@
-import { isOrder, leasedNodeOf, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import { isOverrideCheck, leasedNodeOf, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { LeaseEndCommand, RegisterCommand, Unindexed } from './command';
@@ -28,7 +28,7 @@ export function replaceLeasedChecks(
   const before = txn.read.checks.ofInstance(node.node, service.id);
   const kept = new Set(checks.map(({ checkId }) => checkId.toLowerCase()));
   for (const check of before)
-    if (!kept.has(check.checkId.toLowerCase()) && !isOrder(check)) deleteCheck(txn, check.node, check.checkId);
+    if (!kept.has(check.checkId.toLowerCase()) && !isOverrideCheck(check)) deleteCheck(txn, check.node, check.checkId);
   return checks.map((check) => withState(check, txn.read.checks.get(check.node, check.checkId)));
 }
 

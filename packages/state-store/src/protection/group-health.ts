@@ -1,4 +1,4 @@
-import { aggregatedStatus, isOrder, type ServiceInstance } from '@tribune/model';
+import { aggregatedStatus, isOverrideCheck, type ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { instanceChecks } from '../queries/health';
 import { nameKey, SEPARATOR } from '../tables/order';
@@ -23,7 +23,7 @@ export const idOf = ({ node, serviceId }: InstanceKey): string => nameKey(node) 
 
 export function healthIn(tables: ReadTables, instance: ServiceInstance): Health {
   const checks = instanceChecks(tables, instance);
-  return checks.some(isOrder) ? undefined : aggregatedStatus(checks);
+  return checks.some(isOverrideCheck) ? undefined : aggregatedStatus(checks);
 }
 
 /**

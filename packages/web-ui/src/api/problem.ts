@@ -4,7 +4,7 @@
  * - `token`: it is unknown or has expired.
  * - `missing`: there is nothing, or the server does not have this feature.
  * - `conflict`: somebody else was faster.
- * - `offline`: the agent does not answer.
+ * - `offline`: the agent does not respond.
  * - `failed`: everything else, in the server's own words.
  */
 export type ProblemKind = 'denied' | 'token' | 'missing' | 'conflict' | 'offline' | 'failed';

@@ -10,7 +10,7 @@ export interface ButtonProps {
   readonly look?: 'plain' | 'main' | 'quiet' | 'bare' | 'danger';
   readonly label?: string;
   readonly onClick?: (event: TargetedMouseEvent<HTMLButtonElement>) => void;
-  /** It changes something: off while the agent does not answer. */
+  /** It changes something: off while the agent does not respond. */
   readonly writes?: boolean;
   /** Why it cannot be used: the permission that is missing. It stays visible. */
   readonly isOff?: string | false;
@@ -35,7 +35,7 @@ export function Button(props: ButtonProps) {
     autofocus,
     opens,
   } = props;
-  const reason = isOff || (writes && connection.value === 'lost' ? 'The agent does not answer.' : undefined);
+  const reason = isOff || (writes && connection.value === 'lost' ? 'The agent does not respond.' : undefined);
   return (
     <button
       type={type}

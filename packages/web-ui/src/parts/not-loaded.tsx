@@ -25,7 +25,7 @@ export function NotLoaded({ name, place, known }: NotLoadedProps) {
       />
       {known && <Facts facts={known.facts} />}
       <Empty title="The details are not loaded">
-        <p>They appear when the agent answers again.{known && ' Above is the last known state.'}</p>
+        <p>They appear when the agent responds again.{known && ' Above is the last known state.'}</p>
       </Empty>
     </>
   );

@@ -41,7 +41,7 @@ export function Loaded<Module extends object>({ load, name, children }: LoadedPr
 
 export const CannotBeLoaded = () => (
   <Empty title="This cannot be loaded now">
-    <p>The agent does not answer. Everything that was open before is still here.</p>
+    <p>The agent does not respond. Everything that was open before is still here.</p>
     <Button onClick={() => history.back()}>Go back</Button>
   </Empty>
 );

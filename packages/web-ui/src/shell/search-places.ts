@@ -31,7 +31,7 @@ export const searchPlaces = (): readonly SearchPlace[] => [
   { title: 'Nodes in maintenance', words: 'drain', to: () => `${href('nodes')}?status=maintenance` },
   { title: 'Nodes that are down', words: 'critical failed', to: () => `${href('nodes')}?status=critical` },
   { title: 'Snapshots', words: 'backup', to: to('raft') },
-  { title: 'Limits of requests', words: 'rate 429 dry run', to: to('limits') },
+  { title: 'Rate limits', words: 'rate 429 dry run', to: to('limits') },
   { title: 'MCP servers', words: 'ai', to: () => `${href('services')}?kind=mcp-server` },
   { title: 'AI agents', to: () => `${href('services')}?kind=ai-agent` },
   ...(settings.acls && places.some(({ name }) => name === 'access') ? ACCESS : []),

@@ -14,9 +14,9 @@ export function Who() {
   const current = token.value;
   if (!current)
     return (
-      <a class={styles.who} href={signInHref()} title={isFirst ? 'Create the first token' : 'Sign in'}>
+      <a class={styles.who} href={signInHref()} title={isFirst ? 'Create the bootstrap token' : 'Sign in'}>
         <Icon name="access" />
-        <span>{isFirst ? 'First token' : 'Sign in'}</span>
+        <span>{isFirst ? 'Bootstrap ACLs' : 'Sign in'}</span>
       </a>
     );
   return (

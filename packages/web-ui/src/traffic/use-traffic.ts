@@ -36,7 +36,7 @@ const askMetricsServer = (path: string, init: RequestInit = {}): Promise<Respons
     headers: { ...(init.headers as Record<string, string>), 'X-Consul-Token': token.peek()?.secret ?? '' },
   });
 
-/** Undefined where there is no provider, and while it does not answer: traffic is an addition to what the cluster knows. */
+/** Undefined where there is no provider, and while it does not respond: traffic is an addition to what the cluster knows. */
 function useProvided<T>(read: (place: string) => Promise<T | undefined>, about: readonly string[]): T | undefined {
   const [provided, setProvided] = useState<T | undefined>(undefined);
   const place = datacenter.value;

@@ -1,4 +1,4 @@
-import { isKeyChange, isOrder, localName, type HealthCheck } from '@tribune/model';
+import { isKeyChange, isOverrideCheck, localName, type HealthCheck } from '@tribune/model';
 import type { Author, JournalEntry } from '@tribune/protocol';
 import { tenantOfRow, type Change } from '@tribune/state-store';
 import { tenantJson } from '../../http/tenant-json';
@@ -57,7 +57,7 @@ const checkDetails = (check: HealthCheck): Record<string, unknown> => ({
   Name: check.name,
   Status: check.status,
   // The reason for an order is in its notes.
-  Output: isOrder(check) ? check.notes : check.output,
+  Output: isOverrideCheck(check) ? check.notes : check.output,
 });
 
 /** The entries of access control are stored by their ids. */

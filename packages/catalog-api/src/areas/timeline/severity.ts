@@ -1,4 +1,4 @@
-import { isOrder, type HealthCheck } from '@tribune/model';
+import { isOverrideCheck, type HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 
 /** How bad the health of something is; the worst of its parts counts. `absent`: it is not registered. */
@@ -35,7 +35,7 @@ export function severityOfInstance({ checks }: ReadTables, node: string, id: str
 }
 
 function severityOf(checks: readonly HealthCheck[]): Severity {
-  return checks.some(isOrder)
+  return checks.some(isOverrideCheck)
     ? MAINTENANCE
     : Math.max(
         PASSING,

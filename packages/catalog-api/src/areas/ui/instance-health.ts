@@ -1,4 +1,4 @@
-import { isOrder, localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import { isOverrideCheck, localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
 
 const STATES = ['Passing', 'Maintenance', 'Warning', 'Critical'] as const;
 type State = (typeof STATES)[number];
@@ -57,7 +57,7 @@ export function nodeHealthJson(checks: readonly HealthCheck[]): object {
 
 /** An instance in maintenance or drained is out of use on purpose, whatever its checks say. */
 function stateOf(checks: readonly HealthCheck[]): Found {
-  const maintenance = checks.find(isOrder);
+  const maintenance = checks.find(isOverrideCheck);
   if (maintenance) return { state: 'Maintenance', check: maintenance };
   const critical = worstOf(checks.filter(({ status }) => status === 'critical'));
   if (critical) return { state: 'Critical', check: critical };
@@ -74,5 +74,5 @@ const reasonJson = (check: HealthCheck): object => ({
   CheckID: localName(check.checkId),
   Name: check.name,
   // The reason for an order is in its notes.
-  Output: (isOrder(check) ? check.notes : check.output).trim().slice(0, OUTPUT_MAX),
+  Output: (isOverrideCheck(check) ? check.notes : check.output).trim().slice(0, OUTPUT_MAX),
 });

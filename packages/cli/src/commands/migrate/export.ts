@@ -23,7 +23,7 @@ export const migrateExport = command({
 
     $ tribune migrate export rollback.snap
 
-  From a file that "tribune snapshot save" made:
+  From a file that "tribune snapshot save" wrote:
 
     $ tribune migrate export -snapshot=backup.snap rollback.snap
 

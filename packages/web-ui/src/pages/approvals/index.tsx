@@ -43,10 +43,7 @@ export function Page() {
   const changes = matching.filter((change) => isIn(view, change));
   return (
     <>
-      <PageHead
-        title="Approvals"
-        note="Changes of keys that wait for a second person, or that only some clients have."
-      />
+      <PageHead title="Approvals" note="Proposals that await approval, and canary rollouts." />
       <FilterBar>
         <FilterField
           label="Filter changes"

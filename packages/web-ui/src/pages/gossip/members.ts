@@ -13,7 +13,7 @@ export const versionOf = ({ Tags }: Member): string => (Tags.build ?? '').split(
 /** An agent that still has to be replaced: the tag of Tribune's own ends with its name. */
 export const isOfConsul = ({ Tags }: Member): boolean => !(Tags.build ?? '').endsWith(':tribune');
 
-/** Who does not answer comes first. */
+/** Who does not respond comes first. */
 export const sortedMembers = (members: readonly Member[]): readonly Member[] =>
   members.toSorted(
     (a, b) =>

@@ -65,7 +65,7 @@ export function CreateView({ folder }: { readonly folder: string }) {
       <RulesNote name={ownFolder} />
       <div class={styles.form}>
         <Field
-          label="Key: slashes make folders"
+          label="Key: slashes separate prefixes"
           value={key.value}
           onInput={(name) => ((key.value = name), keep(), setProblem(''))}
           problem={problem}

@@ -5,7 +5,7 @@ import { settings } from '../../settings';
 
 /** What the page is for, and a command that fills it. */
 export const EmptyFolder = ({ name }: { readonly name: string }) => (
-  <Empty title={name === '' ? 'No keys yet' : 'There is nothing in this folder'}>
+  <Empty title={name === '' ? 'No keys yet' : 'There are no keys with this prefix'}>
     <p>
       {settings.acls && !token.value
         ? 'Without a token, you see only what the anonymous token may read.'

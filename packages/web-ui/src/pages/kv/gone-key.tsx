@@ -59,7 +59,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
           isOff={missing('key', 'write', name)}
           onClick={() => askUndo(versioned(name, NOT_STORED, undefined, watchers), deletion)}
         >
-          Bring it back
+          Restore
         </Button>
       </SheetHead>
       <p class={styles.bar}>

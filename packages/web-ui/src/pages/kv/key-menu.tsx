@@ -141,7 +141,7 @@ function askDelete(name: string, live: Stored, watchers: Watchers | undefined): 
   const message = signal('');
   ask({
     title: `Delete ${lastName(name)}?`,
-    text: 'The history keeps it for some days: this page can bring it back.',
+    text: 'The history keeps it for some days: this page can restore it.',
     facts: [['Key', name], ...(watchers ? [['Watched by', watchedBy(watchers)] as const] : [])],
     children: <ReasonField text={message} />,
     commands: () => [deleteCommand(name, live.index, message.value.trim())],

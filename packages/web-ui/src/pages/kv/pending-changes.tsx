@@ -25,7 +25,7 @@ export function PendingChanges({ name }: { readonly name: string }) {
     return (
       <div class={styles.bar} role="status">
         <Health state="warning" isSilent />
-        <span>There are {count(changes.length)} proposals and canary values in this folder.</span>
+        <span>There are {count(changes.length)} proposals and canary values under this prefix.</span>
         <ButtonLink to={`${href('approvals')}?filter=${encodeURIComponent(name)}`}>Review them</ButtonLink>
       </div>
     );

@@ -40,7 +40,7 @@ export async function askUndoFolder(change: FolderChange): Promise<void> {
 const whyNothing = ({ Kept }: Restored): string =>
   Kept.length > 0 ? 'Cannot be undone: the keys are locked or were written again' : 'There is nothing to undo any more';
 
-const WORDS = { create: 'Brought back', update: 'Get their old value', delete: 'Deleted' } as const;
+const WORDS = { create: 'Restored', update: 'Get their old value', delete: 'Deleted' } as const;
 
 function factsOf({ Changes, Kept }: Restored): readonly (readonly [string, string])[] {
   const actions = (['create', 'update', 'delete'] as const).map((action) => {

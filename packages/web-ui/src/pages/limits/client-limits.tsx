@@ -14,7 +14,7 @@ import styles from './limits.module.css';
 const OF_EACH = 'control-plane-request-limit';
 const OF_ALL = 'rate-limit';
 
-/** Limits of requests to the servers, and how many were above them. */
+/** Rate limits to the servers, and how many were above them. */
 export function ClientLimits() {
   const ofEach = useAnswer('GET /v1/config/{kind}', { kind: OF_EACH }).value;
   const ofAll = useAnswer('GET /v1/config/{kind}', { kind: OF_ALL }).value;
@@ -30,11 +30,11 @@ export function ClientLimits() {
               <NoLimits />
             ) : (
               <>
-                <LimitList label="Limits of clients" rows={limits.map((limit) => rowOf(limit, counts))} />
+                <LimitList label="Rate limits of clients" rows={limits.map((limit) => rowOf(limit, counts))} />
                 <p class={styles.note}>
                   Each server has these budgets for itself, and counts since its start.
                   {counts?.ServersMissing
-                    ? ` The counts lack ${counted(counts.ServersMissing, 'server')} that did not answer.`
+                    ? ` The counts lack ${counted(counts.ServersMissing, 'server')} that did not respond.`
                     : ''}
                 </p>
               </>
@@ -57,7 +57,7 @@ const NoLimits = () => (
 
 function rowOf(limit: Limit, counts: Counts | undefined): LimitRow {
   const { Refused = 0, Permitted = 0 } = counts?.Limits.find(({ Name }) => Name === limit.name) ?? {};
-  const parts = [Refused && `${count(Refused)} refused`, Permitted && `${count(Permitted)} in the dry run`];
+  const parts = [Refused && `${count(Refused)} rejected`, Permitted && `${count(Permitted)} in the dry run`];
   return {
     ...limit,
     to: withQuery({ entry: limit.kind, name: limit.name }),
@@ -82,6 +82,6 @@ export function NewLimit() {
 const askForLimit = (): void =>
   askForEntry(OF_EACH, {
     title: 'New limit for each client',
-    text: 'You can write its rates next. With the mode permissive it only counts; with enforcing it refuses.',
+    text: 'You can write its rates next. With the mode permissive it only counts; with enforcing it rejects requests.',
     example: 'clients',
   });

@@ -9,7 +9,7 @@ import { serviceLimit, type Limit } from './limit';
 import { LimitList, type LimitRow } from './limit-list';
 import styles from './limits.module.css';
 
-/** Limits of requests to services of the mesh. Their proxies count, so only Prometheus knows how many were above them. */
+/** Rate limits to services of the mesh. Their proxies count, so only Prometheus knows how many were above them. */
 export function ServiceLimits() {
   const answer = useAnswer('GET /v1/config/{kind}', { kind: 'service-defaults' }).value;
   const limits = (answer.data ?? []).flatMap((entry) => serviceLimit(entry) ?? []);
@@ -25,7 +25,10 @@ export function ServiceLimits() {
             </p>
           ) : (
             <>
-              <LimitList label="Limits of services" rows={limits.map((limit) => rowOf(limit, counts?.[limit.name]))} />
+              <LimitList
+                label="Rate limits of services"
+                rows={limits.map((limit) => rowOf(limit, counts?.[limit.name]))}
+              />
               <p class={styles.note}>
                 Proxies count in <code>{LIMITED_METRIC}</code>.
                 {!counts && ' The counts are here when Prometheus answers at ui_config.metrics_proxy.'}

@@ -29,8 +29,8 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
   const critical = services.filter((row) => serviceState(row) === 'critical');
   const warning = services.filter((row) => serviceState(row) === 'warning');
   const hasLeader = problem?.message.includes('No cluster leader') ? false : data && data.Leader !== '';
-  const resting = services.filter((row) => serviceState(row) === 'maintenance').length;
-  const healthy = services.length - critical.length - warning.length - resting;
+  const outOfService = services.filter((row) => serviceState(row) === 'maintenance').length;
+  const healthy = services.length - critical.length - warning.length - outOfService;
   const isCalm = failed.length + critical.length + warning.length === 0 && !isFirstRun(services);
   return (
     <header class={styles.opening}>
@@ -52,7 +52,7 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
               {count(healthy)} of {counted(services.length, 'service')}
             </a>{' '}
             {healthy === 1 || services.length === 1 ? 'is' : 'are'} healthy
-            {resting > 0 && ` (${count(resting)} in maintenance)`}
+            {outOfService > 0 && ` (${count(outOfService)} in maintenance)`}
             {nodes.length > 0 ? ', ' : '. '}
           </>
         )}

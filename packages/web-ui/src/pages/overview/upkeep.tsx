@@ -26,7 +26,7 @@ export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {
   const snapshot = useLastSnapshot();
   if (snapshot) rows.push(['Last snapshot', snapshot, href('raft')]);
   if (root)
-    rows.push(['Root certificate ends', `in ${spanText(Date.parse(root.NotAfter) - Date.now())}`, href('services')]);
+    rows.push(['Root certificate expires', `in ${spanText(Date.parse(root.NotAfter) - Date.now())}`, href('services')]);
   if (older > 0) rows.push(['Agents to update', `${count(older)} of ${count(known)}`, href('nodes')]);
   if (rows.length === 0) return null;
   return (

@@ -113,13 +113,13 @@ function DiskFree({ report }: { readonly report: ServerReport | undefined }) {
   const { DiskFreeBytes: free, DiskRequiredBytes: required = 0 } = report ?? {};
   if (free === undefined)
     return (
-      <span class="faint" title={report?.Answered === false ? 'The server does not answer' : undefined}>
+      <span class="faint" title={report?.Answered === false ? 'The server does not respond' : undefined}>
         –
       </span>
     );
   if (free < required)
     return (
-      <span title={`The server refuses writes until ${size(required)} are free`}>
+      <span title={`The server rejects writes until ${size(required)} are free`}>
         <Health state="critical" /> {size(free)}
       </span>
     );

@@ -22,23 +22,23 @@ export const LEASED_NODE = 'leased';
 export const instanceKey = ({ Node, Service }: Instance): string => `${Node.Node}/${Service.ID}`;
 
 /** Why an instance gets no requests although nothing is wrong: somebody wanted it so. */
-export type Rest = 'drain' | 'maintenance';
+export type OverrideKind = 'drain' | 'maintenance';
 
-export function restOf({ CheckID }: Pick<Check, 'CheckID'>): Rest | undefined {
+export function overrideKindOf({ CheckID }: Pick<Check, 'CheckID'>): OverrideKind | undefined {
   if (CheckID === '_node_maintenance' || CheckID.startsWith('_service_maintenance:')) return 'maintenance';
   return CheckID === '_node_drain' || CheckID.startsWith('_service_drain:') ? 'drain' : undefined;
 }
 
-/** The check that takes an instance out of use; of the node, if it is the node that is at rest. */
-export const restingCheck = ({ Checks }: Pick<Instance, 'Checks'>): Check | undefined =>
-  Checks.find((check) => restOf(check));
+/** The check that takes an instance out of use; of the node, if it is the node that has the override. */
+export const overrideCheck = ({ Checks }: Pick<Instance, 'Checks'>): Check | undefined =>
+  Checks.find((check) => overrideKindOf(check));
 
 export const healthOfStatus = (status: string): HealthState =>
   status === 'passing' || status === 'critical' ? status : 'warning';
 
 /** At rest whatever the checks say; otherwise as bad as the worst check, those of the node included. */
 export function stateOf(instance: Pick<Instance, 'Checks'>): HealthState {
-  if (restingCheck(instance)) return 'maintenance';
+  if (overrideCheck(instance)) return 'maintenance';
   const statuses = instance.Checks.map(({ Status }) => Status);
   if (statuses.includes('critical')) return 'critical';
   return statuses.every((status) => status === 'passing') ? 'passing' : 'warning';
@@ -57,12 +57,12 @@ export function worstState(instances: readonly Instance[]): HealthState | undefi
 export function protectionText(instances: readonly Instance[]): string {
   const kept = instances.filter(({ Service }) => Service.Protected).length;
   if (kept === 0) return '';
-  return `Too few are healthy, so answers keep ${kept === 1 ? 'one that is' : `${kept} that are`} not.`;
+  return `Too few are healthy, so responses keep ${kept === 1 ? 'one that is' : `${kept} that are`} not.`;
 }
 
 const firstLine = (text: string): string => text.trim().split('\n')[0]!;
 
-/** What servers write for an order without a reason. */
+/** What servers write for an override without a reason. */
 const NO_REASON = /This is a default message\.$|it gets no new requests\.$/;
 
 /** The agent's own names for checks say nothing that the page does not say. */
@@ -71,11 +71,11 @@ const nameOf = ({ Name, CheckID }: Check): string => (NO_NAME.test(Name) ? '' : 
 
 /** `all 3 passing`, or what the worst check says. */
 export function checksText(instance: Pick<Instance, 'Checks'>): string {
-  const resting = restingCheck(instance);
-  if (resting) {
-    const word = restOf(resting) === 'drain' ? 'drained' : 'maintenance';
-    const reason = NO_REASON.test(resting.Notes) ? '' : firstLine(resting.Notes);
-    return `${resting.ServiceID === '' ? 'node: ' : ''}${word}${reason && `: ${reason}`}`;
+  const outOfService = overrideCheck(instance);
+  if (outOfService) {
+    const word = overrideKindOf(outOfService) === 'drain' ? 'drained' : 'maintenance';
+    const reason = NO_REASON.test(outOfService.Notes) ? '' : firstLine(outOfService.Notes);
+    return `${outOfService.ServiceID === '' ? 'node: ' : ''}${word}${reason && `: ${reason}`}`;
   }
   const { Checks } = instance;
   const worst = Checks.find(({ Status }) => Status === 'critical') ?? Checks.find(({ Status }) => Status !== 'passing');

@@ -3,14 +3,14 @@ import { Copy } from '../../parts/copy';
 import { Health } from '../../parts/health';
 import { PageHead } from '../../parts/page-head';
 import { count, counted } from '../../parts/number';
-import { whyOff } from '../../parts/orders';
+import { whyOff } from '../../parts/overrides';
 import { settings } from '../../settings';
 import { datacenter, href, tenant } from '../../shell/router';
 import { dnsNameOf } from '../../shell/tenant';
 import { useShortcuts } from '../../shell/use-shortcuts';
 import { dashboardOf } from './dashboard';
 import { checksText, protectionText, stateOf, worstState, type Instance } from './instance';
-import { askEndOfRest, askMaintenance, isResting } from './instances/orders';
+import { askReturnToService, askMaintenance, isOutOfService } from './instances/overrides';
 
 interface HeadProps {
   readonly service: string;
@@ -50,7 +50,7 @@ export function ServiceHead({ service, instances }: HeadProps) {
       {dashboard && <ButtonLink to={dashboard}>Dashboard</ButtonLink>}
       {instances.length > 0 && (
         <Button onClick={rest} isOff={whyOff('service', [service])}>
-          {instances.every(isResting) ? 'Return to service' : 'Maintenance'}
+          {instances.every(isOutOfService) ? 'Return to service' : 'Maintenance'}
         </Button>
       )}
     </PageHead>
@@ -59,6 +59,6 @@ export function ServiceHead({ service, instances }: HeadProps) {
 
 function switchRest(service: string, instances: readonly Instance[]): void {
   if (instances.length === 0 || whyOff('service', [service])) return;
-  if (instances.every(isResting)) askEndOfRest(service, instances);
+  if (instances.every(isOutOfService)) askReturnToService(service, instances);
   else askMaintenance(service, instances, instances);
 }

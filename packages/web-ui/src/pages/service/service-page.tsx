@@ -38,7 +38,7 @@ const ALL: readonly Section[] = [
   { name: 'topology', title: 'Topology', View: Topology, isMesh: true },
   { name: 'instances', title: 'Instances', View: Instances },
   { name: 'timeline', title: 'Check timeline', View: CheckTimelineView },
-  { name: 'answers', title: 'Answers', View: Answers },
+  { name: 'answers', title: 'Responses', View: Answers },
   { name: 'intentions', title: 'Intentions', View: Intentions, isMesh: true },
   { name: 'routing', title: 'Routing', View: Routing, isMesh: true },
   { name: 'details', others: ['tags', 'services', 'upstreams'], title: 'Details', View: Details },

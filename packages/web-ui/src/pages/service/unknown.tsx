@@ -33,7 +33,7 @@ export function Unknown({ service }: { readonly service: string }) {
     );
   return (
     <Empty title={`No instance of ${service} is registered`}>
-      <p>The page changes by itself when there is one. To see what has happened to it:</p>
+      <p>The page updates automatically when there is one. To see what has happened to it:</p>
       <Command text={`tribune events -subject='service/${service}'`} />
     </Empty>
   );

@@ -64,7 +64,7 @@ export function FirstSteps() {
         </p>
       </li>
       <li>
-        <p>Find it. Only healthy instances are in the answer.</p>
+        <p>Find it. Only healthy instances are in the response.</p>
         <Command text={`dig @${host} -p ${dns} ${dnsNameOf('web', tenant.value)}.${settings.domain} SRV`} />
       </li>
     </ol>

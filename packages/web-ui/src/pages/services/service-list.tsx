@@ -6,7 +6,7 @@ import type { ServiceRow } from '../../live/rows';
 import { services } from '../../live/tables';
 import { useCalm, useLastHour } from '../../live/last-hour';
 import { ChooseButton, ChosenBar } from '../../parts/choosing/chosen-bar';
-import { OrderButtons } from '../../parts/choosing/order-buttons';
+import { OverrideButtons } from '../../parts/choosing/override-buttons';
 import { useChoosing } from '../../parts/choosing/use-choosing';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import type { HealthState } from '../../parts/health';
@@ -21,7 +21,7 @@ import { RegisterService } from './register-service';
 import { KindMenu, ReasonMenu, TagMenu } from './service-menus';
 import { listedServices, plainText, selectServices, type ServiceFilter } from './service-filter';
 import { ServiceCells } from './service-cells';
-import { askEndOfRest, askMaintenance, askRemoval } from './service-orders';
+import { askReturnToService, askMaintenance, askRemoval } from './service-overrides';
 import { useFailingWith } from './use-failing-with';
 
 const COLUMNS = 'minmax(200px, 1.2fr) 152px minmax(160px, 2fr) 120px 64px';
@@ -99,13 +99,13 @@ export function ServiceList() {
       {missing('service', 'read') && <Filtered />}
       <ChosenBar choosing={choosing} what="service">
         {(names) => (
-          <OrderButtons
+          <OverrideButtons
             resource="service"
             names={names}
             onDone={choosing.clear}
-            isResting={(name) => (services.get(name)?.value.Instances?.Maintenance ?? 0) > 0}
+            isOutOfService={(name) => (services.get(name)?.value.Instances?.Maintenance ?? 0) > 0}
             maintain={askMaintenance}
-            useAgain={askEndOfRest}
+            useAgain={askReturnToService}
             remove={askRemoval}
           />
         )}

@@ -32,13 +32,13 @@ export function FirstToken({ secret, onCreated }: FirstTokenProps) {
         <p>The first one has all permissions. With it, you create those for others.</p>
         {problem && <p role="alert">{problem}</p>}
         <Button look="main" onClick={() => void create()}>
-          Create the first token
+          Create the bootstrap token
         </Button>
       </section>
     );
   return (
     <section class={styles.first}>
-      <h2>This is the first token</h2>
+      <h2>This is the bootstrap token</h2>
       <p>Keep it in a safe place: it is shown only now. You are signed in with it.</p>
       <Command text={secret} />
       <Button look="main" onClick={() => go(href('overview'), 'replace')}>

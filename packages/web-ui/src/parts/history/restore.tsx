@@ -59,7 +59,7 @@ export function askUndo(what: Versioned, version: EventRow): void {
   const message = signal('');
   const isDeletion = version.Action === 'deleted';
   ask({
-    title: isDeletion ? `Bring back ${what.name}?` : 'Undo this change?',
+    title: isDeletion ? `Restore ${what.name}?` : 'Undo this change?',
     text: version.Action === 'created' ? 'It did not exist before: it will be deleted.' : undefined,
     facts: [
       ['Change', `${version.Action} by ${authorOf(version)}`],
@@ -68,7 +68,7 @@ export function askUndo(what: Versioned, version: EventRow): void {
     ],
     children: <ReasonField text={message} />,
     commands: () => [commandFor(what, version.Revision, { undo: true, message: message.value.trim() })],
-    verb: isDeletion ? 'Bring it back' : 'Undo',
+    verb: isDeletion ? 'Restore' : 'Undo',
     act: () => restore(what, { undo: String(version.Revision), message: message.value.trim() }),
   });
 }

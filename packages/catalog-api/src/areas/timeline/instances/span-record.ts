@@ -1,5 +1,5 @@
 import { serverSecret, type Authorizer } from '@tribune/acl';
-import { isInTenant, isOrder, type Tenant } from '@tribune/model';
+import { isInTenant, isOverrideCheck, type Tenant } from '@tribune/model';
 import type { JournalEntry } from '@tribune/protocol';
 import { decodeChange, type Change, type Tables } from '@tribune/state-store';
 import type { JournalReads } from '../../journal/journal-reads';
@@ -155,5 +155,5 @@ const isNodeFailure = (change: Change): change is Extract<Change, { readonly tab
   change.op === 'put' &&
   change.row.serviceId === '' &&
   change.row.status === 'critical' &&
-  !isOrder(change.row) &&
+  !isOverrideCheck(change.row) &&
   change.before?.status !== 'critical';

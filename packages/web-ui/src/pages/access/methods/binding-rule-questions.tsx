@@ -82,7 +82,7 @@ function RuleFields({ draft }: { readonly draft: Signal<BindingRule> }) {
 export const askRemoval = ({ ID, BindType, BindName }: BindingRule): void =>
   ask({
     title: 'Delete this binding rule?',
-    text: `New logins no longer get the ${BindType} ${BindName}. Tokens that exist keep it until they end.`,
+    text: `New logins no longer get the ${BindType} ${BindName}. Tokens that exist keep it until they expire.`,
     commands: () => [{ name: 'acl binding-rule delete', flags: { id: ID } }],
     verb: 'Delete',
     act: async () => {

@@ -15,7 +15,7 @@ export const MethodList = () => (
     <ObjectList
       kind={METHOD}
       columns="minmax(200px, 1fr) 160px minmax(200px, 2fr) 140px"
-      headings={['Auth method', 'Type', 'Description', ['Tokens end after', 'end']]}
+      headings={['Auth method', 'Type', 'Description', ['Tokens expire after', 'end']]}
       sortValues={{ 'Auth method': ({ Name }) => Name, Type: ({ Type }) => Type }}
       textOf={({ Name, Type, DisplayName = '', Description = '' }) => `${Name} ${DisplayName} ${Type} ${Description}`}
       empty={<NoMethods />}

@@ -46,7 +46,7 @@ function MethodFields({ draft }: { readonly draft: Draft<AuthMethod> }) {
         />
         <Field label="Description" value={value.Description ?? ''} onInput={(Description) => change({ Description })} />
         <Field
-          label="Tokens end after"
+          label="Tokens expire after"
           placeholder="12h; empty: never"
           value={value.MaxTokenTTL ?? ''}
           onInput={(text) => change({ MaxTokenTTL: text.trim() || undefined })}
@@ -77,7 +77,7 @@ function MethodActions({ method }: { readonly method: AuthMethod }) {
       title: `Delete the auth method ${Name}?`,
       text: 'Its binding rules and the tokens of its logins are deleted with it.',
       facts: [
-        ['Tokens that end', count(tokens.length)],
+        ['Tokens that expire', count(tokens.length)],
         ['Binding rules', count(rules.data?.length ?? 0)],
       ],
       commands: () => [{ name: 'acl auth-method delete', flags: { name: Name } }],

@@ -46,7 +46,7 @@ const Cells = ({ policy }: { readonly policy: Omit<Policy, 'Rules'> }) => (
 
 const NoPolicies = () => (
   <Empty title="No policies yet">
-    <p>A policy is a list of rules. Tokens and roles get their rights from policies.</p>
+    <p>A policy is a list of rules. Tokens and roles get their permissions from policies.</p>
     <Command text={`tribune acl policy create -name=shop -rules='key_prefix "shop/" { policy = "write" }'`} />
   </Empty>
 );

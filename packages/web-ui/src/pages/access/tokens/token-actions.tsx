@@ -49,7 +49,7 @@ function askClone(token: Token): void {
   const description = signal(token.Description);
   ask({
     title: `Clone ${tokenName(token)}?`,
-    text: 'The new token has the same rights, and a secret of its own.',
+    text: 'The new token has the same permissions, and a secret of its own.',
     children: <DescriptionField value={description} />,
     commands: () => [
       { name: 'acl token clone', flags: { 'accessor-id': token.AccessorID, description: description.value } },
@@ -71,7 +71,7 @@ const DescriptionField = ({ value }: { readonly value: { value: string } }) => (
 function askRemoval(token: Token, isOwn: boolean): void {
   ask({
     title: `Delete ${tokenName(token)}?`,
-    text: `Whoever uses this token is anonymous at once, or refused.${isOwn ? ' This tab uses it.' : ''}`,
+    text: `Whoever uses this token is anonymous at once, or denied.${isOwn ? ' This tab uses it.' : ''}`,
     facts: [['Accessor ID', token.AccessorID]],
     commands: () => [{ name: 'acl token delete', flags: { 'accessor-id': token.AccessorID } }],
     verb: 'Delete',

@@ -52,7 +52,7 @@ const NoRules = () => (
   <p class="quiet">
     {missing('operator', 'read')
       ? 'Your token cannot list rules: it needs operator:read.'
-      : 'No rule is about these keys. A rule can ask that values fit a schema, and that a second person approves changes.'}
+      : 'No rule is about these keys. A rule can require schema validation and approval.'}
   </p>
 );
 

@@ -10,7 +10,7 @@ export function RulesNote({ name }: { readonly name: string }) {
       {NeedsApproval && <p>A second person has to approve changes.</p>}
       {Rules.filter(({ Schema }) => Schema !== null).map(({ Name, Schema }) => (
         <details key={Name}>
-          <summary>Values must fit the schema of the rule {Name}.</summary>
+          <summary>Values must match the schema of the rule {Name}.</summary>
           <pre>{JSON.stringify(Schema, null, 2)}</pre>
         </details>
       ))}

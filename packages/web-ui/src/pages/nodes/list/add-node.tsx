@@ -15,7 +15,7 @@ export function AddNode() {
     const setting = partition === DEFAULT_NAME ? '' : ` -hcl=${quoted(`partition = "${partition}"`)}`;
     explain({
       title: 'Add a node',
-      text: 'Run an agent on the machine. It joins through any node, and appears in this list by itself.',
+      text: 'Run an agent on the machine. It joins through any node, and appears in this list automatically.',
       children: (
         <Command
           text={`tribune agent -datacenter=${datacenter.value} -data-dir=/var/lib/tribune -retry-join=${server}${setting}`}

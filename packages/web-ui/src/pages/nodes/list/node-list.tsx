@@ -5,14 +5,14 @@ import { missing } from '../../../live/permissions';
 import type { NodeRow } from '../../../live/rows';
 import { nodes } from '../../../live/tables';
 import { ChooseButton, ChosenBar } from '../../../parts/choosing/chosen-bar';
-import { OrderButtons } from '../../../parts/choosing/order-buttons';
+import { OverrideButtons } from '../../../parts/choosing/override-buttons';
 import { useChoosing } from '../../../parts/choosing/use-choosing';
 import type { HealthState } from '../../../parts/health';
 import { List } from '../../../parts/list';
 import { PageHead } from '../../../parts/page-head';
 import { Filtered, Loading, NoMatch } from '../../../parts/state-view';
 import { address, go, withQuery } from '../../../shell/router';
-import { askDrain, askEndOfRest, askMaintenance, askRemoval } from '../orders/node-orders';
+import { askDrain, askReturnToService, askMaintenance, askRemoval } from '../actions/node-overrides';
 import { distinct, versionOf, zoneOf } from '../traits';
 import { AddNode } from './add-node';
 import { NodeCells } from './node-cells';
@@ -88,14 +88,14 @@ export function NodeList() {
       {missing('node', 'read') && <Filtered />}
       <ChosenBar choosing={choosing} what="node">
         {(names) => (
-          <OrderButtons
+          <OverrideButtons
             resource="node"
             names={names}
             onDone={choosing.clear}
-            isResting={(name) => nodes.get(name)?.value.Health === 'maintenance'}
+            isOutOfService={(name) => nodes.get(name)?.value.Health === 'maintenance'}
             drain={askDrain}
             maintain={askMaintenance}
-            useAgain={askEndOfRest}
+            useAgain={askReturnToService}
             remove={askRemoval}
           />
         )}

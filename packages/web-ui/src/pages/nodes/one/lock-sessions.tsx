@@ -3,7 +3,7 @@ import { Button } from '../../../parts/button';
 import { Cell, List } from '../../../parts/list';
 import { Answered, Empty } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
-import { askEndOfSession, whyOffSession } from '../orders/session-orders';
+import { askEndOfSession, whyOffSession } from '../actions/end-session';
 import type { SectionProps } from './node-page';
 import { useSessions, type Session } from './use-sessions';
 

@@ -16,7 +16,7 @@ export function Unknown({ name }: { readonly name: string }) {
         <Denied problem={{ kind: 'denied', message, request, status: 403 }} />
       ) : (
         <Empty title="There is no such node">
-          <p>The page changes by itself when it joins. To see what has happened to it:</p>
+          <p>The page updates automatically when it joins. To see what has happened to it:</p>
           <Command text={`tribune events -subject='node/${name}'`} />
         </Empty>
       )}

@@ -37,13 +37,13 @@ export function Answers({ service, instances }: SectionProps) {
   return (
     <>
       <div class={styles.ask}>
-        <Choices label="Way to ask" choices={WAYS} value={way} onChange={(value) => change({ way: value })} />
+        <Choices label="Interface" choices={WAYS} value={way} onChange={(value) => change({ way: value })} />
         <FilterMenu title="Any tag" values={tags} value={tag} onChange={(value) => change({ tag: value })} />
         {way.startsWith('HTTP') && (
           <>
             <NearestMenu value={query.get('near') ?? ''} onChange={(value) => change({ near: value })} />
             <FilterMenu
-              title="Own zone first"
+              title="Locality-aware routing"
               values={distinct(instances.map(localityOf))}
               titleOf={(zone) => `Callers in ${zone}`}
               value={locality ?? ''}

@@ -1,6 +1,6 @@
 import { Empty } from '../../../parts/state-view';
 import { Health } from '../../../parts/health';
-import { healthOfStatus, restOf, type Check, type Instance } from '../instance';
+import { healthOfStatus, overrideKindOf, type Check, type Instance } from '../instance';
 import styles from './instance-page.module.css';
 
 const SEVERITY = ['critical', 'warning', 'passing'];
@@ -30,7 +30,7 @@ export function CheckView({ check, isAtNode }: { readonly check: Check; readonly
   return (
     <article class={styles.check}>
       <header>
-        <Health state={restOf(check) ? 'maintenance' : healthOfStatus(Status)} />
+        <Health state={overrideKindOf(check) ? 'maintenance' : healthOfStatus(Status)} />
         <b class="cut" title={CheckID}>
           {Name || CheckID}
         </b>

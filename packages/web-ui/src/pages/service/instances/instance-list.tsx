@@ -3,7 +3,7 @@ import { shortNode } from '../../../live/node-names';
 import { FilterBar, FilterField } from '../../../parts/filter-bar';
 import type { HealthState } from '../../../parts/health';
 import { Cell, List } from '../../../parts/list';
-import { whyOff } from '../../../parts/orders';
+import { whyOff } from '../../../parts/overrides';
 import { Pulse } from '../../../parts/pulse';
 import { StateChoices } from '../../../parts/state-choices';
 import { NoMatch } from '../../../parts/state-view';

@@ -1,7 +1,7 @@
 import { Menu } from '../../../parts/menu';
-import { whyOff } from '../../../parts/orders';
+import { whyOff } from '../../../parts/overrides';
 import type { Instance } from '../instance';
-import { askDrain, askEndOfRest, askMaintenance, askRemoval, isResting } from './orders';
+import { askDrain, askReturnToService, askMaintenance, askRemoval, isOutOfService } from './overrides';
 import { askWeight } from './weight';
 
 interface InstanceProps {
@@ -15,8 +15,8 @@ export function InstanceMenu({ instance, all }: InstanceProps) {
   const { ID, Service } = instance.Service;
   const reason = whyOff('service', [Service]);
   const items: readonly (readonly [string, () => void])[] = [
-    ...(isResting(instance)
-      ? ([['Return to service', () => askEndOfRest(ID, [instance])]] as const)
+    ...(isOutOfService(instance)
+      ? ([['Return to service', () => askReturnToService(ID, [instance])]] as const)
       : ([
           ['Drain', () => askDrain(instance, all)],
           ['Maintenance', () => askMaintenance(ID, [instance], all)],

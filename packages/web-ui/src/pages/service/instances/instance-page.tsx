@@ -2,7 +2,7 @@ import { useComputed } from '@preact/signals';
 import { useTable } from '../../../live/tables';
 import { Button } from '../../../parts/button';
 import { Health } from '../../../parts/health';
-import { whyOff } from '../../../parts/orders';
+import { whyOff } from '../../../parts/overrides';
 import { PageHead } from '../../../parts/page-head';
 import { Loading } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
@@ -11,7 +11,7 @@ import { checksText, instanceKey, LEASED_NODE, stateOf, type Instance } from '..
 import { CheckList } from './check-list';
 import { InstanceFacts } from './instance-facts';
 import styles from './instance-page.module.css';
-import { askDrain, askEndOfRest, askMaintenance, askRemoval, isResting } from './orders';
+import { askDrain, askReturnToService, askMaintenance, askRemoval, isOutOfService } from './overrides';
 import { RemovedInstance } from './removed-instance';
 import { askWeight } from './weight';
 
@@ -56,7 +56,7 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
             )}
             {' · '}
             {checksText(current)}
-            {current.Service.Protected && ' · answers keep it, because too few others are healthy'}
+            {current.Service.Protected && ' · responses keep it, because too few others are healthy'}
           </>
         }
       >
@@ -75,19 +75,19 @@ function Actions({ instance, all }: { readonly instance: Instance; readonly all:
   const off = whyOff('service', [Service]);
   const rest = (): void => {
     if (off) return;
-    if (isResting(instance)) askEndOfRest(ID, [instance]);
+    if (isOutOfService(instance)) askReturnToService(ID, [instance]);
     else askMaintenance(ID, [instance], all);
   };
   useShortcuts([{ keys: 'm', title: 'Maintenance', run: rest }]);
   return (
     <>
-      {!isResting(instance) && (
+      {!isOutOfService(instance) && (
         <Button onClick={() => askDrain(instance, all)} isOff={off}>
           Drain
         </Button>
       )}
       <Button onClick={rest} isOff={off}>
-        {isResting(instance) ? 'Return to service' : 'Maintenance'}
+        {isOutOfService(instance) ? 'Return to service' : 'Maintenance'}
       </Button>
       <Button onClick={() => askWeight(instance, all)} isOff={off}>
         Weight {instance.Service.Weights.Passing}

@@ -11,7 +11,7 @@ export function LeaseFacts({ instance: { Node, Service } }: { readonly instance:
   return (
     <>
       <h2>Lease</h2>
-      <p class="quiet">No agent is beside this instance: its own process keeps it registered.</p>
+      <p class="quiet">This instance has no local agent: its own process keeps it registered.</p>
       <Facts
         facts={[
           ['ends', `${lease.TTL} after its last renewal`],

@@ -1,7 +1,7 @@
 import { call } from '../../../api/request';
 import { refresh, useAnswer } from '../../../live/answers';
 import { Button } from '../../../parts/button';
-import { whyOff } from '../../../parts/orders';
+import { whyOff } from '../../../parts/overrides';
 import { Empty } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
 import { say } from '../../../shell/toast';

@@ -3,7 +3,7 @@ import type { CommandLine } from '../../../parts/command-line';
 import { Field } from '../../../parts/field';
 import { ask } from '../../../shell/question';
 import { instanceKey, percent, stateOf, totalWeight, weightOf, type Instance } from '../instance';
-import { order, subjectOf } from './orders';
+import { override, subjectOf } from './overrides';
 
 const WEIGHT_MAX = 65_535;
 
@@ -25,7 +25,7 @@ export function askWeight(instance: Instance, all: readonly Instance[]): void {
     act: async () => {
       const weight = weightIn(text.value);
       if (weight === undefined) throw new Error(`The weight must be a whole number from 1 to ${WEIGHT_MAX}.`);
-      await order(instance, { Weight: weight });
+      await override(instance, { Weight: weight });
       return weight === null
         ? `${instance.Service.ID} has its registered weight`
         : `${instance.Service.ID} has weight ${weight}`;

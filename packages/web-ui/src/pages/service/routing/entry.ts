@@ -93,7 +93,7 @@ export const LIMIT_KINDS: readonly EntryKind[] = [
 
 export const KEY_RULES: EntryKind = {
   kind: 'key-rules',
-  title: 'A JSON Schema for values, and whether a second person approves changes',
+  title: 'Schema validation and approval for keys',
   template: { Schema: { type: 'object' }, NeedsApproval: false },
   resource: 'operator',
 };

@@ -42,7 +42,7 @@ function RateLimit({ entry }: { readonly entry: ConfigEntry | undefined }) {
   return limit ? (
     <p class={styles.protocol}>
       <a href={href('limits')}>Limit</a> of each instance in a second: {limit.rates}.
-      {limit.mode === 'dry run' && ' It is a dry run: nothing is refused.'}
+      {limit.mode === 'dry run' && ' It is a dry run: nothing is rejected.'}
     </p>
   ) : null;
 }

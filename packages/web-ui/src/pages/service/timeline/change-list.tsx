@@ -3,7 +3,7 @@ import { Health } from '../../../parts/health';
 import { Cell, List } from '../../../parts/list';
 import { exactText, momentText } from '../../../parts/time';
 import { address, withQuery } from '../../../shell/router';
-import { healthOfStatus, restOf } from '../instance';
+import { healthOfStatus, overrideKindOf } from '../instance';
 import type { Change } from './timeline';
 import styles from './timeline.module.css';
 
@@ -30,7 +30,7 @@ export const ChangeList = ({ changes }: { readonly changes: readonly Change[] })
 
 function Cells({ change, isChosen }: { readonly change: Change; readonly isChosen: boolean }) {
   const { Time, ServiceID, Node, Name, CheckID = '', Status = '', Output = '', Action, Message } = change;
-  const rest = restOf({ CheckID });
+  const overrideKind = overrideKindOf({ CheckID });
   const text = [reasonText(Output), Message].filter(Boolean).join(' · ') || Action;
   return (
     <>
@@ -40,9 +40,9 @@ function Cells({ change, isChosen }: { readonly change: Change; readonly isChose
         </time>
       </Cell>
       <Cell at="lead">
-        <Health state={rest ? 'maintenance' : healthOfStatus(Status)} />
+        <Health state={overrideKind ? 'maintenance' : healthOfStatus(Status)} />
         <b class="cut">{ServiceID || Node}</b>
-        <span class="cut quiet">{rest || Action === 'removed' ? Action : Name || CheckID}</span>
+        <span class="cut quiet">{overrideKind || Action === 'removed' ? Action : Name || CheckID}</span>
       </Cell>
       <Cell at="detail">
         <code class="cut" title={Output || text}>

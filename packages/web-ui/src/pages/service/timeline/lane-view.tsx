@@ -1,6 +1,6 @@
 import { Name } from '../../../parts/name';
 import { clockText, exactText } from '../../../parts/time';
-import { restOf } from '../instance';
+import { overrideKindOf } from '../instance';
 import type { Lane } from './lanes';
 import { stretchesOf, type Stretch } from './timeline';
 import styles from './timeline.module.css';
@@ -47,7 +47,7 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
     .map((one) => ({ ...one, toMs: Math.min(one.toMs, endMs) }))
     .filter(({ state, fromMs, toMs }) => state !== 'passing' && fromMs < toMs);
   const troubles = stretches.filter(({ state }) => state === 'warning' || state === 'critical').length;
-  const name = restOf(check) ?? (check.Name || check.CheckID);
+  const name = overrideKindOf(check) ?? (check.Name || check.CheckID);
   const percent = (ms: number): number => ((ms - startMs) / (endMs - startMs)) * 100;
   return (
     <div class={styles.lane}>

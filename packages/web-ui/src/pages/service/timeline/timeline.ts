@@ -1,6 +1,6 @@
 import type { AnswerTo } from '../../../api/request';
 import type { HealthState } from '../../../parts/health';
-import { healthOfStatus, restOf } from '../instance';
+import { healthOfStatus, overrideKindOf } from '../instance';
 
 export type Timeline = AnswerTo<'GET /v1/health/timeline/service/{service}'>;
 export type CheckTimeline = Timeline['Instances'][number]['Checks'][number];
@@ -23,7 +23,7 @@ export function stretchesOf(
   nowMs: number,
 ): readonly Stretch[] {
   const stateOf = (status: string): Stretch['state'] =>
-    status === '' ? 'absent' : restOf({ CheckID }) ? 'maintenance' : healthOfStatus(status);
+    status === '' ? 'absent' : overrideKindOf({ CheckID }) ? 'maintenance' : healthOfStatus(status);
   const stretches: Stretch[] = [];
   let state = stateOf(AtStart);
   let fromMs = startMs;

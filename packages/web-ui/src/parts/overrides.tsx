@@ -9,11 +9,11 @@ import type { CommandLine } from './command-line';
 import { Field } from './field';
 
 /** Null: as the agent says. */
-export type Order = BodyTo<'PUT /v1/catalog/instance/{node}/{service}'>;
+export type Override = BodyTo<'PUT /v1/catalog/instance/{node}/{service}'>;
 
 const USE_AGAIN = 'This ends maintenance and drain. Requests come as soon as the checks pass.';
 
-/** What an operator can order for instances, services and nodes: the question, and what is told afterwards. */
+/** What an operator can override for instances, services and nodes: the question, and what is told afterwards. */
 const KINDS = {
   drain: {
     ...{ title: 'Drain *?', verb: 'Drain', fields: ['Reason', 'DrainUntil'] },
@@ -40,7 +40,7 @@ interface Kind {
   readonly text?: string;
   readonly verb: string;
   readonly fields: readonly (keyof typeof FIELDS)[];
-  readonly body: Order;
+  readonly body: Override;
   readonly done: string;
 }
 
@@ -56,14 +56,14 @@ export interface Subject {
   readonly service?: string;
 }
 
-interface Ordered {
+interface OverrideRequest {
   /** A name, or their number: `web-1`, `3 nodes`. */
   readonly what: string;
   readonly subjects: readonly Subject[] | Promise<readonly Subject[]>;
   readonly text?: string;
   /** What follows, in numbers. They can need an answer of the server. */
   readonly facts?: Question['facts'] | Promise<Question['facts']>;
-  readonly act: (order: Order) => Promise<unknown>;
+  readonly act: (override: Override) => Promise<unknown>;
   /** Instead of the usual sentence. */
   readonly told?: string;
   readonly onDone?: () => void;
@@ -72,12 +72,15 @@ interface Ordered {
 /** Asks before something happens to several nodes or services. */
 export type AskForAll = (names: readonly string[], onDone?: () => void) => void;
 
-export function askOrder(name: keyof typeof KINDS, { what, subjects, text, facts, act, told, onDone }: Ordered): void {
+export function askOverride(
+  name: keyof typeof KINDS,
+  { what, subjects, text, facts, act, told, onDone }: OverrideRequest,
+): void {
   const kind: Kind = KINDS[name];
   const texts = kind.fields.map((field) => [field, signal('')] as const);
-  const given = (): Order => {
+  const given = (): Override => {
     const typed = texts.map(([field, { value }]) => [field, value.trim()]).filter(([, value]) => value !== '');
-    return { ...kind.body, ...(Object.fromEntries(typed) as Order) };
+    return { ...kind.body, ...(Object.fromEntries(typed) as Override) };
   };
   const question = {
     title: kind.title.replace('*', () => what),
@@ -104,7 +107,7 @@ export function askOrder(name: keyof typeof KINDS, { what, subjects, text, facts
 const commandFor = (
   [name, flag]: Kind['commands'][number],
   { node, service }: Subject,
-  { Reason, DrainUntil }: Order,
+  { Reason, DrainUntil }: Override,
 ): CommandLine => ({
   name: `catalog ${name}`,
   flags: { ...(flag && { [flag]: true }), node, service, reason: Reason ?? '', until: DrainUntil ?? '' },
@@ -119,8 +122,8 @@ const TextField = ({ field, value }: TextFieldProps) => (
   <Field {...FIELDS[field]} value={value.value} onInput={(text) => (value.value = text)} />
 );
 
-/** Why orders are off; undefined if they are not. */
+/** Why overrides are off; undefined if they are not. */
 export const whyOff = (resource: 'node' | 'service', names: readonly string[]): string | undefined =>
   connection.value === 'lost'
-    ? 'The agent does not answer.'
+    ? 'The agent does not respond.'
     : names.map((name) => missing(resource, 'write', name)).find((reason) => reason !== false) || undefined;

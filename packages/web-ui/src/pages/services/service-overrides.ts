@@ -1,25 +1,25 @@
 import { call } from '../../api/request';
 import { several } from '../../api/several';
 import { counted } from '../../parts/number';
-import { askOrder, type AskForAll, type Order } from '../../parts/orders';
+import { askOverride, type AskForAll, type Override } from '../../parts/overrides';
 import type { Instance } from '../service/instance';
-import { deregister, isResting, order, subjectOf } from '../service/instances/orders';
+import { deregister, isOutOfService, override, subjectOf } from '../service/instances/overrides';
 
 export const askMaintenance: AskForAll = (names, onDone) =>
-  askOrder('maintenance', {
+  askOverride('maintenance', {
     text: 'Nobody finds an instance until the maintenance ends.',
-    ...forEach(instancesOf(names), order),
+    ...forEach(instancesOf(names), override),
     ...{ what: titleOf(names), onDone },
   });
 
-export const askEndOfRest: AskForAll = (names, onDone) => {
-  const resting = instancesOf(names).then((instances) => instances.filter(isResting));
-  askOrder('use', { ...forEach(resting, order), what: titleOf(names), onDone });
+export const askReturnToService: AskForAll = (names, onDone) => {
+  const outOfService = instancesOf(names).then((instances) => instances.filter(isOutOfService));
+  askOverride('use', { ...forEach(outOfService, override), what: titleOf(names), onDone });
 };
 
 export const askRemoval: AskForAll = (names, onDone) =>
-  askOrder('removal', {
-    text: 'All instances leave every answer and list with their checks. They come back when a program registers them again.',
+  askOverride('removal', {
+    text: 'All instances leave every response and list with their checks. They come back when a program registers them again.',
     ...forEach(instancesOf(names), deregister),
     ...{ what: titleOf(names), onDone },
   });
@@ -31,10 +31,13 @@ const instancesOf = async (names: readonly string[]): Promise<readonly Instance[
   (await several(names, (name) => call('GET /v1/health/service/{service}', { service: name }))).flat();
 
 /** The question says how many instances there are; `act` is for each of them. */
-const forEach = (found: Promise<readonly Instance[]>, act: (instance: Instance, body: Order) => Promise<unknown>) => ({
+const forEach = (
+  found: Promise<readonly Instance[]>,
+  act: (instance: Instance, body: Override) => Promise<unknown>,
+) => ({
   facts: found.then((instances) => [['Instances', placesOf(instances)]] as const),
   subjects: found.then((instances) => instances.map(subjectOf)),
-  act: async (body: Order) => several(await found, (one) => act(one, body)),
+  act: async (body: Override) => several(await found, (one) => act(one, body)),
 });
 
 const placesOf = (instances: readonly Instance[]): string =>

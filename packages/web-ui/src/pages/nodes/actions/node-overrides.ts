@@ -3,44 +3,45 @@ import { call } from '../../../api/request';
 import { several } from '../../../api/several';
 import { nodes } from '../../../live/tables';
 import { counted } from '../../../parts/number';
-import { askOrder, type AskForAll, type Order } from '../../../parts/orders';
+import { askOverride, type AskForAll, type Override } from '../../../parts/overrides';
 import { consequencesOf, locksOf } from './consequences';
 
 export const askDrain: AskForAll = (names, onDone) =>
-  askOrder('drain', {
-    ...forEach(names, order),
+  askOverride('drain', {
+    ...forEach(names, override),
     text: 'Nothing there gets new requests from now on. Services stay registered, with their open connections and locks.',
     facts: consequencesOf(names),
     onDone,
   });
 
 export const askMaintenance: AskForAll = (names, onDone) =>
-  askOrder('maintenance', {
-    ...forEach(names, order),
-    text: 'Everything there is left out of every answer until the maintenance ends.',
+  askOverride('maintenance', {
+    ...forEach(names, override),
+    text: 'Everything there is left out of every response until the maintenance ends.',
     facts: consequencesOf(names),
     onDone,
   });
 
-export const askEndOfRest: AskForAll = (names, onDone) => askOrder('use', { ...forEach(names, order), onDone });
+export const askReturnToService: AskForAll = (names, onDone) =>
+  askOverride('use', { ...forEach(names, override), onDone });
 
 export const askRemoval: AskForAll = (names, onDone) =>
-  askOrder('removal', {
+  askOverride('removal', {
     ...forEach(names, remove),
-    text: `${names.length === 1 ? 'Its' : 'Their'} services and checks leave every answer and list. A node comes back when its agent starts or joins again.`,
+    text: `${names.length === 1 ? 'Its' : 'Their'} services and checks leave every response and list. A node comes back when its agent starts or joins again.`,
     facts: Promise.all([consequencesOf(names), locksOf(names)]).then(([facts, locks]) =>
       locks === undefined ? facts : [...facts, ['Locks that are freed', String(locks)]],
     ),
     onDone,
   });
 
-const forEach = (names: readonly string[], act: (name: string, body: Order) => Promise<unknown>) => ({
+const forEach = (names: readonly string[], act: (name: string, body: Override) => Promise<unknown>) => ({
   what: names.length === 1 ? names[0]! : counted(names.length, 'node'),
   subjects: names.map((node) => ({ node })),
-  act: (body: Order) => several(names, (name) => act(name, body)),
+  act: (body: Override) => several(names, (name) => act(name, body)),
 });
 
-const order = (name: string, body: Order): Promise<unknown> =>
+const override = (name: string, body: Override): Promise<unknown> =>
   call('PUT /v1/catalog/node/{node}', { node: name }, body);
 
 /** From the catalog and, if its agent has failed, from the members. Without `operator:write` it stays there for three days. */

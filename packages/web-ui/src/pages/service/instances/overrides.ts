@@ -1,13 +1,13 @@
 import { call } from '../../../api/request';
 import { several } from '../../../api/several';
 import { counted } from '../../../parts/number';
-import { askOrder, type Order, type Subject } from '../../../parts/orders';
+import { askOverride, type Override, type Subject } from '../../../parts/overrides';
 import type { Question } from '../../../shell/question';
-import { instanceKey, percent, restOf, stateOf, totalWeight, weightOf, type Instance } from '../instance';
+import { instanceKey, percent, overrideKindOf, stateOf, totalWeight, weightOf, type Instance } from '../instance';
 
 export const subjectOf = ({ Node, Service }: Instance): Subject => ({ node: Node.Node, service: Service.ID });
 
-export const order = ({ Node, Service }: Instance, body: Order): Promise<unknown> =>
+export const override = ({ Node, Service }: Instance, body: Override): Promise<unknown> =>
   call('PUT /v1/catalog/instance/{node}/{service}', { node: Node.Node, service: Service.ID }, body);
 
 export const deregister = ({ Node, Service }: Instance): Promise<unknown> =>
@@ -36,49 +36,53 @@ async function leftWithout(gone: readonly Instance[], all: readonly Instance[]):
 }
 
 export const askDrain = (instance: Instance, all: readonly Instance[]): void =>
-  askOrder('drain', {
+  askOverride('drain', {
     what: instance.Service.ID,
     subjects: [subjectOf(instance)],
     text: 'It gets no new requests from now on. It stays registered, and its open connections and locks stay.',
     facts: leftWithout([instance], all),
-    act: (body) => order(instance, body),
+    act: (body) => override(instance, body),
   });
 
 /** @param what the instance, or the service if it is about all of them */
 export const askMaintenance = (what: string, instances: readonly Instance[], all: readonly Instance[]): void =>
-  askOrder('maintenance', {
+  askOverride('maintenance', {
     what,
     subjects: instances.map(subjectOf),
-    text: `${instances.length === 1 ? 'It is' : `All ${counted(instances.length, 'instance')} are`} left out of every answer until the maintenance ends.`,
+    text: `${instances.length === 1 ? 'It is' : `All ${counted(instances.length, 'instance')} are`} left out of every response until the maintenance ends.`,
     facts: leftWithout(instances, all),
-    act: (body) => several(instances, (one) => order(one, body)),
+    act: (body) => several(instances, (one) => override(one, body)),
   });
 
-/** Ends the orders for the instances. One for a whole node stays: it is about others, too. */
-export function askEndOfRest(what: string, resting: readonly Instance[]): void {
-  const passing = resting.filter(({ Checks }) => Checks.every((check) => check.Status === 'passing' || restOf(check)));
-  const own = resting.filter((one) => one.Checks.some((check) => restOf(check) && check.ServiceID !== ''));
-  const withNode = resting.filter((one) => one.Checks.some((check) => restOf(check) && check.ServiceID === ''));
+/** Ends the overrides for the instances. One for a whole node stays: it is about others, too. */
+export function askReturnToService(what: string, outOfService: readonly Instance[]): void {
+  const passing = outOfService.filter(({ Checks }) =>
+    Checks.every((check) => check.Status === 'passing' || overrideKindOf(check)),
+  );
+  const own = outOfService.filter((one) => one.Checks.some((check) => overrideKindOf(check) && check.ServiceID !== ''));
+  const withNode = outOfService.filter((one) =>
+    one.Checks.some((check) => overrideKindOf(check) && check.ServiceID === ''),
+  );
   const nodes = [...new Set(withNode.map(({ Node }) => Node.Node))];
-  askOrder('use', {
+  askOverride('use', {
     what,
     subjects: own.map(subjectOf),
     facts: [
-      ['Checks pass now', `${passing.length} of ${counted(resting.length, 'instance')}`],
+      ['Checks pass now', `${passing.length} of ${counted(outOfService.length, 'instance')}`],
       ...(nodes.length > 0 ? ([['Stay out of use with their node', nodes.slice(0, 3).join(', ')]] as const) : []),
     ],
-    act: (body) => several(own, (one) => order(one, body)),
+    act: (body) => several(own, (one) => override(one, body)),
     told: nodes.length > 0 ? `${nodes[0]} is still out of use: end that at the node` : undefined,
   });
 }
 
 export const askRemoval = (instance: Instance, all: readonly Instance[]): void =>
-  askOrder('removal', {
+  askOverride('removal', {
     what: instance.Service.ID,
     subjects: [subjectOf(instance)],
-    text: 'It leaves every answer and list with its checks. It comes back when a program registers it again.',
+    text: 'It leaves every response and list with its checks. It comes back when a program registers it again.',
     facts: leftWithout([instance], all).then((left) => [...left, ['Node', instance.Node.Node]]),
     act: () => deregister(instance),
   });
 
-export const isResting = (instance: Instance): boolean => stateOf(instance) === 'maintenance';
+export const isOutOfService = (instance: Instance): boolean => stateOf(instance) === 'maintenance';

@@ -1,13 +1,13 @@
 import { Button } from '../button';
-import { whyOff, type AskForAll } from '../orders';
+import { whyOff, type AskForAll } from '../overrides';
 import { tooMany } from './chosen-bar';
 
-interface OrderButtonsProps {
+interface OverrideButtonsProps {
   readonly resource: 'node' | 'service';
   readonly names: readonly string[];
   readonly onDone: () => void;
   /** Whether there is something to end: maintenance or drain. */
-  readonly isResting: (name: string) => boolean;
+  readonly isOutOfService: (name: string) => boolean;
   readonly drain?: AskForAll;
   readonly maintain: AskForAll;
   readonly useAgain: AskForAll;
@@ -15,10 +15,10 @@ interface OrderButtonsProps {
 }
 
 /** What can be done with the chosen nodes or services. */
-export function OrderButtons(props: OrderButtonsProps) {
-  const { resource, names, onDone, isResting, drain, maintain, useAgain, remove } = props;
+export function OverrideButtons(props: OverrideButtonsProps) {
+  const { resource, names, onDone, isOutOfService, drain, maintain, useAgain, remove } = props;
   const off = tooMany(names) ?? whyOff(resource, names);
-  const resting = names.filter(isResting);
+  const outOfService = names.filter(isOutOfService);
   return (
     <>
       {drain && (
@@ -29,8 +29,8 @@ export function OrderButtons(props: OrderButtonsProps) {
       <Button onClick={() => maintain(names, onDone)} isOff={off}>
         Maintenance
       </Button>
-      {resting.length > 0 && (
-        <Button onClick={() => useAgain(resting, onDone)} isOff={off}>
+      {outOfService.length > 0 && (
+        <Button onClick={() => useAgain(outOfService, onDone)} isOff={off}>
           Return to service
         </Button>
       )}
