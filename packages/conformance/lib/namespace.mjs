@@ -18,7 +18,7 @@ export async function createNamespace(base) {
       await new Promise((resolve) => setTimeout(resolve, 200));
       response = await send();
     }
-    if (response.status !== 200) throw new Error(`${path}: ${response.error ?? response.body}`);
+    if (response.status !== 200) throw new Error(`${JSON.stringify(path)}: ${response.error ?? response.body}`);
   }
 }
 
