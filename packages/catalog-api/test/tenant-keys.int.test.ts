@@ -1,4 +1,4 @@
-import { NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
+import { LEVEL_SETTING, NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
 import { NODE_NAME, startHarness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf } from './harness/ask';
 
@@ -153,4 +153,11 @@ test('a new namespace does not have the history of a deleted one of its name', a
   expect((await get('kv/app/color?history&ns=b')).Versions.map(({ Value }) => atob(Value))).toEqual(['new']);
   expect((await get('events?kind=kv&ns=b')).Events).toHaveLength(1);
   expect(await status(`GET /v1/kv/?recurse&revision=${revision}&ns=b`)).toBe(404);
+});
+
+test('a snapshot with tenants is not restored while a server does not know them', async () => {
+  const { body } = await ask('GET /v1/snapshot');
+  harness.state.apply({ type: 'setting', name: LEVEL_SETTING, value: '4' });
+  const refusal = await ask('PUT /v1/snapshot', body);
+  expect([refusal.status, textOf(refusal)]).toEqual([400, expect.stringContaining('upgrade them first')]);
 });

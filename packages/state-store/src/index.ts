@@ -120,6 +120,7 @@ export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch
 export {
   gossipPartitions,
   hasTenants,
+  isTenancySwitch,
   namespaceOf,
   namespacesIn,
   partitionNames,

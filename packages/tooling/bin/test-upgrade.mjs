@@ -14,6 +14,8 @@ const RELEASES = [
   'e53981506de9fa5f2975f617f51e76c08789faed',
   // From here on, client agents' files and snapshots' metadata also suit Consul, and followers of Consul keep its log.
   '1780752c1e54cbc6907db7414f4783213e6e5a54',
+  // From here on, names can have tenants, and sessions, ACL objects and entries the members for them.
+  '363621b7a3ed4867151d072892d36696e84c67cd',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });

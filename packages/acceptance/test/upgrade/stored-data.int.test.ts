@@ -87,3 +87,46 @@ test('the data of a stopped server is the same in this version', async () => {
     await server.dispose();
   }
 });
+
+const IN_TENANTS: typeof ORIGINAL = [
+  ['/v1/partition', { Name: 'eu' }],
+  ['/v1/namespace', { Name: 'shop', Partition: 'eu', Quota: { Keys: 10 } }],
+  ['/v1/kv/color?partition=eu&ns=shop', 'blue'],
+  ['/v1/catalog/register?partition=eu&ns=shop', { Node: 'db1', Address: '10.0.0.8', Service: { Service: 'db' } }],
+  ['/v1/session/create?partition=eu&ns=shop', { Node: 'db1', Checks: [] }],
+  ['/v1/acl/policy?partition=eu&ns=shop', { Name: 'reader', Rules: 'key_prefix "" { policy = "read" }' }],
+  ['/v1/config?partition=eu&ns=shop', { Kind: 'service-defaults', Name: 'db', Protocol: 'http' }],
+];
+const TENANT_READS = ['kv/color', 'catalog/service/db', 'session/list', 'acl/policies', 'config/service-defaults']
+  .concat('namespaces', 'partitions')
+  .map((path) => `/v1/${path}?partition=eu&ns=shop`);
+
+test('tenants survive the upgrade, or can be enabled after it with all earlier data in the default one', async () => {
+  const settings = { server: true, bootstrap_expect: 1, ...(!isFirstRelease && LATER_SETTINGS) };
+  const server = await AgentProcess.create('tenants', settings);
+  try {
+    const { http } = server;
+    const enable = () => http.send('PUT', '/v1/operator/tenancy', '{"Enabled":true}');
+    const read = () => Promise.all(TENANT_READS.map((path) => http.json<object[]>(path)));
+    const fill = async () => {
+      await eventually('the switch', async () => (await enable()).status === 200);
+      for (const [path, body] of IN_TENANTS) if (!isFirstRelease || !path.includes('/acl/')) await http.put(path, body);
+    };
+    await server.run(PREVIOUS).start().ready();
+    await eventually('a write', async () => (await http.send('PUT', '/v1/kv/color', 'red')).status === 200);
+    const knowsTenants = (await enable()).status !== 404;
+    if (knowsTenants) await fill();
+    const before = knowsTenants ? await read() : undefined;
+
+    await server.process.stop('SIGTERM');
+    await server.run(TRIBUNE).start().ready();
+    if (before) expect(await read()).toMatchObject(before);
+    else await fill();
+    expect(await http.json('/v1/kv/?recurse')).toMatchObject([
+      { Key: 'color', Namespace: 'default', Value: btoa('red') },
+    ]);
+    expect(await http.json(TENANT_READS[0]!)).toMatchObject([{ Key: 'color', Namespace: 'shop', Value: btoa('blue') }]);
+  } finally {
+    await server.dispose();
+  }
+});

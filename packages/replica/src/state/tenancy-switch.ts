@@ -2,7 +2,7 @@ import { showTenants } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
 import { sleep, type Clock, type Startable } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
-import { hasTenants, type Delta, type View } from '@tribune/state-store';
+import { hasTenants, isTenancySwitch, type View } from '@tribune/state-store';
 
 /** Keeps the switch across restarts, for an agent that starts while no server answers. */
 export interface SwitchMemory {
@@ -43,7 +43,7 @@ export class TenancySwitch implements Startable {
     const { view, memory } = this.collaborators;
     const { signal } = (this.running = new AbortController());
     this.isRemembered = memory?.read() ?? false;
-    this.unfollow = view.follow((_, deltas) => deltas.some(isOfSwitch) && this.update(), ['entries']);
+    this.unfollow = view.follow((_, deltas) => deltas.some(isTenancySwitch) && this.update(), ['entries']);
     this.update();
     void this.subscribe(signal);
     void this.verifyMemory(signal);
@@ -122,5 +122,3 @@ export class TenancySwitch implements Startable {
     for (const listener of this.listeners) listener();
   }
 }
-
-const isOfSwitch = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;

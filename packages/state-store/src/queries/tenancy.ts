@@ -10,12 +10,14 @@ import {
   type Tenant,
 } from '@tribune/model';
 import type { ReadTables } from '../tables/tables';
-import type { EntryRow } from '../view/delta';
+import type { Delta, EntryRow } from '../view/delta';
 
 type Entries = Pick<ReadTables, 'entries'>;
 
 /** Whether namespaces and admin partitions are on. While they are off, no name is qualified. */
 export const hasTenants = ({ entries }: Entries): boolean => entries.get(TENANCY.kind, TENANCY.name) !== undefined;
+
+export const isTenancySwitch = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;
 
 /** Returns undefined if the partition does not exist. */
 export function partitionOf({ entries }: Entries, name: string): Partition | undefined {

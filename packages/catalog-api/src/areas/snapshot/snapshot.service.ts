@@ -16,7 +16,7 @@ import { badRequest, HttpError, serverError } from '@tribune/platform/http-error
 import { LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
-import { decodeDeltas, EncodingError, type View } from '@tribune/state-store';
+import { decodeDeltas, EncodingError, isTenancySwitch, type View } from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
@@ -114,11 +114,11 @@ export class SnapshotService {
       let inferred: readonly string[] = [];
       const check = (rows: ConsulRows): void => {
         if (!isPartial) refuseUnsupported(rows.unsupported);
-        if (rows.hasTenants) this.requireTenancyLevel();
         inferred = rows.inferred;
       };
       const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, check) : ownRows(spool);
-      const meta = await validate(readRows);
+      const { meta, hasTenants } = await validate(readRows);
+      if (hasTenants) await this.requireTenancyLevel();
       await this.replace(readRows, meta, by);
       if (inferred.length > 0)
         this.logger.warn('tenants were inferred from their objects, and have no ACL defaults', { inferred });
@@ -129,8 +129,9 @@ export class SnapshotService {
   }
 
   /** An earlier server would take the objects of all tenants for those of one. */
-  private requireTenancyLevel(): void {
-    if (Number(this.view.tables.settings.get(LEVEL_SETTING)?.value ?? 0) < TENANCY_LEVEL)
+  private async requireTenancyLevel(): Promise<void> {
+    const level = await this.fence.read([{ kind: 'settings' }], false, ({ settings }) => settings.get(LEVEL_SETTING));
+    if (Number(level.value?.value ?? 0) < TENANCY_LEVEL)
       throw badRequest(
         'the snapshot has namespaces or partitions, which not all servers support yet: upgrade them first',
       );
@@ -192,9 +193,13 @@ function refuseUnsupported(counts: ReadonlyMap<string, number>): void {
 }
 
 /** Reads the complete archive and decodes every row, without applying anything. */
-async function validate(readRows: ReadRows): Promise<ArchiveMeta> {
+async function validate(readRows: ReadRows): Promise<{ readonly meta: ArchiveMeta; readonly hasTenants: boolean }> {
+  let hasTenants = false;
   try {
-    return await readRows((rows) => void decodeDeltas(rows));
+    const meta = await readRows((rows) => {
+      if (decodeDeltas(rows).some(isTenancySwitch)) hasTenants = true;
+    });
+    return { meta, hasTenants };
   } catch (error) {
     if (error instanceof ArchiveError || error instanceof EncodingError) throw serverError(error.message);
     throw error;

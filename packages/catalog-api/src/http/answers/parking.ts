@@ -1,6 +1,5 @@
-import { TENANCY } from '@tribune/model';
 import type { Clock, Startable, Timer } from '@tribune/platform';
-import type { Delta, View } from '@tribune/state-store';
+import { isTenancySwitch, type View } from '@tribune/state-store';
 import type { Answer, Waiter } from './answer';
 import { AnswerCache, type CacheLimits, type Question } from './answer-cache';
 import type { QueryResources } from '../queries/query-run';
@@ -40,8 +39,9 @@ export class Parking implements Startable {
 
   async start(): Promise<void> {
     this.sweep ??= this.scheduleSweep();
+    // Rows are printed with or without their tenants, so no encoded answer outlasts a change of the switch.
     this.unfollow ??= this.view.follow(
-      (_, deltas) => deltas.some(switchesTenancy) && this.answers.renewAll(),
+      (_, deltas) => deltas.some(isTenancySwitch) && this.answers.renewAll(),
       ['entries'],
     );
   }
@@ -168,9 +168,6 @@ export class Parking implements Startable {
     }
   }
 }
-
-/** Rows are printed with or without their tenants, so no encoded answer outlasts this change. */
-const switchesTenancy = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;
 
 function ticksDone(): Promise<void> {
   return new Promise((resolve) => process.nextTick(resolve));

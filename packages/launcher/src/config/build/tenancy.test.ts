@@ -13,10 +13,14 @@ test('only an agent outside the default partition has the gossip tag', () => {
 });
 
 test.each([
-  ['partition = "shop" server = true', 'can only be set on a client agent'],
   ['partition = "shop" segment = "alpha"', 'cannot be combined with segment'],
   ['partition = "a_b"', 'must consist of letters, digits and inner hyphens, got "a_b"'],
 ])('%s is refused', (hcl, problem) => expect(() => load(hcl)).toThrow(problem));
+
+test('a server with a partition starts in the default one, and warns', () => {
+  const { partition, warnings } = load('partition = "shop" server = true');
+  expect([partition, warnings.join()]).toEqual(['default', expect.stringContaining('partition has no effect here')]);
+});
 
 test('the key or the variable enables tenancy, and the key warns where it has no effect', () => {
   const key = 'tenancy { enabled = true }';
