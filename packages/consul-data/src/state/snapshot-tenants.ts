@@ -121,7 +121,7 @@ const isBuiltIn = (record: TenantRecord): boolean =>
 /** Whether an entry of the default tenant has its full meaning only with tenants. */
 function refersToTenants(row: EntryRow): boolean {
   if (row.kind === ACL_KINDS.policy) return policyOf(row).HasBlocks === true;
-  if (row.kind === ACL_KINDS.authMethod) return /"NamespaceRules":|"MapNamespaces":true/.test(row.value);
+  if (row.kind === ACL_KINDS.authMethod) return /"NamespaceRules":|"MapNamespaces":"?true/.test(row.value);
   if (row.kind === PREPARED_QUERY) return namesOtherTenant(JSON.parse(row.value));
   return CONFIG_ENTRY_KINDS.includes(row.kind) && 'Partition' in (JSON.parse(row.value) as object);
 }

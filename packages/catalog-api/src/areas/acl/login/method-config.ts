@@ -118,7 +118,7 @@ export const AWS: AwsConfig = {
   AllowedSTSHeaderValues: texts,
 };
 
-/** Reads the `Config` of an auth method. As in Consul, a single text can stand for a list. */
+/** Reads the `Config` of an auth method. As in Consul, a single text can stand for a list, or for a boolean. */
 export function readConfig<T extends object>(given: Readonly<Record<string, JsonValue>>, defaults: T): T {
   const byLower = new Map(Object.keys(defaults).map((key) => [key.toLowerCase(), key as keyof T & string]));
   const unknown = Object.keys(given).filter((key) => !byLower.has(key.toLowerCase()));
@@ -141,6 +141,8 @@ function settingOf(key: string, given: JsonValue, fallback: unknown): unknown {
   } else if (typeof fallback === 'object') {
     const isMap = typeof given === 'object' && !Array.isArray(given);
     if (isMap && Object.values(given!).every((item) => typeof item === 'string')) return given;
+  } else if (typeof fallback === 'boolean' && (given === 'true' || given === 'false')) {
+    return given === 'true';
   } else if (typeof given === typeof fallback) return given;
   throw invalid(`'${key}' has a value of a wrong type`);
 }

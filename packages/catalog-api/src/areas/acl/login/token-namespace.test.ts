@@ -19,6 +19,10 @@ test('the namespace of a service account is mapped with a prefix or an override'
     'k8s-constructor',
   ]);
   expect(namespaceOf('api', { Config: { ...Config, MapNamespaces: false } })).toBe('default');
+  const spelled = ['true', 'false'].map((MapNamespaces) =>
+    namespaceOf('api', { Config: { ...Config, MapNamespaces } }),
+  );
+  expect(spelled).toEqual(['k8s-api', 'default']);
   expect(withoutMapping(Config)).toEqual({ Host: 'h' });
 });
 

@@ -50,7 +50,7 @@ export function obstacleToDisabling({ entries }: ReadTables): string | undefined
 }
 
 const TENANT_MEMBER =
-  /"(?:Namespace|Partition|SamenessGroup)":"(?!default"|")|"NamespaceRules":\[\{|"MapNamespaces":true/;
+  /"(?:Namespace|Partition|SamenessGroup)":"(?!default"|")|"NamespaceRules":\[\{|"MapNamespaces":"?true/;
 /** This finds a block in HCL, and in JSON. */
 const TENANT_BLOCK =
   /(?:^|[\s{,])(?:namespace|partition)(?:_prefix)?\s*["={]|"(?:namespace|partition)(?:_prefix)?"\s*[:=]/;
