@@ -19,6 +19,7 @@ export function withTenancy({ config, identity, ports }: CompositionInput, piece
     clock: ports.clock,
     memory: dataPath === '' || config.isDev ? undefined : tenancyFile(dataPath, ports.logger),
     isAlwaysOn: config.partition !== DEFAULT_NAME,
+    isExpected: config.enablesTenancy && config.mode === 'server',
   });
   return {
     ...piece,

@@ -56,6 +56,15 @@ test('a confirmation waits for the view, but not for ever', async () => {
   expect(results).toEqual([false, true]);
 });
 
+test('a confirmation waits for the leader to turn on a switch that the configuration asks for', async () => {
+  const world = await start(false, { isExpected: true });
+  world.fence = { kind: 'confirmed', revision: 0 };
+  const confirmed = tenancy.confirm().then(() => tenancy.isEnabled);
+  await world.clock.elapse(500);
+  world.apply('entry-set');
+  expect(await confirmed).toBe(true);
+});
+
 test('it is always on in a partition', async () => {
   await start(false, { isAlwaysOn: true });
   expect(tenancy.isEnabled).toBe(true);

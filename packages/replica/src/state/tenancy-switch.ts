@@ -18,6 +18,8 @@ export interface TenancySwitchCollaborators {
   readonly memory?: SwitchMemory | undefined;
   /** An agent in an admin partition cannot work without tenants, so it need not ask. @default false */
   readonly isAlwaysOn?: boolean;
+  /** The configuration asks for tenants, so the first leader is about to turn the switch on. @default false */
+  readonly isExpected?: boolean;
 }
 
 const TOPICS = [{ kind: 'entries', of: TENANCY.kind }] as const;
@@ -66,8 +68,17 @@ export class TenancySwitch implements Startable {
   /** Waits until {@link isEnabled} reflects every acknowledged write, or gives up if no leader answers in time. Never rejects. */
   async confirm(): Promise<void> {
     const waiting = new AbortController();
-    await Promise.race([this.catchUp(), sleep(this.collaborators.clock, CONFIRM_MS, waiting.signal)]);
+    const { clock, isExpected } = this.collaborators;
+    const confirmed = isExpected ? this.enabled(waiting.signal) : this.catchUp();
+    await Promise.race([confirmed, sleep(clock, CONFIRM_MS, waiting.signal)]);
     waiting.abort();
+  }
+
+  private enabled(signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.isEnabled) resolve();
+      else signal.addEventListener('abort', this.follow(resolve));
+    });
   }
 
   /** A partial view drops topics that nobody reads, so this read lasts until the stop. */
