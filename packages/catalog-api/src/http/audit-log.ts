@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
 import { AccessError } from '@tribune/acl';
 import type { Clock, Random } from '@tribune/platform';
+import type { Query } from '@tribune/platform/http';
 import type { Caller } from './caller';
 
 /** Gets one line of JSON for each event. */
@@ -61,9 +63,22 @@ async function accessorOf(caller: Caller): Promise<string> {
 const SECRET_PARAMETERS: ReadonlySet<string> = new Set(['token']);
 
 /** The parameters of a request; tokens as hashes, so that requests with the same one can be recognized. */
-export const auditedParameters = (pairs: Iterable<readonly [string, string]>): Readonly<Record<string, string>> =>
+const auditedParameters = (pairs: Iterable<readonly [string, string]>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [...pairs].map(([name, value]) => [name, SECRET_PARAMETERS.has(name.toLowerCase()) ? hashed(value) : value]),
   );
 
 const hashed = (secret: string): string => `sha256:${createHash('sha256').update(secret).digest('hex')}`;
+
+export function auditedRequest(request: IncomingMessage, path: string, query: Query): AuditedRequest {
+  const { method = 'GET', socket, headers } = request;
+  return {
+    type: 'HTTPEvent',
+    operation: method,
+    endpoint: path,
+    remote_addr: `${socket.remoteAddress}:${socket.remotePort}`,
+    user_agent: headers['user-agent'] ?? '',
+    host: headers.host ?? '',
+    query_params: auditedParameters(query),
+  };
+}

@@ -1,12 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
-import { encodeJson, formatGoDuration, readable, withLocalNames, type JsonLayout } from '@tribune/http-api';
+import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
 import { messageOf, Networks, type Logger } from '@tribune/platform';
 import { announcesBody, percentDecode, Query, STALLED_READER_MS } from '@tribune/platform/http';
 import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
 import type { TenancySwitch } from '@tribune/replica';
 import type { RequestTokens } from './request-tokens';
-import { auditedParameters, type AuditedRequest, type AuditLog } from './audit-log';
+import { auditedRequest, type AuditLog } from './audit-log';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { BrowserRules } from './browser';
 import { Call } from './call';
@@ -14,7 +14,7 @@ import { chain } from './chain';
 import { closeAfterAnswer, drain } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import type { Caller } from './caller';
-import { httpErrorOf } from './http-error';
+import { errorReply } from './error-reply';
 import { acceptsGzip } from './gzip';
 import type { OutageCache } from './outage-cache';
 import { cleanPath, isPrintable } from './path';
@@ -260,7 +260,9 @@ export class Dispatcher {
   }
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {
-    this.guarded(exchange.request, exchange.response, () => this.answer(exchange, this.errorReply(error, call)));
+    this.guarded(exchange.request, exchange.response, () =>
+      this.answer(exchange, errorReply(error, call, this.logger)),
+    );
   }
 
   private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
@@ -340,25 +342,6 @@ export class Dispatcher {
     return [...headers, 'Connection', 'close'];
   }
 
-  private errorReply(error: unknown, call: Call): Reply {
-    const known = httpErrorOf(error);
-    if (known) {
-      const { retryAfterS, headers = [] } = known.detail;
-      return text(
-        known.status,
-        call.hasTenants ? withLocalNames(known.message) : known.message,
-        retryAfterS === undefined ? headers : [...headers, 'Retry-After', String(retryAfterS)],
-      );
-    }
-    this.logger.error('request failed', {
-      method: call.method,
-      path: call.path,
-      error: readable(messageOf(error)),
-      stack: (error as Error)?.stack,
-    });
-    return text(500, readable(messageOf(error)));
-  }
-
   private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {
     const latency = formatGoDuration(Math.round(elapsedMs * 1e6));
     const from = `${socket.remoteAddress}:${socket.remotePort}`;
@@ -393,19 +376,6 @@ export class Dispatcher {
     response.shouldKeepAlive = false;
     this.write(response, reply, { layout: 'compact', gzip: false, headers: ['Connection', 'close'] });
   }
-}
-
-function auditedRequest(request: IncomingMessage, path: string, query: Query): AuditedRequest {
-  const { method = 'GET', socket, headers } = request;
-  return {
-    type: 'HTTPEvent',
-    operation: method,
-    endpoint: path,
-    remote_addr: `${socket.remoteAddress}:${socket.remotePort}`,
-    user_agent: headers['user-agent'] ?? '',
-    host: headers.host ?? '',
-    query_params: auditedParameters(query),
-  };
 }
 
 function unknownPath(path: string): string {

@@ -1,5 +1,5 @@
 import { qualify, tenant } from '@tribune/model';
-import { keyRule } from '../../testing/key-rule';
+import { keyRule } from '../../testing/replication-rule';
 import { nameIn } from './rule';
 
 const ofTeam = qualify(tenant('', 'team'), 'key');

@@ -1,0 +1,26 @@
+import { readable, withLocalNames } from '@tribune/http-api';
+import { messageOf, type Logger } from '@tribune/platform';
+import type { Call } from './call';
+import { httpErrorOf } from './http-error';
+import { text, type Reply } from './reply';
+
+/** Returns the response to a failed request, and logs an error that was not expected. */
+export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
+  const known = httpErrorOf(error);
+  if (known) {
+    const { retryAfterS, headers = [] } = known.detail;
+    return text(
+      known.status,
+      call.hasTenants ? withLocalNames(known.message) : known.message,
+      retryAfterS === undefined ? headers : [...headers, 'Retry-After', String(retryAfterS)],
+    );
+  }
+  const message = readable(messageOf(error));
+  logger.error('request failed', {
+    method: call.method,
+    path: call.path,
+    error: message,
+    stack: (error as Error)?.stack,
+  });
+  return text(500, message);
+}
