@@ -1,15 +1,9 @@
 import type * as InspectorModule from 'node:inspector';
-import { getHeapStatistics } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { setV8Flag, v8Tuning } from './v8-flags';
 
-/** V8 repeats this collection until nothing more is freed, compacts the heap, and releases its empty pages. Node 20 does not know it. */
-const COMPACTING = { type: 'major', flavor: 'last-resort' } as const;
-/** Compaction takes about three times as long as a collection, which would be too long a pause for a larger heap. */
-const COMPACTED_BYTES_MAX = 48 << 20;
-
 /** Only a call without arguments is a full collection in every version: Node 24 takes `undefined` for `minor`, and Node 20 `major`. */
-type Collect = (...options: [] | [{ readonly type: 'minor' } | typeof COMPACTING]) => void;
+type Collect = (...options: [] | [{ readonly type: 'minor' }]) => void;
 
 let collect: Collect | undefined;
 
@@ -22,7 +16,6 @@ export function collectUnusedCode(): void {
   setV8Flag('--stress-flush-code');
   collectGarbage();
   setV8Flag('--no-stress-flush-code');
-  if (getHeapStatistics().total_heap_size <= COMPACTED_BYTES_MAX) collectGarbage(COMPACTING);
 }
 
 /** Without a flag on the command line, and for callers of this module only. */
@@ -34,7 +27,7 @@ function exposed(): Collect {
 }
 
 /** A query for objects makes V8 collect all garbage first. It is slower than `gc`, but needs no flag. The session opens no port. */
-function byInspector(options?: { readonly type: string }): void {
+function byInspector(options?: { readonly type: 'minor' }): void {
   // The query repeats its collection until nothing more is freed, which includes the young generation.
   if (options?.type === 'minor') return;
   const { Session } = require('node:inspector') as typeof InspectorModule;
