@@ -74,3 +74,14 @@ test('a peer that cannot be reached learns of the deletion later', async () => {
   await eventually('the news', async () => (await stateAt(west, 'east')) === 'TERMINATED');
   expect(await nodes()).toEqual([]);
 });
+
+test('a new peering has no instances, and no error, while its first stream is not open', async () => {
+  await Promise.all([east.stop(), west.stop()]);
+  [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')];
+  east.useStreams();
+  west.useStreams();
+  jest.spyOn(east.harness.api.peerCalls, 'stream').mockRejectedValue(new Error('not yet'));
+  await connect();
+  expect(await west.ask('GET /v1/health/service/web?peer=east')).toMatchObject({ status: 200 });
+  expect(await nodes()).toEqual([]);
+});

@@ -87,11 +87,11 @@ export class PeerReads {
     return importedInstances(this.view.tables, peer, service);
   }
 
-  /** A peer whose services are not stored here, as it has an earlier version. */
+  /** Returns the peer if it has an earlier version and must be queried. A peering that began with a stream has no secret for that. */
   private connected(name: string): Peering | undefined {
     if (importedNames(this.view.tables, name)) return undefined;
     const peer = peeringNamed(this.view.tables, name);
-    return peer?.contact && peer.State === 'ACTIVE' ? peer : undefined;
+    return peer?.contact && peer.secret !== '' && peer.State === 'ACTIVE' ? peer : undefined;
   }
 
   private async read(call: Read, peer: Peering): Promise<PassedAnswer> {
