@@ -42,6 +42,7 @@ import {
 import { openAgentStore, type AgentStore } from './persistence/agent-store';
 import { ChangeOrigins, checkSubject, serviceSubject } from './sync/change-origins';
 import { SyncTokens } from './sync/sync-tokens';
+import { SyncWait } from './sync/sync-wait';
 import { Syncer } from './sync/syncer';
 import { readableLog } from './readable-log';
 
@@ -65,6 +66,7 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly leasedChecks: LeasedChecks;
   private readonly syncTokens: SyncTokens;
   private readonly syncer: Syncer;
+  private readonly syncWait: SyncWait;
   private hasDefinitions = false;
   /** `discard_check_output`; can change at run time. */
   discardsOutput: boolean;
@@ -115,6 +117,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.registrar = new Registrar(settings, { local, registry: this.registry, store: this.store });
     this.maintenance = new Maintenance({ local, registry: this.registry, store: this.store });
     this.reaper = new Reaper({ local, registrar: this.registrar, clock, logger });
+    this.syncWait = new SyncWait(settings.syncWaitMs, clock, () => this.syncer.syncChanges());
     this.syncer = new Syncer(
       {
         checkUpdateIntervalMs: settings.checkUpdateIntervalNs / 1e6,
@@ -239,7 +242,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   updateTtl(checkId: string, status: string, output: string): Promise<AgentOutcome> {
-    return this.guarded(() => this.registry.updateTtl(checkId, status, output));
+    return this.asked(checkSubject(checkId), undefined, () => this.registry.updateTtl(checkId, status, output));
   }
 
   nodeMaintenance(enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {
@@ -317,7 +320,8 @@ export class HealthRunner implements AgentApi, Startable {
   ): Promise<AgentOutcome> {
     const forget = origin && this.origins.note(subject, origin);
     const outcome = await this.guarded(work);
-    if (!outcome.ok) forget?.();
+    if (outcome.ok) await this.syncWait.pass();
+    else forget?.();
     return outcome;
   }
 

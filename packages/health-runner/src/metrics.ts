@@ -24,7 +24,7 @@ export function healthRunnerMetrics(metrics: Metrics, local: LocalCounts): Healt
   ]);
   const blocked = metrics.counter(
     'tribune_health_runner_blocked_total',
-    'Changes that the servers refused because of the token',
+    'Changes that the servers denied because of the token',
     ['object', 'action'],
   );
   const duration = metrics.histogram(

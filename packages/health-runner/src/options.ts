@@ -34,6 +34,8 @@ export interface HealthRunnerOptions {
   readonly syncIntervalMs?: number;
   /** Maximum delay after a failed sync, milliseconds. @default 15 s */
   readonly syncRetryMaxMs?: number;
+  /** How long the response to a change waits for its sync, in milliseconds. 0 does not wait. @default 3 s */
+  readonly syncWaitMs?: number;
   /** Maximum number of concurrent probes. @default 512 */
   readonly probesMax?: number;
   /** Ports for sidecars without one, inclusive. @default 21000 to 21255 */
@@ -89,6 +91,7 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   discardCheckOutput: false,
   syncIntervalMs: 60_000,
   syncRetryMaxMs: 15_000,
+  syncWaitMs: 3_000,
   probesMax: 512,
   sidecarPorts: { min: 21_000, max: 21_255 },
   exposePorts: { min: 21_500, max: 21_755 },

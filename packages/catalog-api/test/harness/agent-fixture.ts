@@ -66,7 +66,10 @@ export class AgentFixture {
       metrics: new Metrics(),
     };
     // Its clock does not advance, so that no check runs during a test.
-    const runner = createHealthRunner({ node: NODE }, { ...common, clock: new SimClock(), logger: silentLogger });
+    const runner = createHealthRunner(
+      { node: NODE, syncWaitMs: 0 },
+      { ...common, clock: new SimClock(), logger: silentLogger },
+    );
     const logger = createLogger({
       level: 'error',
       format: 'text',

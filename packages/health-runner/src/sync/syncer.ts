@@ -104,6 +104,23 @@ export class Syncer {
     return this.run();
   }
 
+  /** Syncs the changes so far. Returns undefined if there are none, or while syncs fail. Never rejects. */
+  syncChanges(): Promise<void> | undefined {
+    const { running, isDirty } = this;
+    if (!this.isWorking || !(running || isDirty)) return undefined;
+    return Promise.resolve(running).then(async () => {
+      if (isDirty && this.isWorking && (this.running || this.isDirty)) await this.run();
+    });
+  }
+
+  private get isWorking(): boolean {
+    return !this.isStopped && this.failures === 0;
+  }
+
+  private get isDirty(): boolean {
+    return this.fullWanted || this.dirtyServices.size > 0 || this.dirtyChecks.size > 0;
+  }
+
   private handleChange(change: LocalChange): void {
     if (this.collaborators.isViewPartial()) this.removed.note(change);
     if (change.kind === 'service') this.dirtyServices.add(change.id);
@@ -157,8 +174,7 @@ export class Syncer {
   private planNext(): void {
     const { clock, random } = this.collaborators;
     if (this.failures > 0) return this.plan(retryDelayMs(this.failures, this.options.syncRetryMaxMs, random));
-    const isDirty = this.fullWanted || this.dirtyServices.size > 0 || this.dirtyChecks.size > 0;
-    this.plan(isDirty ? 0 : Math.max(0, this.nextFullMs - clock.monotonicMs()));
+    this.plan(this.isDirty ? 0 : Math.max(0, this.nextFullMs - clock.monotonicMs()));
   }
 
   private async turn(): Promise<AgentOutcome> {

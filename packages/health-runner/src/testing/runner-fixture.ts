@@ -28,7 +28,7 @@ export class RunnerFixture {
 
   constructor(options: Partial<HealthRunnerOptions> = {}) {
     this.runner = createHealthRunner(
-      { node: NODE, ...options },
+      { node: NODE, syncWaitMs: 0, ...options },
       {
         state: this.state,
         view: this.state.view,

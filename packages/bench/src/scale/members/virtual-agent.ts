@@ -70,6 +70,7 @@ export class VirtualAgent implements Member {
         node: localNodeOf(plan, member),
         services: Array.from({ length: plan.instancesPerAgent }, (_, place) => this.definition(place)),
         tokens: { agent: secretOf(node) },
+        syncWaitMs: 0,
       },
       { ...ports, state, view: this.view, isViewPartial: () => true },
     );
