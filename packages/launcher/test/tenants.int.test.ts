@@ -176,6 +176,21 @@ test('a deletion is undone', async () => {
   expect(await ask('PUT namespace-restore/lost')).toEqual(failure(409, 'another namespace has its name'));
 });
 
+test('a restore waits for the end of the deletion', async () => {
+  const { ModifyIndex } = await ok('PUT namespace/big', {});
+  for (let batch = 0; batch < 10; batch++) {
+    const keys = Array.from({ length: 128 }, (_, at) => ({ KV: { Verb: 'set', Key: `${batch}/${at}` } }));
+    await ok('PUT txn?ns=big', keys, ROOT, server);
+  }
+  const deleting = ok('DELETE namespace/big');
+  await eventually('the deletion has begun', async () => {
+    const { status, text } = await ask(`GET namespace/big?index=${ModifyIndex}`, undefined, ROOT, server);
+    return status === 404 || text.includes('DeletedAt');
+  });
+  expect((await ok('PUT namespace-restore/big', undefined, ROOT, server)).Restored.Keys).toBe(1_280);
+  await deleting;
+});
+
 test('a partition has a default namespace, and takes its namespaces with it', async () => {
   expect(await ok('PUT partition', { Name: 'shop', DisableGossip: true })).toMatchObject({ DisableGossip: true });
   await ok('PUT namespace', { Name: 'a', Partition: 'shop' });

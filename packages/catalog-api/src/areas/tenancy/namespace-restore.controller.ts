@@ -16,7 +16,11 @@ import { JournalReads } from '../journal/journal-reads';
 import { DeletedNamespace } from './deleted-namespace';
 import { Restoration } from './restoration';
 import { requestedName } from './tenant-name';
+import { TenantWrites } from './tenant-writes';
 import { namespaceJson } from './tenant.json';
+
+/** A restore that follows the deletion directly waits this long for its end. */
+const DELETION_WAIT_MS = 30_000;
 
 type Write = (command: Command) => Promise<AppliedOutcome>;
 
@@ -27,6 +31,7 @@ export class NamespaceRestoreController {
     private readonly journal: JournalReads,
     private readonly fence: Fence,
     private readonly writes: Writes,
+    private readonly tenants: TenantWrites,
     private readonly primary: PrimaryDatacenter,
     @Inject(VIEW) private readonly view: View,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -39,6 +44,7 @@ export class NamespaceRestoreController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.fence.pass();
     await call.caller.require('operator', 'write');
+    await this.tenants.awaitDeletion((tables) => namespaceOf(tables, tenant), DELETION_WAIT_MS);
     if (namespaceOf(view.tables, tenant)?.DeletedAt) throw conflict(tenant, 'its deletion has not ended yet');
     // Only the servers may read the history of a deleted namespace, and write all kinds of its rows.
     const token = serverSecret(view.tables) ?? '';

@@ -24,6 +24,8 @@ import { TENANT_TOPICS } from './tenant-reads';
 const DELETION_WAIT_MS = 3_000;
 const DELETION_POLL_MS = 10;
 
+type FindTenant = (tables: ReadTables) => Namespace | Partition | undefined;
+
 /** Writes the entries of namespaces and partitions. The leader's admission checks them against the other tenants. */
 @Injectable()
 export class TenantWrites {
@@ -69,21 +71,21 @@ export class TenantWrites {
     return this.delete(caller, PARTITION, name, (tables) => partitionOf(tables, name));
   }
 
+  /** Waits while the tenant is being deleted, at most for `limitMs`. */
+  async awaitDeletion(find: FindTenant, limitMs: number): Promise<void> {
+    const untilMs = this.clock.monotonicMs() + limitMs;
+    while (find(this.view.tables)?.DeletedAt && this.clock.monotonicMs() < untilMs)
+      await sleep(this.clock, DELETION_POLL_MS);
+  }
+
   /** Marks the tenant. The leader then removes its contents, and at last its entry. */
-  private async delete(
-    caller: Caller,
-    kind: string,
-    name: string,
-    find: (tables: ReadTables) => Namespace | Partition | undefined,
-  ): Promise<void> {
+  private async delete(caller: Caller, kind: string, name: string, find: FindTenant): Promise<void> {
     await this.store(caller, kind, name, (tables) => {
       const stored = find(tables);
       return stored && !stored.DeletedAt ? { ...stored, DeletedAt: formatTime(this.clock.wallMs()) } : undefined;
     });
     await this.fence.pass();
-    const untilMs = this.clock.monotonicMs() + DELETION_WAIT_MS;
-    while (find(this.view.tables)?.DeletedAt && this.clock.monotonicMs() < untilMs)
-      await sleep(this.clock, DELETION_POLL_MS);
+    await this.awaitDeletion(find, DELETION_WAIT_MS);
   }
 
   /** The token is checked before `plan` runs, because its errors tell which policies and roles exist. */
