@@ -32,7 +32,12 @@ async function start(name: string, configuration: object, ...flags: string[]): P
   const server = { server: true, bootstrap: true, connect: { enabled: true }, encrypt: KEY };
   const agent = await AgentProcess.create(name, { ...server, ...configuration });
   agents.push(agent);
-  return agent.start(...flags).ready();
+  await agent.start(...flags).ready();
+  await eventually(
+    'the CA',
+    async () => (await agent.http.json<{ Roots: [] }>('/v1/connect/ca/roots')).Roots.length > 0,
+  );
+  return agent;
 }
 afterAll(() => Promise.all(agents.map((agent) => agent.dispose())));
 
@@ -44,6 +49,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
       'the service',
       async () => (await web.http.json<unknown[]>('/v1/health/service/web')).length === 1,
     );
+    await eventually('a healthy server', () => web.http.json('/v1/operator/autopilot/health'));
   });
 
   const tutorial = blocks.claim('tutorial');
@@ -164,6 +170,8 @@ describe('the commands of the manual, on an agent with ACLs', () => {
   let server: AgentProcess;
   beforeAll(async () => {
     server = await start('acl', { acl: { enabled: true, default_policy: 'deny' } });
+    const self = () => server.http.send('GET', '/v1/acl/token/self', undefined, { 'X-Consul-Token': 'anonymous' });
+    await eventually('the anonymous token', async () => (await self()).status === 200);
   });
 
   const bootstrap = blocks
@@ -197,8 +205,7 @@ describe('the commands of the manual, on an agent with ACLs', () => {
     expect(paste(server, `${script}\ntribune kv get shop/config/db`)).toContain('{"pool": 50}');
   });
 
-  const untilDeleted = 'while tribune namespace read shop > /dev/null 2>&1; do sleep 0.1; done\n$&';
-  const tenancy = blocks.claim('namespaces').replace('tribune namespace restore', untilDeleted);
+  const tenancy = blocks.claim('namespaces');
   test('a namespace with a quota, its deletion and undo, and a partition', () => {
     const output = paste(server, `${MANAGER}${tenancy}tribune kv get -namespace shop app/color`);
     expect(output).toMatch(/^shop .*\b1\b.*10,?000.*^blue$/ms);

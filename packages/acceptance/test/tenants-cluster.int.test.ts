@@ -96,9 +96,11 @@ describe('a cluster with tenants', () => {
     );
     const names = async (line) =>
       (await ok(server, line)).map(({ Node, Name }) => Node ?? Name).sort((a, b) => a.localeCompare(b));
+    await eventually('this server has heard of it', async () =>
+      (await names('GET agent/members?partition=shop')).includes('c'),
+    );
     expect(await names('GET catalog/nodes')).not.toContain('c');
     expect(await names('GET agent/members')).toEqual(['s0', 's1', 's2']);
-    expect(await names('GET agent/members?partition=shop')).toContain('c');
     expect((await ok(client, 'GET agent/self')).Config).toMatchObject({ Partition: 'shop', NodeName: 'c' });
   });
 

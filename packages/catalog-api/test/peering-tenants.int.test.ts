@@ -33,11 +33,12 @@ beforeAll(async () => {
   expect(textOf(await west.ask('POST /v1/peering/establish?partition=us', { PeerName: 'east', ...token }))).toMatch(
     /^\{\}/,
   );
-  await eventually(
-    'the import',
-    async () => (await get(west, 'health/service/web?peer=east&partition=us&ns=a')).length > 0,
-    30_000,
-  );
+  for (const ns of ['default', 'a'])
+    await eventually(
+      `the import of ${ns}/web`,
+      async () => (await get(west, `health/service/web?peer=east&partition=us&ns=${ns}`)).length > 0,
+      30_000,
+    );
 }, 60_000);
 afterAll(async () => {
   await west.stop();
