@@ -35,6 +35,12 @@ describe('configuration that Consul accepts', () => {
     ],
     ['primary_datacenter = "dc0"', []],
     [
+      'acl { policy_ttl = "1m" role_ttl = "1m" }',
+      [
+        'acl.policy_ttl, acl.role_ttl: ignored, policies and roles are cached only with their tokens, for acl.token_ttl',
+      ],
+    ],
+    [
       'telemetry { disable_compat_1_9 = true } acl { disabled_ttl = "2m" }',
       [
         'telemetry.disable_compat_1_9, acl.disabled_ttl: ignored, later versions of Consul do not have it and reject it',

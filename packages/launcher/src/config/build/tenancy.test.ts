@@ -34,3 +34,9 @@ test('the key or the variable enables tenancy, and the key warns where it has no
   process.env.TRIBUNE_TENANCY = '1';
   expect(load('server = true').enablesTenancy).toBe(true);
 });
+
+test('prefer_namespace warns unless the configuration shows that namespaces are enabled', () => {
+  const warns = (hcl) =>
+    load(`dns_config { prefer_namespace = true } ${hcl}`).warnings.some((text) => text.includes('prefer_namespace'));
+  expect(['', 'server = true tenancy { enabled = true }', 'partition = "eu"'].map(warns)).toEqual([true, false, false]);
+});

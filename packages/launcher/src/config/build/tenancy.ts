@@ -27,5 +27,10 @@ export function tenancyWarnings(given: DecodedAgent, config: AgentConfig): reado
     warnings.push('tenancy.enabled has no effect here: the servers of the primary datacenter decide it for all agents');
   if (namedPartition(given) !== config.partition)
     warnings.push('partition has no effect here: servers are always in the partition "default"');
+  // The switch is in the cluster's state, so the files can only show that it is on.
+  if (given.dns_config.prefer_namespace && !config.enablesTenancy && config.partition === DEFAULT_NAME)
+    warnings.push(
+      'dns_config.prefer_namespace has no effect while namespaces are disabled: "tribune operator tenancy show" tells whether they are',
+    );
   return warnings;
 }

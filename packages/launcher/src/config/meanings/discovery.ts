@@ -55,7 +55,7 @@ export const discoveryTopics: readonly Topic[] = [
       'dns_config.only_passing': 'Also omits instances with a warning, not only critical ones.',
       'dns_config.prefer_locality': "Lists instances in the agent's zone first, then those in its region.",
       'dns_config.prefer_namespace':
-        'With namespaces enabled, `web.service.X` names the namespace X instead of a datacenter.',
+        '`web.service.X` names the namespace X instead of a datacenter. It has no effect while namespaces are disabled, and gets a warning unless `tenancy.enabled` or `partition` is set.',
       'dns_config.udp_answer_limit': 'The maximum number of records in a UDP response to a client without EDNS.',
       'dns_config.a_record_limit': 'The maximum number of A and AAAA records for a service. 0 is unlimited.',
       'dns_config.enable_truncate':

@@ -9,8 +9,6 @@ export const securityTopics: readonly Topic[] = [
       'acl.down_policy':
         'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all.',
       'acl.token_ttl': "How long a client agent caches a token's permissions for `/v1/agent`.",
-      'acl.policy_ttl': 'Is only reported by `/v1/agent/self`: policies are not cached apart from their tokens.',
-      'acl.role_ttl': 'The same for roles.',
       'acl.enable_key_list_policy': 'Requires the `list` permission, not only `read`, to list a prefix.',
       'acl.enable_service_envoy_overrides':
         'Accepts [Lua, Wasm and raw Envoy JSON](../concepts/security.md#code-and-configuration-for-envoy) without `mesh:write`.',
@@ -45,7 +43,8 @@ export const securityTopics: readonly Topic[] = [
         'Accepts as a server only a certificate for `server.<datacenter>.<domain>`. Only `internal_rpc` and `defaults` have it.',
       'tls.*.tls_min_version': 'The oldest version that listeners accept, such as `TLSv1_3`.',
       'tls.*.tls_cipher_suites': 'The TLS 1.2 cipher suites that listeners accept, separated by commas.',
-      'tls.*.tls_ecdh_curves': 'The key exchange groups, separated by commas.',
+      'tls.*.tls_ecdh_curves':
+        "The key exchange groups that listeners accept, separated by commas. Outgoing connections, also gRPC between agents, offer Node's default groups, so set it on every agent.",
       'tls.*.use_auto_cert':
         'Serves gRPC with the certificate from `auto_encrypt` or `auto_config`. Only `grpc` has it.',
       tls_prefer_server_cipher_suites: 'Is deprecated, and ignored with a warning.',
