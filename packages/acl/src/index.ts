@@ -77,7 +77,7 @@ export {
   managementToken,
   type InitialConfig,
 } from './objects/initial-entries';
-export { policyJson, policySummaryJson, roleJson, syntheticJson, tokenJson } from './objects/json';
+export { policyJson, policySummaryJson, roleJson, shownPolicyJson, syntheticJson, tokenJson } from './objects/json';
 export { policyNamed, policyWithId, roleNamed, roleWithId, tokenWithAccessor, tokenWithSecret } from './objects/lookup';
 export { linkedObjects } from './objects/linked-objects';
 export { defaultLinks, namedDefaults, namespaceManagementEntry } from './objects/namespace-objects';

@@ -39,6 +39,7 @@ beforeAll(async () => {
   expect(await refusal(root, 'PUT /v1/acl/policy', { Name: 'a', Namespace: 'team' })).toContain(
     'unknown field "Namespace"',
   );
+  expect((await ok(root, 'GET /v1/acl/policy/name/builtin/global-read-only')).Rules).not.toContain('namespace');
   set(TENANCY.kind, TENANCY.name);
   for (const name of ['team', 'other']) set(NAMESPACE, name);
   set(PARTITION, 'eu');
@@ -46,6 +47,16 @@ beforeAll(async () => {
   admin = as(await ok(root, 'PUT /v1/acl/token', { Namespace: 'team', Policies: [{ Name: 'admin' }] }));
 });
 afterAll(() => harness.stop());
+
+test('a built-in policy shows the blocks for all tenants, and can be written back or copied as it is shown', async () => {
+  const { ID, Name, Rules } = await ok(root, 'GET /v1/acl/policy/name/builtin/global-read-only');
+  expect(Rules).toMatch(/^partition_prefix "" \{$.*^ {2}namespace_prefix "" \{$/ms);
+  const updated = await ok(root, `PUT /v1/acl/policy/${ID}`, { Name, Description: 'ours', Rules });
+  expect(updated).toMatchObject({ Description: 'ours', Rules });
+  expect(harness.state.view.tables.entries.get('acl-policy', ID).value).not.toContain('namespace');
+  await ok(root, 'PUT /v1/acl/policy', { Name: 'copy', Rules });
+  expect(await mayRead(as(await ok(root, 'PUT /v1/acl/token', { Policies: [{ Name: 'copy' }] })), 'team')).toBe(true);
+});
 
 test('blocks from before the switch take effect only when the rules are edited', async () => {
   const holder = as(await ok(root, 'PUT /v1/acl/token', { Policies: [{ Name: 'old' }] }));

@@ -2,7 +2,7 @@ import { quoteGo } from '@tribune/http-api';
 import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/model';
 import { hasTenants, type ReadTables } from '@tribune/state-store';
 import { checkRules, hasBlocks } from '../rules/parse-rules';
-import { builtinPolicy } from '../objects/builtin-policies';
+import { builtinPolicy, rulesWithAllTenants } from '../objects/builtin-policies';
 import { isUuid } from './ids';
 import { policyNamed, policyWithId } from '../objects/lookup';
 import { ObjectError } from '../objects/object-error';
@@ -35,10 +35,11 @@ export function changedPolicy(
   newId: string,
   tenant = DEFAULT_TENANT,
 ): Omit<Policy, 'Hash'> {
-  const { ID, Name, Description, Rules, Datacenters } = given;
+  const { ID, Name, Description, Datacenters } = given;
   checkName(given);
   const named = policyNamed(tables, Name, tenant);
   const before = ID === '' ? undefined : ifOwnedBy(tenant, policyWithId(tables, ID));
+  const Rules = withoutShownBlocks(given.Rules, before && policyOf(before));
   if (ID === '') {
     if (named) throw new ObjectError(`Invalid Policy: A Policy with Name ${quoteGo(Name)} already exists`);
   } else {
@@ -46,7 +47,7 @@ export function changedPolicy(
     if (!before) throw new ObjectError(`cannot find policy ${ID}`);
     if (policyOf(before).Name !== Name && named)
       throw new ObjectError(`Invalid Policy: A policy with name ${quoteGo(Name)} already exists`);
-    checkBuiltin(given, policyOf(before));
+    checkBuiltin({ ...given, Rules }, policyOf(before));
   }
   const readsBlocks = hasTenants(tables) && !keepsIgnoredBlocks(Rules, tenant, before && policyOf(before));
   checkRules(Rules, readsBlocks ? tenant : undefined);
@@ -60,6 +61,10 @@ export function changedPolicy(
     ...(readsBlocks && isDefaultTenant(tenant) && hasBlocks(Rules) && { HasBlocks: true }),
   };
 }
+
+/** A client that renames a built-in policy sends its rules back as they were shown. */
+const withoutShownBlocks = (rules: string, before: Policy | undefined): string =>
+  before && builtinPolicy(before.ID) && rules === rulesWithAllTenants(before) ? before.Rules : rules;
 
 /** Blocks that were written before tenants were enabled stay without effect until somebody edits the rules. */
 const keepsIgnoredBlocks = (rules: string, tenant: Tenant, before: Policy | undefined): boolean =>

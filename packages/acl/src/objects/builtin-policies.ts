@@ -31,19 +31,18 @@ const READ_ONLY_POLICY = hashed({
 /** They always exist. Their names and descriptions can be changed, their rules cannot. */
 export const BUILTIN_POLICIES: readonly Policy[] = [MANAGEMENT_POLICY, READ_ONLY_POLICY];
 
-/** With tenants, a built-in policy has these rules besides its stored ones, so that it covers all partitions and namespaces. */
-export function rulesForAllTenants({ ID }: Policy): string {
+const block = (head: string, lines: readonly string[]): string =>
+  `${head} "" {\n${lines.join('\n').replace(/^/gm, '  ')}\n}`;
+
+/** With tenants, a built-in policy has blocks after its stored rules, so that it covers all partitions and namespaces. */
+export function rulesWithAllTenants({ ID, Rules }: Pick<Policy, 'ID' | 'Rules'>): string {
   const permission = ID === MANAGEMENT_POLICY.ID ? 'write' : 'read';
-  const all = (resource: string): string => `${resource}_prefix "" { policy = "${permission}" }`;
-  return `partition_prefix "" {
-  mesh = "${permission}"
-  peering = "${permission}"
-  ${all('agent')}
-  ${all('node')}
-  namespace_prefix "" {
-${namespaceRules(permission)}
-  }
-}`;
+  const ofPartitions = [
+    ...['mesh', 'peering'].map((resource) => `${resource} = "${permission}"`),
+    ...['agent_prefix', 'node_prefix'].map((head) => block(head, [`policy = "${permission}"`])),
+    block('namespace_prefix', [namespaceRules(permission)]),
+  ];
+  return `${Rules}\n${block('partition_prefix', ofPartitions)}`;
 }
 
 /** Returns rules with the same permission for a namespace and everything in it. */

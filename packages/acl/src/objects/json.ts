@@ -10,6 +10,7 @@ import {
 } from '@tribune/http-api';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { hasBlocks } from '../rules/parse-rules';
+import { builtinPolicy, rulesWithAllTenants } from './builtin-policies';
 import { namedLinks, POLICY, ROLE } from './links';
 import { policyOf, roleOf, tokenOf, type Owned, type Policy } from './objects';
 import { ownerOf, shownOwner } from './ownership';
@@ -52,6 +53,13 @@ export function policyJson(row: EntryRow): Json {
   const policy = policyOf(row);
   const BlocksIgnored = showsTenants() && !policy.Namespace && !policy.HasBlocks && hasBlocks(policy.Rules);
   return printed(policyRecord, { ...policy, BlocksIgnored, ...indexes(row) });
+}
+
+/** For users, a built-in policy shows the blocks by which it covers all tenants. Agents add those themselves. */
+export function shownPolicyJson(row: EntryRow): Json {
+  const policy = policyOf(row);
+  const json = policyJson(row);
+  return showsTenants() && builtinPolicy(policy.ID) ? { ...json, Rules: rulesWithAllTenants(policy) } : json;
 }
 
 /** A policy that stands for an identity or a template. It has no entry. */

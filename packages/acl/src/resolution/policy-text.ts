@@ -4,7 +4,7 @@ import type { Authorizer } from '../authorizer';
 import { policiesIn } from '../decisions/layers';
 import type { Policy as ParsedPolicy } from '../decisions/rule-table';
 import { tablesOf } from '../decisions/rule-tables';
-import { builtinPolicy, rulesForAllTenants } from '../objects/builtin-policies';
+import { builtinPolicy, rulesWithAllTenants } from '../objects/builtin-policies';
 import type { Policy } from '../objects/objects';
 import { ownerOf } from '../objects/ownership';
 import { parseRules } from '../rules/parse-rules';
@@ -31,7 +31,7 @@ export function policyText(policy: Policy): PolicyText {
 export function parsedPolicy(policy: PolicyText, hasTenants = false): ParsedPolicy {
   const { ID: id, Name: name, isDefault } = policy;
   const builtin = hasTenants && isDefaultTenant(policy.tenant ?? DEFAULT_TENANT) ? builtinPolicy(id) : undefined;
-  const text = builtin ? `${policy.Rules}\n${rulesForAllTenants(builtin)}` : policy.Rules;
+  const text = builtin ? rulesWithAllTenants(policy) : policy.Rules;
   const tenant = builtin ? DEFAULT_TENANT : policy.tenant;
   return { id, name, tenant, isDefault, rules: parseRules(text, { allowsRepeated: true, tenant }) };
 }

@@ -5,11 +5,11 @@ import {
   changedPolicy,
   ifOwnedBy,
   policyEntry,
-  policyJson,
   policyNamed,
   policyOf,
   policySummaryJson,
   policyWithId,
+  shownPolicyJson,
 } from '@tribune/acl';
 import { givenPolicy } from '@tribune/http-api';
 import type { Tenant } from '@tribune/model';
@@ -98,7 +98,7 @@ export class PolicyController {
         const { index, watch } = entries(tables, KIND);
         const row = find(tables);
         if (!row) throw notFound(missing(call, 'policy'));
-        return { index, watch, content: { kind: 'json', value: policyJson(row) } };
+        return { index, watch, content: { kind: 'json', value: shownPolicyJson(row) } };
       },
     });
   }
@@ -119,7 +119,7 @@ export class PolicyController {
         tenant,
         plan,
         related: [KIND],
-        toJson: (_, row) => policyJson(row),
+        toJson: (_, row) => shownPolicyJson(row),
       }),
     );
   }
