@@ -110,9 +110,16 @@ test('an export returns to its namespace, unless the import names another', asyn
 
 test('a deleted namespace comes back with its keys', async () => {
   await tribune('namespace delete copy');
-  await agent.until(async () => (await refusal('namespace read copy')) !== '');
-  await agent.until(async () => /Keys: +12\n/.test((await agent.run('namespace', 'restore', 'copy')).stdout));
+  expect(await tribune('namespace restore copy')).toMatch(/Keys: +12\n/);
   expect(await tribune('kv get -namespace=copy k10')).toBe('1\n');
+});
+
+test('snapshot inspect counts namespaces and partitions by their own names', async () => {
+  await tribune('partition create -name=us -disable-gossip');
+  await tribune('snapshot save', agent.path('tenants.snap'));
+  const { Stats } = await json('snapshot inspect -format=json', agent.path('tenants.snap'));
+  const counts = Object.fromEntries(Stats.map(({ Name, Count }) => [Name, Count]));
+  expect(counts).toMatchObject({ Namespace: 2, Partition: 1, Tenancy: 1 });
 });
 
 test('locks, watches and the history work in a namespace', async () => {

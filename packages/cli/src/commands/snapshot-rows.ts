@@ -22,6 +22,13 @@ const TYPES: Readonly<Record<string, string>> = {
   settings: 'Autopilot',
 };
 
+const ENTRY_TYPES: ReadonlyMap<string, string> = new Map([
+  ['prepared-query', 'PreparedQuery'],
+  ['namespace', 'Namespace'],
+  ['partition', 'Partition'],
+  ['tenancy', 'Tenancy'],
+]);
+
 /** The rows in a part of the state. */
 export function rowsOf(chunk: Uint8Array): readonly SnapshotRow[] {
   const { decodeDeltas, encodeDeltas } = require('@tribune/state-store') as typeof import('@tribune/state-store');
@@ -37,8 +44,7 @@ export function rowsOf(chunk: Uint8Array): readonly SnapshotRow[] {
 }
 
 function typeOfEntry(kind: string): string {
-  if (kind === 'prepared-query') return 'PreparedQuery';
-  return kind.startsWith('connect-ca') ? 'ConnectCA' : 'ConfigEntry';
+  return ENTRY_TYPES.get(kind) ?? (kind.startsWith('connect-ca') ? 'ConnectCA' : 'ConfigEntry');
 }
 
 /** A row as JSON, with names and values written as Consul writes them: `modifyIndex` is `ModifyIndex`, bytes are base 64. */
