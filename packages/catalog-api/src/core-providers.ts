@@ -39,7 +39,6 @@ import {
   SERVER_SECURITY,
   STATE,
   TELEMETRY,
-  TENANCY,
   VIEW,
 } from './http/tokens';
 
@@ -111,7 +110,6 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
-  { provide: TENANCY, useExisting: TenancySwitch },
   CatalogApiMetrics,
   {
     provide: QUERY_RESOURCES,

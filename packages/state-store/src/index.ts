@@ -104,6 +104,7 @@ export { overrideFrom, overrideOf, overrideRows, overridesOn, registeredCheck } 
 export { coordinates, entries, latestEntryIndex, nodeSessions, session, sessions, setting } from './queries/records';
 
 export { frozenTables, Tables, TABLE_NAMES, type ReadTables } from './tables/tables';
+export { WrappedTables } from './tables/wrapped-tables';
 export { PastKeys } from './tables/past-keys';
 export { connectTarget, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';

@@ -1,5 +1,5 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
-import { frozenTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
+import { frozenTables, WrappedTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
 import type { Authorizer } from '../authorizer';
 import { canReadRow } from './row-access';
 
@@ -43,7 +43,7 @@ class Visibility {
  * The state as a token may read it: queries run on it unchanged, and do not find other nodes, services, checks, keys, sessions
  * and coordinates. Indexes are those of all rows, as in Consul. Entries are not filtered: their kinds have rules of their own.
  */
-export class VisibleTables implements ReadTables {
+export class VisibleTables extends WrappedTables implements ReadTables {
   readonly nodes: Nodes;
   readonly services: Services;
   readonly checks: Checks;
@@ -52,10 +52,11 @@ export class VisibleTables implements ReadTables {
   readonly coordinates: Coordinates;
 
   constructor(
-    readonly all: ReadTables,
+    all: ReadTables,
     authorizer: Authorizer,
     private readonly visibility = new Visibility(authorizer),
   ) {
+    super(all);
     this.nodes = visibleNodes(all.nodes, visibility);
     this.services = visibleServices(all.services, visibility);
     this.checks = visibleChecks(all.checks, visibility);
@@ -67,26 +68,6 @@ export class VisibleTables implements ReadTables {
   /** Whether a query has met a row that the token may not read. */
   get hasHidden(): boolean {
     return this.visibility.hasHidden;
-  }
-
-  get tombstones(): ReadTables['tombstones'] {
-    return this.all.tombstones;
-  }
-
-  get lockDelays(): ReadTables['lockDelays'] {
-    return this.all.lockDelays;
-  }
-
-  get settings(): ReadTables['settings'] {
-    return this.all.settings;
-  }
-
-  get entries(): ReadTables['entries'] {
-    return this.all.entries;
-  }
-
-  get indexes(): ReadTables['indexes'] {
-    return this.all.indexes;
   }
 
   /** For `frozenTables`. */

@@ -13,15 +13,15 @@ export class CatalogApiMetrics {
   readonly answersBytes: Gauge;
 
   constructor(@Inject(METRICS) metrics: Metrics) {
-    this.requests = metrics.fastCounterVec('tribune_catalog_api_requests_total', 'HTTP requests answered');
-    this.seconds = metrics.latencies('tribune_catalog_api_request_seconds', 'Time to answer');
+    this.requests = metrics.fastCounterVec('tribune_catalog_api_requests_total', 'HTTP requests served');
+    this.seconds = metrics.latencies('tribune_catalog_api_request_seconds', 'Request latency');
     this.connectionsRefused = metrics.counter(
       'tribune_catalog_api_connections_refused_total',
       'Connections over the cap per client',
     );
     this.connections = metrics.gauge('tribune_catalog_api_connections', 'Open HTTP connections');
     this.parked = metrics.gauge('tribune_catalog_api_blocking_queries', 'Blocking queries parked now');
-    this.answersBytes = metrics.gauge('tribune_catalog_api_answers_bytes', 'Bytes of encoded answers kept');
+    this.answersBytes = metrics.gauge('tribune_catalog_api_answers_bytes', 'Size of the cached responses');
   }
 
   observeConnections(source: { readonly openConnections: number }): void {

@@ -1,11 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { TenancySwitch } from '@tribune/replica';
 
-/** The switch for namespaces and admin partitions, as this process knows it. */
-export interface Tenancy {
-  readonly isEnabled: boolean;
-}
-
 const NAMES_TENANT = /^\/v1\/(?:namespace|partition)|[?&](?:ns|namespace|partition|ap|sg|sameness-group)=[^&]/;
 
 /**

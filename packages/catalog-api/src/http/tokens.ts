@@ -22,4 +22,3 @@ export const CLIENT_LIMITS = Symbol('ClientLimits');
 export const CONTROL = Symbol('AgentControl');
 export const REMOTE_CATALOGS = Symbol('RemoteCatalogs');
 export const QUERY_RESOURCES = Symbol('QueryResources');
-export const TENANCY = Symbol('Tenancy');

@@ -2,7 +2,7 @@ import { isDefaultTenant, qualify } from '@tribune/model';
 import { encodeChunks, tenantOfRow, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { partsIn, type RequestPart } from './request-parts';
+import { CHUNKING_STATE, partsIn, type RequestPart } from './request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';
@@ -48,7 +48,7 @@ export const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress
 const DERIVED: ReadonlySet<number> = new Set([
   SNAPSHOT_ONLY.index, // of each table
   21, // the number of issued certificates
-  29, // parts of incomplete requests, which only matter to the log after the snapshot
+  CHUNKING_STATE, // parts of incomplete requests, which only matter to the log after the snapshot
   30, // gateways of this datacenter, for others
   31, // which internal formats are in use
   34, // names of services by kind

@@ -13,7 +13,7 @@ export interface RequestPart {
 }
 
 /** The type of the snapshot record in which go-raftchunking keeps incomplete requests. */
-const CHUNKING_STATE = 29;
+export const CHUNKING_STATE = 29;
 
 /** The parts that a snapshot record holds. The log after the snapshot may complete their requests. */
 export function partsIn({ type, value }: ConsulRecord): readonly RequestPart[] {

@@ -2,6 +2,7 @@ import { keyChangeIn, STAGED_KEY, tenantOf, type KeyChange, type KvEntry } from 
 import { entryIndexName } from '../tables/indexes';
 import { coversKey } from '../tables/key-prefix';
 import { frozenTables, type ReadTables } from '../tables/tables';
+import { WrappedTables } from '../tables/wrapped-tables';
 import type { EntryRow } from '../view/delta';
 import { isFirst, type KeyReader } from './first-clients';
 
@@ -47,13 +48,14 @@ function entryFor(tables: ReadTables, entry: KvEntry, reader: KeyReader): KvEntr
 }
 
 /** The state as one client sees it: queries run on it unchanged, and find the values that some clients get first. */
-export class StagedTables implements ReadTables {
+export class StagedTables extends WrappedTables implements ReadTables {
   readonly kv: ReadTables['kv'];
 
   constructor(
-    private readonly all: ReadTables,
+    all: ReadTables,
     private readonly reader: KeyReader,
   ) {
+    super(all);
     const { kv } = all;
     const shown = (entry: KvEntry): KvEntry => entryFor(all, entry, reader);
     const one = (entry: KvEntry | undefined): KvEntry | undefined => entry && shown(entry);
@@ -88,26 +90,6 @@ export class StagedTables implements ReadTables {
 
   get coordinates(): ReadTables['coordinates'] {
     return this.all.coordinates;
-  }
-
-  get tombstones(): ReadTables['tombstones'] {
-    return this.all.tombstones;
-  }
-
-  get lockDelays(): ReadTables['lockDelays'] {
-    return this.all.lockDelays;
-  }
-
-  get settings(): ReadTables['settings'] {
-    return this.all.settings;
-  }
-
-  get entries(): ReadTables['entries'] {
-    return this.all.entries;
-  }
-
-  get indexes(): ReadTables['indexes'] {
-    return this.all.indexes;
   }
 
   /** For `frozenTables`. */

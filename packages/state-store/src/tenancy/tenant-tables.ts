@@ -16,6 +16,7 @@ import { coversKey, spansNamespaces } from '../tables/key-prefix';
 import { compareKeys, nameKey, SEPARATOR } from '../tables/order';
 import type { ReadTables, Tables } from '../tables/tables';
 import { partitionScope } from '../tables/tenant-ranges';
+import { WrappedTables } from '../tables/wrapped-tables';
 import { isRowIn, isWithin } from './row-tenant';
 
 /**
@@ -36,13 +37,15 @@ export const allTenants = (tables: ReadTables): Tables =>
  * Narrows what enumerates rows, and lookups by UUID. A stored name says its tenant, so lookups by name need no narrowing. Indexes and
  * sizes are those of all tenants. So are entries, which refer to each other across tenants: their lists filter for themselves.
  */
-class TenantTables implements ReadTables {
+class TenantTables extends WrappedTables<Tables> implements ReadTables {
   private narrowed: { -readonly [Name in keyof ReadTables]?: ReadTables[Name] } = {};
 
   constructor(
-    readonly all: Tables,
+    all: Tables,
     private readonly scope: Tenant,
-  ) {}
+  ) {
+    super(all);
+  }
 
   get nodes(): ReadTables['nodes'] {
     return (this.narrowed.nodes ??= nodesIn(this.all, partitionScope(this.scope)));
@@ -66,26 +69,6 @@ class TenantTables implements ReadTables {
 
   get coordinates(): ReadTables['coordinates'] {
     return (this.narrowed.coordinates ??= coordinatesIn(this.all, partitionScope(this.scope)));
-  }
-
-  get entries(): ReadTables['entries'] {
-    return this.all.entries;
-  }
-
-  get tombstones(): ReadTables['tombstones'] {
-    return this.all.tombstones;
-  }
-
-  get lockDelays(): ReadTables['lockDelays'] {
-    return this.all.lockDelays;
-  }
-
-  get settings(): ReadTables['settings'] {
-    return this.all.settings;
-  }
-
-  get indexes(): ReadTables['indexes'] {
-    return this.all.indexes;
   }
 
   /** `frozenTables` calls this. */

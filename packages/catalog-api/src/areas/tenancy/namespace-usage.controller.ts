@@ -1,13 +1,12 @@
 import { Controller, Inject } from '@nestjs/common';
-import { canReadNamespace } from '@tribune/acl';
-import { namespaceOf, namespacesIn, usageIn, type View } from '@tribune/state-store';
+import { namespaceOf, usageIn, type View } from '@tribune/state-store';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { VIEW } from '../../http/tokens';
-import { TENANT_TOPICS, tenantResponse } from './tenant-reads';
+import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
 
 const COUNTED = ['kv', 'services', 'sessions'];
 
@@ -25,15 +24,13 @@ export class NamespaceUsageController {
       topics: TENANT_TOPICS,
       access: FILTERED,
       family: 'session',
-      evaluate: (tables, { authorizer }) => {
-        const rows = namespacesIn(tables, partition)
-          .filter((one) => canReadNamespace(authorizer, one))
-          .map((one) => ({
-            Name: one.namespace,
-            Partition: partition,
-            Usage: usageIn(this.view, one),
-            Quota: namespaceOf(tables, one)!.Quota,
-          }));
+      evaluate: (tables, grant) => {
+        const rows = readableNamespaces(tables, grant, partition).map((one) => ({
+          Name: one.namespace,
+          Partition: partition,
+          Usage: usageIn(this.view, one),
+          Quota: namespaceOf(tables, one)!.Quota,
+        }));
         const { index, watch, content } = tenantResponse(tables, rows);
         const indexes = COUNTED.map((table) => tables.indexes.get(table));
         return { index: Math.max(index, ...indexes), watch: [...watch, ...COUNTED], content };

@@ -4,7 +4,7 @@ import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api
 import { metadataProblem, type Namespace, type Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import { namespaceOf, namespacesIn, type ReadTables } from '@tribune/state-store';
+import { namespaceOf, type ReadTables } from '@tribune/state-store';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -14,7 +14,7 @@ import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { OPTIONS, RANDOM } from '../../http/tokens';
 import { requestedName } from './tenant-name';
-import { TENANT_TOPICS, tenantResponse } from './tenant-reads';
+import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
 import { TenantWrites } from './tenant-writes';
 import { namespaceJson, storedQuota } from './tenant.json';
 
@@ -34,12 +34,9 @@ export class NamespaceController {
       topics: TENANT_TOPICS,
       access: FILTERED,
       family: 'session',
-      evaluate: (tables, { authorizer }) => {
-        const readable = namespacesIn(tables, partition).filter((one) => canReadNamespace(authorizer, one));
-        return tenantResponse(
-          tables,
-          readable.map((one) => namespaceJson(tables, one)),
-        );
+      evaluate: (tables, grant) => {
+        const rows = readableNamespaces(tables, grant, partition).map((one) => namespaceJson(tables, one));
+        return tenantResponse(tables, rows);
       },
     });
   }
