@@ -77,6 +77,14 @@ function encodeBody(body, side) {
   return Buffer.from(subst(JSON.stringify(body), side));
 }
 
+/** With ACLs, the namespace can be created only after the case that bootstraps them. */
+async function enterNamespace(side, profile) {
+  const { root } = side.vars;
+  if (side.isInNamespace || (profile === 'acl' && !root)) return;
+  await namespace.createNamespace(side.base, profile === 'acl' ? { 'X-Consul-Token': root } : {});
+  side.isInNamespace = true;
+}
+
 async function runStep(given, side) {
   const step = side.isInNamespace
     ? {
@@ -250,8 +258,6 @@ export async function main(argv) {
       s.setPort(Number(kv.split('=')[1]), kv.split('=')[0]);
   });
   await Promise.all(sides.map((s) => waitReady(s, o.profile)));
-  sides[0].isInNamespace = o['in-namespace'];
-  if (o['in-namespace']) await namespace.createNamespace(o.a);
 
   const ignore = new Set((o.ignore || '').split(',').filter(Boolean));
   const record = {};
@@ -270,6 +276,7 @@ export async function main(argv) {
     const known = sides.map((s) => ({ ...s.vars }));
     for (const step of sc.steps) {
       if (o['in-namespace'] && namespace.namesTenant(step)) continue;
+      if (o['in-namespace']) await enterNamespace(sides[0], o.profile);
       const norms = await Promise.all(sides.map((s) => runStep(step, s)));
       const a = norms[0];
       const b = golden ? golden[step.name] || { error: 'not in golden file' } : norms[1] || a;

@@ -6,12 +6,12 @@ import { exchange } from './http.mjs';
 export const NAMESPACE = 'tnt';
 export const NAMESPACE_HEADER = { 'X-Consul-Namespace': NAMESPACE };
 
-export async function createNamespace(base) {
+export async function createNamespace(base, headers = {}) {
   for (const [path, body] of [
     ['/v1/operator/tenancy', { Enabled: true }],
     ['/v1/namespace', { Name: NAMESPACE }],
   ]) {
-    const send = () => exchange(base, { method: 'PUT', path, body: JSON.stringify(body) });
+    const send = () => exchange(base, { method: 'PUT', path, headers, body: JSON.stringify(body) });
     let response = await send();
     // A new leader needs a moment to learn that all servers know tenants.
     for (let tries = 0; response.status !== 200 && tries < 100; tries++) {
@@ -57,9 +57,17 @@ function foreignRecords(value) {
 /** Messages and host names leave the namespace `default` out. SNI names and SPIFFE IDs have it. */
 export const textInDefault = (text) => text.replace(OMITTED_NAME, '').replace(OWN_NAME, 'default');
 
+/** With tenants, a denial and the message for a missing ACL object name the tenant, as in Consul Enterprise. */
+const withoutTenantWording = (text) =>
+  text
+    .replace(/ in partition \\?"default\\?" in namespace \\?"default\\?"/g, '')
+    .replace(/^token not found in namespace default/, 'token does not exist')
+    .replace(/^(policy|role) not found in namespace default/, 'Requested $1 does not exist');
+
 export function responseInDefault(response) {
-  if (response.error || !response.text.includes(NAMESPACE)) return response;
-  return { ...response, body: Buffer.from(textInDefault(response.text)) };
+  if (response.error) return response;
+  const text = withoutTenantWording(textInDefault(response.text));
+  return text === response.text ? response : { ...response, body: Buffer.from(text) };
 }
 
 /** Whether a difference is only a member that names a tenant, which Consul's community edition leaves out or empty. */
@@ -69,7 +77,7 @@ export const isTenantMember = ({ kind, at, a, b }) =>
   (kind === 'key' ? b === '(absent)' : b === '');
 
 const SERVICE_NAME =
-  /(?<!\bconsul|\b_consul\._tcp)\.(service|connect|virtual|ingress|_\w+)(?=(\.dc1|(?:\.\w+\.(?:dc|port))*)\.consul\b)/gi;
+  /(?<!\bconsul|\b_consul\._tcp)\.(service|connect|virtual|ingress|_\w+)(?=(\.dc1|(?:\.\w+\.(?:dc|port))*)\.(?:consul|(?:example|alt)\.test)\b)/gi;
 const MOVED_NAME = new RegExp(`\\.${NAMESPACE}(\\.ns)?(?=\\.)`, 'g');
 
 /** Moves the DNS names of services in a text into the namespace. The service `consul` exists only in `default`. */

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { casesOf, intended, read, resultOf, type Result } from './checker';
 
-/** The policies of the profile `acl` have rules that a namespace must not have, and the other DNS profiles vary only settings. */
-const PROFILES = ['dev', 'peering', 'dns'];
+const BY_HTTP = ['dev', 'acl', 'peering'];
+const BY_DNS = ['dns', 'dns-tuned', 'dns-recursor'];
+const PROFILES = [...BY_HTTP, ...BY_DNS];
 /** The cases that cannot apply inside a namespace, by reason. */
 const reasons = read(join(__dirname, 'namespace-differences.json')) as Record<string, string[]>;
 const excused = new Set(Object.values(reasons).flat());
@@ -11,8 +12,8 @@ const results = new Map<string, Result>();
 beforeAll(async () => {
   const ask = async (profile: string) => results.set(profile, await resultOf(profile, ['--in-namespace']));
   // DNS queries have short timeouts, so they do not share the machine with the others.
-  await Promise.all([ask('dev'), ask('peering')]);
-  await ask('dns');
+  await Promise.all(BY_HTTP.map(ask));
+  for (const profile of BY_DNS) await ask(profile);
 });
 
 describe.each(PROFILES)('%s inside a namespace', (profile) => {
