@@ -1,7 +1,19 @@
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../../src/agent-process';
-import { openStream, readDns, readGrpc, readHttp, readRoutes, targetsOf, type Reader, type Responses } from './readers';
 import {
+  openLog,
+  openStream,
+  readDns,
+  readGrpc,
+  readHttp,
+  readRoutes,
+  statusOf,
+  targetsOf,
+  type Reader,
+  type Responses,
+} from './readers';
+import {
+  createAdministrator,
   createTeam,
   foreignCanaries,
   hasMarker,
@@ -21,7 +33,7 @@ let routes: readonly string[];
 
 beforeAll(async () => {
   const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT, dns: ROOT } };
-  const common = { acl, connect: { enabled: true } };
+  const common = { acl, enable_debug: true, connect: { enabled: true } };
   server = (await AgentProcess.create('s0', { ...common, server: true, bootstrap_expect: 1 })).start();
   client = (
     await AgentProcess.create('c0', {
@@ -167,6 +179,119 @@ test.each(TEAMS)(
     await populate(server, client, team);
   },
 );
+
+test('a prepared query finds the instances of the tenant that it names, for tokens that may read them', async () => {
+  const create = (query: object) => manage(server, 'POST', 'query', query);
+  for (const [at, { partition, namespace, canary }] of TEAMS.entries()) {
+    const Service = { Service: 'queried', Partition: partition, Namespace: namespace };
+    const registration = { Node: 'queried', Address: '127.0.0.8', Service: { Service: 'queried', Tags: [canary] } };
+    await manage(server, 'PUT', `catalog/register?${queryOf({ partition, namespace })}`, registration);
+    await create({ Name: `q${at}`, Service });
+    await create({ Name: `described${at}`, Service: { ...Service, Tags: [canary] } });
+  }
+  await create({ Name: 'any-', Template: { Type: 'name_prefix_match' }, Service: { Service: '${name.suffix}' } });
+  const targetsFor = (at: number) => [`q${at}/execute`, `described${at}/explain`].map((end) => `/v1/query/${end}?`);
+  const forged = `/v1/query/any-${encodeURIComponent('\x1fdefault\x1fab\x1fqueried')}/execute?`;
+  for (const [at, team] of TEAMS.entries()) {
+    const targets = ['/v1/query?', ...TEAMS.flatMap((_, other) => targetsFor(other))];
+    for (const agent of [server, client]) {
+      const responses = await readHttp(inToken(team, agent), targets);
+      expect([leaksIn(responses, team), withOwn(responses, team)]).toEqual([[], 1]);
+    }
+    const asRoot = await readHttp(inQuery(TEAMS[0]!, client), targetsFor(at));
+    expect([leaksIn(asRoot, team), withOwn(asRoot, team)]).toEqual([[], 2]);
+  }
+  const [[, text]] = await readHttp(inQuery(TEAMS[0]!, client), [forged]);
+  expect(foreignCanaries(text, [])).toEqual([]);
+});
+
+describe('peerings', () => {
+  const [exporting, neighbor, inEu] = TEAMS as [Team, Team, Team];
+  const OF_PEERINGS = ['peerings?', 'peering/web?', 'exported-services?', 'internal/ui/exported-services?peer=web'].map(
+    (path) => `/v1/${path}`,
+  );
+  let remote: AgentProcess;
+  beforeAll(async () => {
+    const settings = { server: true, bootstrap: true, connect: { enabled: true }, tenancy: { enabled: true } };
+    remote = await (await AgentProcess.create('remote', settings)).start().ready();
+    await eventually('its tenants', () => remote.http.json('/v1/namespaces'));
+    for (const { partition, namespace, canary } of [exporting, inEu]) {
+      const Services = [{ Name: '*', Namespace: namespace, Consumers: [{ Peer: 'web' }] }];
+      await manage(server, 'PUT', `config?partition=${partition}`, {
+        Kind: 'exported-services',
+        Name: partition,
+        Services,
+      });
+      const peering = { PeerName: 'web', Partition: partition, Meta: { owner: canary } };
+      const token = JSON.parse(await manage(server, 'POST', 'peering/token', peering));
+      if (partition === 'default') await manage(remote, 'POST', 'peering/establish', { PeerName: 'origin', ...token });
+    }
+  });
+  afterAll(() => remote.dispose());
+
+  test('are seen only in their partition, and not by the token of a team', async () => {
+    for (const team of [exporting, inEu]) {
+      const responses = await readHttp(inQuery(team, client), OF_PEERINGS, 3);
+      expect([leaksIn(responses, team), withOwn(responses, team)]).toEqual([[], OF_PEERINGS.length]);
+    }
+    for (const team of TEAMS)
+      for (const query of ['', ...TEAMS.map(queryOf)])
+        expect(leaksIn(await readHttp({ ...inToken(team, client), query }, OF_PEERINGS), team)).toEqual([]);
+  });
+
+  test('give a peer only the exported namespace', async () => {
+    const read = (namespace: string, ...paths: string[]) =>
+      readHttp(
+        { agent: remote, query: `peer=origin&ns=${namespace}`, headers: {} },
+        paths.map((path) => `/v1/${path}?`),
+      );
+    const paths = ['health/service/web', `health/service/${exporting.canary}`];
+    await eventually('the import', async () => withOwn(await read(exporting.namespace, ...paths), exporting) === 2);
+    for (const namespace of [exporting.namespace, neighbor.namespace, 'default', '*']) {
+      const responses = await read(
+        namespace,
+        ...paths,
+        'catalog/services',
+        'peerings',
+        `catalog/node-services/${NODE}`,
+      );
+      expect(leaksIn(responses, exporting)).toEqual([]);
+    }
+  });
+});
+
+const OF_THE_CLUSTER = [
+  'GET /v1/snapshot',
+  'PUT /v1/snapshot',
+  'GET /v1/agent/monitor',
+  'GET /v1/agent/metrics/stream',
+  'GET /v1/agent/host',
+  'GET /v1/operator/keyring',
+  'GET /debug/pprof/heap',
+  'GET /debug/pprof/profile',
+];
+
+test('snapshots, logs and profiles are refused to teams, and to the administrators of a namespace or partition', async () => {
+  const owners = [TEAMS[0]!, TEAMS[2]!, { partition: 'eu', namespace: 'default' }];
+  const administrators = await Promise.all(owners.map((owner) => createAdministrator(server, owner)));
+  const allowed: string[] = [];
+  for (const { token, ...own } of [...TEAMS, ...administrators])
+    for (const agent of [server, client])
+      for (const query of ['', queryOf(own), queryOf(TEAMS.at(-1)!)])
+        for (const line of OF_THE_CLUSTER) {
+          const status = await statusOf({ agent, query, headers: { 'X-Consul-Token': token } }, line);
+          if (status !== 403) allowed.push(`${queryOf(own)} at ${agent.name}: ${line}?${query}: ${status}`);
+        }
+  expect(allowed).toEqual([]);
+  expect(await statusOf(inQuery(TEAMS.at(-1)!, client), 'GET /v1/snapshot')).toBe(200);
+});
+
+test('the most detailed log stream has no stored name', async () => {
+  const log = await openLog(inQuery(TEAMS.at(-1)!, client));
+  await populate(server, client, TEAMS[0]!);
+  await manage(client, 'PUT', `agent/service/register?${queryOf(TEAMS[0]!)}`, { Name: 'last-line' });
+  expect(hasMarker(await log('a/last-line'))).toBe(false);
+});
 
 test('no log line has a stored name', () => {
   const lines = [server, client].flatMap(({ process }) => process.output.split('\n'));

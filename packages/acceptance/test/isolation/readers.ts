@@ -15,7 +15,7 @@ export interface Reader {
 /** The text of each response, by what was asked. */
 export type Responses = readonly (readonly [asked: string, text: string])[];
 
-/** These never end, take long, or hold the whole cluster on purpose. */
+/** These never end, take long, or hold the whole cluster on purpose. They have tests of their own. */
 const NOT_WALKED = /^\/debug\/|\/(monitor|stream|snapshot|watch|openapi[.\w]*|host|keyring)$/;
 
 /** An operator sees all tenants in this one, as in Consul. */
@@ -77,10 +77,28 @@ export function readHttp({ agent, query, headers }: Reader, targets: readonly st
 
 const TOPICS = ['services', 'nodes', 'events', 'kv:', `node:${NODE}`];
 
-/** Opens an event stream. The result reads it until a text has arrived, or until it has ended. */
-export async function openStream({ agent, query, headers }: Reader): Promise<(until: string) => Promise<string>> {
-  const path = withQuery(`/v1/watch?${TOPICS.map((topic) => `topic=${topic}`).join('&')}`, query);
-  const response = await fetch(`http://127.0.0.1:${agent.ports.http}${path}`, { headers });
+function send({ agent, query, headers }: Reader, path: string, method = 'GET'): Promise<Response> {
+  return fetch(`http://127.0.0.1:${agent.ports.http}${withQuery(path, query)}`, { method, headers });
+}
+
+/** Returns the status of a response, which need not end. */
+export async function statusOf(reader: Reader, line: string): Promise<number> {
+  const [method, path] = line.split(' ');
+  const { status, body } = await send(reader, path!, method);
+  await body?.cancel();
+  return status;
+}
+
+/** It reads a stream until a text has arrived, or until the stream has ended. */
+type ReadUntil = (until: string) => Promise<string>;
+
+export const openStream = async (reader: Reader): Promise<ReadUntil> =>
+  readerOf(await send(reader, `/v1/watch?${TOPICS.map((topic) => `topic=${topic}`).join('&')}`));
+
+export const openLog = async (reader: Reader): Promise<ReadUntil> =>
+  readerOf(await send(reader, '/v1/agent/monitor?loglevel=trace'));
+
+function readerOf(response: Response): ReadUntil {
   return async (until) => {
     let text = '';
     for await (const chunk of response.body!.pipeThrough(new TextDecoderStream()))

@@ -62,6 +62,21 @@ export async function createTeam(server: AgentProcess, team: Team, hasTenants = 
   Object.assign(ids, { policy: ID, role: role.ID, token: AccessorID });
 }
 
+type Tenant = Pick<Team, 'partition' | 'namespace'>;
+
+const PARTITION_RULES = `mesh = "write" peering = "write" agent_prefix "" { policy = "write" } node_prefix "" { policy = "write" }
+  namespace_prefix "" { policy = "write" acl = "write" }`;
+
+/** Creates a token that manages a namespace. In the namespace `default`, it manages the whole partition. */
+export async function createAdministrator(server: AgentProcess, of: Tenant): Promise<Tenant & Pick<Team, 'token'>> {
+  const Policies = [{ Name: 'namespace-management' }];
+  if (of.namespace === 'default') {
+    await manage(server, 'PUT', `acl/policy?${queryOf(of)}`, { Name: 'partition', Rules: PARTITION_RULES });
+    Policies.push({ Name: 'partition' });
+  }
+  return { ...of, token: JSON.parse(await manage(server, 'PUT', `acl/token?${queryOf(of)}`, { Policies })).SecretID };
+}
+
 /** Gives a tenant something of every kind: under a name that all tenants use, and under its canary. */
 export async function populate(server: AgentProcess, client: AgentProcess, team: Team): Promise<void> {
   const { canary, ids } = team;
