@@ -47,6 +47,7 @@ export class TenantMesh {
     const agent = await AgentProcess.create('client', {
       partition,
       retry_join: [`127.0.0.1:${this.server.ports.serf_lan}`],
+      retry_interval: '1s',
       acl: { ...ACL, tokens: { agent: token } },
     });
     this.agents.set(partition, agent);
@@ -93,6 +94,27 @@ export class TenantMesh {
   async peerWith(other: TenantMesh, Partition: string): Promise<void> {
     const token = JSON.parse(await other.send('POST', 'peering/token', { PeerName: 'remote', Partition })) as object;
     await this.send('POST', 'peering/establish', { PeerName: 'remote', ...token });
+  }
+
+  /** Registers a proxy with so many upstreams that an xDS worker takes over all proxies. */
+  async moveToWorker(): Promise<void> {
+    const Upstreams = Array.from({ length: 101 }, (_, at) => ({ DestinationName: `s${at}`, LocalBindPort: 1 + at }));
+    const Proxy = { DestinationServiceName: 'large', Upstreams };
+    const Service = { Kind: 'connect-proxy', Service: 'large-proxy', Port: 1, Proxy };
+    await this.send('PUT', 'catalog/register', { Node: 'large', Address: '127.0.0.1', Service });
+  }
+
+  /** Resolves when the server has started an xDS worker since its own start. */
+  async hasWorker(): Promise<void> {
+    await this.server.process.prints(/xds started/);
+  }
+
+  /** Kills the server and the client agents, and starts them again. The proxies keep running. */
+  async restartAgents(): Promise<void> {
+    const agents = [this.server, ...this.agents.values()];
+    await Promise.all(agents.map((agent) => agent.kill()));
+    await Promise.all(agents.map((agent) => agent.start().ready()));
+    await eventually('a leader', () => this.send('GET', 'namespaces'));
   }
 
   async entry(entry: object): Promise<void> {

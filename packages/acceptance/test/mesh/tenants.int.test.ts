@@ -94,6 +94,31 @@ describe('a mesh with namespaces and partitions', () => {
     );
     expect(mesh.log).not.toMatch(/u001f|x1f/);
   }, 240_000);
+
+  /** Changes what the proxy of each side must do, and changes it back. */
+  async function followsChanges(): Promise<void> {
+    await allow('eu', { SamenessGroup: 'all', Action: 'deny' });
+    await mesh.answers(other, DENIED);
+    await allow('eu', { SamenessGroup: 'all' });
+    await mesh.answers(other, EU);
+    await mesh.setHealth(EU, 'critical');
+    await mesh.answers(own, OWN);
+    await mesh.setHealth(EU, 'passing');
+    await mesh.answers(own, EU);
+    expect(mesh.log).not.toMatch(/u001f|x1f/);
+  }
+
+  it('the proxies follow changes after an xDS worker has taken them over', async () => {
+    await mesh.moveToWorker();
+    await mesh.hasWorker();
+    await followsChanges();
+  }, 240_000);
+
+  it('and after a crash of all agents', async () => {
+    await mesh.restartAgents();
+    await mesh.hasWorker();
+    await followsChanges();
+  }, 240_000);
 });
 
 describe('a partition that is peered with another cluster', () => {
@@ -103,6 +128,7 @@ describe('a partition that is peered with another cluster', () => {
   it('exports a namespaced service, which a/web there may call, and c/web may not', async () => {
     meshes.push(await TenantMesh.start(), await TenantMesh.start());
     const [east, west] = meshes as [TenantMesh, TenantMesh];
+    for (const mesh of meshes) await mesh.moveToWorker();
     await east.addPartition('eu', ['b']);
     await west.addPartition('default', ['a', 'c']);
     const place = { Name: 'db', Namespace: 'b', Partition: 'eu' };
@@ -121,5 +147,6 @@ describe('a partition that is peered with another cluster', () => {
     const [stranger] = await west.add('default/c/web', [{ ...DB, DestinationPeer: 'remote' }]);
     await west.answers(allowed!, EU);
     await west.answers(stranger!, DENIED);
+    for (const mesh of meshes) await mesh.hasWorker();
   }, 360_000);
 });
