@@ -27,7 +27,7 @@ test('an undo under an approval rule becomes a proposal', async () => {
   for (const value of ['5', '6']) await agent.run('kv', 'put', 'shop/pool', value);
   expect((await writeRule('shop', { Keys: 'shop/', NeedsApproval: true })).stderr).toBe('');
   const { code, stderr } = await agent.run('kv', 'restore', '-undo', 'shop/pool');
-  expect([code, stderr]).toEqual([1, expect.stringContaining('proposed, and waits for a second person')]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining('proposed, and waits for a second token')]);
   expect(await valueOf('shop/pool')).toBe('6');
   expect((await agent.run('kv', 'approve', `-token=${SECOND}`, 'shop/pool')).stderr).toBe('');
   expect(await valueOf('shop/pool')).toBe('5');

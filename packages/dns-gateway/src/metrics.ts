@@ -24,11 +24,11 @@ const NAMED_TYPES: ReadonlySet<number> = new Set(Object.values(TYPE));
 /** All metrics of the gateway. */
 export function dnsMetrics(metrics: Metrics, gauges: DnsGauges): DnsMetrics {
   const name = (suffix: string): string => `tribune_dns_gateway_${suffix}`;
-  gauge(metrics, name('cached_answers'), 'Encoded answers kept', gauges.cachedAnswers);
+  gauge(metrics, name('cached_answers'), 'Cached responses', gauges.cachedAnswers);
   gauge(metrics, name('catalog_watches'), 'Open watches of services and nodes', gauges.watches);
   gauge(metrics, name('tcp_connections'), 'Open TCP connections', gauges.tcpConnections);
-  const ignored = metrics.counter(name('ignored_total'), 'Packets that got no answer', ['reason']);
-  const recursorFailures = metrics.counter(name('recursor_failures_total'), 'Recursors that gave no answer', [
+  const ignored = metrics.counter(name('ignored_total'), 'Packets that got no response', ['reason']);
+  const recursorFailures = metrics.counter(name('recursor_failures_total'), 'Recursors that did not respond', [
     'recursor',
   ]);
   const handlerFailures = metrics.counter(
@@ -53,7 +53,7 @@ export function dnsMetrics(metrics: Metrics, gauges: DnsGauges): DnsMetrics {
 const TIMED_EVERY = 8;
 
 function timer(metrics: Metrics, name: string): DnsMetrics['timed'] {
-  const seconds = metrics.latency(name, 'Time to answer a query from memory; one of 8 is timed');
+  const seconds = metrics.latency(name, 'Latency of queries that are served from memory; one of 8 is timed');
   let turn = 0;
   return (answer) => (turn++ % TIMED_EVERY === 0 ? seconds.duringCall(answer) : answer());
 }

@@ -55,7 +55,7 @@ export function gossipMetrics(metrics: Metrics): GossipMetrics {
       'Round trip of answered direct probes',
     ),
     rounds: metrics.latencies('tribune_gossip_round_seconds', 'Duration of gossip rounds'),
-    probeFailures: metrics.counter('tribune_gossip_probe_failures_total', 'Probes without any answer', ['pool']),
+    probeFailures: metrics.counter('tribune_gossip_probe_failures_total', 'Probes without any response', ['pool']),
     suspicions: metrics.counter('tribune_gossip_suspicions_total', 'Members that became suspect', ['pool']),
     refutations: metrics.counter('tribune_gossip_refutations_total', 'Refutations of messages about this member', [
       'pool',

@@ -32,7 +32,7 @@ export interface KeyChange {
   readonly ForMs?: number;
   /** It also goes back as soon as more instances of this service fail. */
   readonly Service?: string;
-  /** The accessor of the second person. */
+  /** The accessor of the second token. */
   readonly ApprovedBy?: string;
   /** Only of staged ones: when they go back. */
   readonly UntilMs?: number;

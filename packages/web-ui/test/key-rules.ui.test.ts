@@ -45,10 +45,10 @@ test('a folder gets a schema; a value that breaks it is refused with the place a
   expect(await valueOf('shop/pools/db')).toEqual({ pool: 5 });
 });
 
-test('a key is created and deleted only when a second person approves', async () => {
+test('a key is created and deleted only when a second token approves', async () => {
   await shop.call('PUT /v1/config', { Kind: 'key-rules', Name: 'prices', Keys: 'shop/prices/', NeedsApproval: true });
   const author = await shop.tab('kv/shop/prices/create?key=shop/prices/tax', 'release-pipeline');
-  await author.getByText('A second person has to approve changes.').waitFor();
+  await author.getByText('A second token has to approve changes.').waitFor();
   await write(author, { rate: 19 });
   await button(author, 'Propose').click();
   await author.getByText(/wants to create the key/).waitFor();
@@ -61,7 +61,7 @@ test('a key is created and deleted only when a second person approves', async ()
   await told(second, 'Approved');
   expect(await valueOf('shop/prices/tax')).toEqual({ rate: 19 });
   await author.goto(`${shop.url}/ui/eu-central/kv/shop/prices/tax/edit`);
-  await author.getByText('A second person has to approve changes.').waitFor();
+  await author.getByText('A second token has to approve changes.').waitFor();
   await choose(author, 'Delete…');
   await confirm(author, 'Propose');
   await second.getByText(/release-pipeline wants to delete the key/).waitFor();

@@ -61,7 +61,7 @@ export interface Instance {
     readonly Region?: string;
     readonly Zone?: string;
   };
-  /** Unhealthy, as are too many of the service: answers without unhealthy instances keep it */
+  /** Unhealthy, but kept in responses because too many instances of its service are unhealthy */
   readonly Protected?: boolean;
   readonly Partition?: string;
   readonly Namespace?: string;

@@ -19,7 +19,7 @@ export const keyRules: Kind<KeyRules> = {
   problemOf: ({ Name, Keys, Schema, NeedsApproval, Meta }) =>
     firstProblem(
       () => (Name === '' ? 'Name is required' : undefined),
-      () => (Keys === '' ? 'Keys is required: a key, or a folder with a slash at its end' : undefined),
+      () => (Keys === '' ? 'Keys is required: a key, or a prefix that ends with a slash' : undefined),
       () => (Schema === null && !NeedsApproval ? 'Schema or NeedsApproval is required' : undefined),
       () => (Schema === null ? undefined : schemaProblem(Schema)),
       () => listOf(metaProblems(Meta)),

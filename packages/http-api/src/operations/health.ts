@@ -21,7 +21,7 @@ const INSTANCES = {
 const checks = json(schema.list(checkRecord.printedSchema()));
 
 const EXPLAIN = ofServers(
-  parameter('explain', 'All instances, and why answers lack them. Does not wait for `index`', flag),
+  parameter('explain', 'All instances, and why responses omit them. Does not wait for `index`', flag),
 );
 
 const { boolean, described, integer, list, object, string } = schema;

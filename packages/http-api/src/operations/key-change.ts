@@ -17,7 +17,7 @@ const change = schema.titled(
       ),
       Value: schema.described('Null: the key is deleted', bytes),
       Flags: schema.uint64,
-      Before: schema.described('The value for everybody; null: there is no key', bytes),
+      Before: schema.described('The current value; null: there is no key', bytes),
       Author: schema.described('The accessor of the token', schema.string),
       AuthorName: schema.string,
       Reason: schema.string,

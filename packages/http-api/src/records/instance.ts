@@ -73,7 +73,7 @@ const catalogFields = {
   Protected: as(
     'isProtected',
     described(
-      'Unhealthy, as are too many of the service: answers without unhealthy instances keep it',
+      'Unhealthy, but kept in responses because too many instances of its service are unhealthy',
       unselected(maybe(bool)),
     ),
   ),

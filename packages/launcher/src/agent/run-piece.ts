@@ -101,7 +101,7 @@ class PieceRun {
         onJoined: () => undefined,
         onLeft: () => undefined,
         onFatal: (reason) => {
-          logger.error('this piece cannot continue', { reason: messageOf(reason) });
+          logger.error('this component cannot continue', { reason: messageOf(reason) });
           // At once: acknowledged writes are durable, and nothing may be sent after a failed write.
           process.exit(1);
         },

@@ -14,7 +14,7 @@ export function metricsElsewhere(input: CompositionInput, pieces: readonly Piece
       // A piece that is down, or of an earlier version, is left out.
       const asked = controls.map(({ piece, control }) =>
         control.metrics(names).catch((error: unknown) => {
-          logger.debug('cannot read the metrics of a piece', { piece, error: messageOf(error) });
+          logger.debug('cannot read the metrics of a component', { piece, error: messageOf(error) });
           return undefined;
         }),
       );

@@ -17,7 +17,7 @@ export function hostMetrics(metrics: Metrics, path: string | undefined): void {
     before = now;
     return shares;
   };
-  metrics.computed('tribune_host_cpu_percent', 'What each processor did since the last reading', processors, [
+  metrics.computed('tribune_host_cpu_percent', 'Usage of each CPU core since the last reading', processors, [
     'cpu',
     'state',
   ]);

@@ -7,7 +7,7 @@ const CLIENT: readonly ConsulMetric[] = [
   counter(
     'client.rpc.failed',
     'tribune_catalog_api_server_requests_failed_total',
-    'Requests of this client agent that no server answered',
+    'Requests of this client agent to which no server responded',
   ),
   counter(
     'client.rpc.exceeded',
@@ -33,7 +33,7 @@ const ENDPOINTS: Readonly<Record<string, string>> = {
   service_virtual_ips: '/v1/internal/service-virtual-ip',
 };
 const FRONT: readonly ConsulMetric[] = [
-  sample('api.http', 'tribune_catalog_api_request_seconds', 'Time to answer a request', {
+  sample('api.http', 'tribune_catalog_api_request_seconds', 'Request latency', {
     labels: { method: 'method', route: 'path' },
     countedBy: { from: HTTP },
     spelled: (value) => value.replace(/^\//, '').replaceAll('/', '_'),
@@ -53,11 +53,11 @@ const FRONT: readonly ConsulMetric[] = [
       of({ route }, { ...NODE, except: { status: '200' } }),
     ),
   ]),
-  sample('dns.domain_query', 'tribune_dns_gateway_query_seconds', 'Time to answer a query; one of 8 is timed', {
+  sample('dns.domain_query', 'tribune_dns_gateway_query_seconds', 'Query latency; one of 8 is timed', {
     ...NODE,
     countedBy: { from: DNS, except: { qtype: 'PTR' } },
   }),
-  sample('dns.ptr_query', 'tribune_dns_gateway_query_seconds', 'Time to answer a reverse query; as all queries', {
+  sample('dns.ptr_query', 'tribune_dns_gateway_query_seconds', 'Latency of reverse queries; as all queries', {
     ...NODE,
     countedBy: { from: DNS, where: { qtype: 'PTR' } },
   }),
@@ -92,7 +92,7 @@ const BLOCKED = ['service', 'check', 'node'].flatMap((object) =>
           counter(
             `acl.blocked.${object}.${action}`,
             'tribune_health_runner_blocked_total',
-            'Changes of this agent that the servers refused because of its token',
+            'Changes of this agent that the servers denied because of its token',
             of({ object, action }),
           ),
         ],
@@ -124,7 +124,7 @@ const GOSSIP: readonly ConsulMetric[] = [
   }),
   sample('memberlist.gossip', 'tribune_gossip_round_seconds', 'Time to send broadcasts to random members', NETWORK),
   sample('memberlist.probeNode', 'tribune_gossip_probe_round_trip_seconds', 'Round trip of a probe', NETWORK),
-  counter('memberlist.degraded.probe', 'tribune_gossip_probe_failures_total', 'Probes without any answer', NETWORK),
+  counter('memberlist.degraded.probe', 'tribune_gossip_probe_failures_total', 'Probes without any response', NETWORK),
   counter('memberlist.msg.suspect', 'tribune_gossip_suspicions_total', 'Members that became suspect', NETWORK),
   ...(['udp', 'tcp'] as const).flatMap((transport) => [
     counter(

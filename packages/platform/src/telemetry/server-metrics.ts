@@ -145,7 +145,7 @@ const REQUESTS: Readonly<Record<string, Labels>> = {
   'peering.establish': { route: '/v1/peering/establish' },
 };
 const OPERATIONS = Object.entries(REQUESTS).map(([name, where]) =>
-  sample(name, 'tribune_catalog_api_request_seconds', 'Time to answer such a request', {
+  sample(name, 'tribune_catalog_api_request_seconds', 'Latency of such a request', {
     ...{ where, countedBy: { from: HTTP, where } },
     onServers: true,
   }),
@@ -218,7 +218,7 @@ const RPC: readonly ConsulMetric[] = [
   counter(
     'rpc.request_error',
     'tribune_raft_core_proposals_total',
-    'Commands that were refused',
+    'Commands that were rejected',
     of({ result: 'refused' }),
   ),
   counter('rpc.rate_limit.exceeded', 'tribune_raft_core_limited_total', 'Requests above the limit', {

@@ -66,7 +66,7 @@ export function raftMetrics(metrics: Metrics = new Metrics()): RaftMetrics {
     diskFreeBytes: metrics.gauge('tribune_raft_disk_free_bytes', 'Free space on the disk of the log'),
     diskRequiredBytes: metrics.gauge(
       'tribune_raft_disk_required_bytes',
-      'A leader with less free space than this refuses writes',
+      'A leader with less free space than this rejects writes',
     ),
   };
 }

@@ -16,7 +16,7 @@ export function serverRequests(metrics: Metrics): ServerRequests {
     sent: metrics.fastCounter('tribune_catalog_api_server_requests_total', 'Requests of this client agent to servers'),
     failed: metrics.fastCounter(
       'tribune_catalog_api_server_requests_failed_total',
-      'Requests of this client agent that no server answered',
+      'Requests of this client agent to which no server responded',
     ),
     refused: metrics.fastCounter(
       'tribune_catalog_api_server_requests_refused_total',

@@ -7,7 +7,7 @@ export async function keyRuleWarning(client: HttpClient, keys: string): Promise<
   if (!found || (keys.endsWith('/') ? found.length > 0 : found.includes(keys))) return undefined;
   const warning = `The rule applies to no key that this token can read: Keys is ${JSON.stringify(keys)}.`;
   const folder = `${keys.replace(/^\/+|[/*]+$/g, '')}/`;
-  return folder === keys ? warning : `${warning} For all keys of a folder, write ${JSON.stringify(folder)}.`;
+  return folder === keys ? warning : `${warning} For all keys under a prefix, write ${JSON.stringify(folder)}.`;
 }
 
 /** Returns undefined if the keys cannot be listed: the rule is written nevertheless. */

@@ -19,7 +19,7 @@ type Outcome = AnswerOf<HttpApi['PUT /v1/key-change/propose/{key}']>;
 type State = Outcome['State'];
 
 const STATES: Readonly<Record<State, (key: string) => string>> = {
-  waiting: (key) => `The change waits for a second person: tribune kv approve ${key}`,
+  waiting: (key) => `The change waits for a second token: tribune kv approve ${key}`,
   staged: (key) => `The first clients have the value. For all: tribune kv release ${key}`,
   done: (key) => `Success! Data written to: ${key}`,
 };
@@ -47,7 +47,7 @@ const idOf = ({ id }: { readonly id: string }): { id?: string } => (id === '' ? 
 /** None of these is in Consul. */
 export const kvPropose = command({
   usage: 'kv propose [options] KEY [DATA]',
-  about: `  Proposes a value for a key. If a rule requires approval, a second person must
+  about: `  Proposes a value for a key. If a rule requires approval, a second token must
   approve the value before any client gets it.
 
       $ tribune kv propose -message="more connections" shop/db '{"pool": 50}'

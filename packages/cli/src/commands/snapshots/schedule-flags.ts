@@ -43,8 +43,11 @@ export const settingFlags = {
     'snapshot.local_scratch_path',
     'Directory that holds a snapshot until it is uploaded. The default is the system temporary directory.',
   ),
-  'local-path': setting('local_storage.path', 'Folder for the snapshots. The default is the current one.'),
-  'aws-s3-bucket': setting('aws_storage.s3_bucket', 'Bucket for the snapshots, which are not kept in a folder then.'),
+  'local-path': setting('local_storage.path', 'Directory for the snapshots. The default is the current one.'),
+  'aws-s3-bucket': setting(
+    'aws_storage.s3_bucket',
+    'Bucket for the snapshots, which are not kept in a directory then.',
+  ),
   'aws-s3-region': setting('aws_storage.s3_region', 'Region of the bucket. The default value is us-east-1.'),
   'aws-s3-endpoint': setting(
     'aws_storage.s3_endpoint',

@@ -24,7 +24,7 @@ export const snapshotAgent = command({
   another one takes over when it fails. The service "consul-snapshot" has a
   check that becomes critical when a snapshot is missing.
 
-  Into a folder:
+  Into a directory:
 
       $ tribune snapshot agent -local-path=/backups
 

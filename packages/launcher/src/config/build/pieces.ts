@@ -16,7 +16,10 @@ export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
   const usesState = here.some((name) => name !== 'gossip' && name !== 'dns-gateway');
   const isDivided = here.length < all.length && usesState;
   if (isDivided && given.server && given.acl.enabled && pieces.token === '')
-    report('pieces.token', 'is required with acl.enabled: a long random text, the same for all pieces of a server');
+    report(
+      'pieces.token',
+      'is required with acl.enabled: a long random string, the same for all components of a server',
+    );
   return {
     here,
     all,

@@ -13,10 +13,10 @@ import { quoteGo } from '@tribune/http-api';
 import type { KvOperation, ReadTables, View } from '@tribune/state-store';
 import type { StoredRules } from './stored-rules';
 
-const SELF = 'another person has to approve it: this token belongs to its author';
+const SELF = 'a second token has to approve it: this one belongs to its author';
 
 /**
- * Changes of keys that need a second person. Who writes such a key must write what somebody else has proposed, which is how a proposal is
+ * Changes of keys that need a second token. Who writes such a key must write what somebody else has proposed, which is how a proposal is
  * approved.
  */
 export class Approvals {
@@ -32,7 +32,7 @@ export class Approvals {
     if (!this.areNeeded(key, operation.verb === 'delete-tree')) return undefined;
     const { tables } = this.view;
     // The end of a session could delete it.
-    if (operation.verb === 'lock') return `${quoteGo(key)} cannot be locked: its changes need a second person`;
+    if (operation.verb === 'lock') return `${quoteGo(key)} cannot be locked: its changes need a second token`;
     if (changesNothing(tables, operation)) return undefined;
     if (operation.verb !== 'delete-tree') {
       const wanted = changeBy(tables, operation);
@@ -41,7 +41,7 @@ export class Approvals {
       const proposal = changeOf(tables, KEY_PROPOSAL, key, wanted);
       if (proposal) return this.isAuthor(proposal, accessor) ? `${quoteGo(key)}: ${SELF}` : undefined;
     }
-    return `${quoteGo(key)} changes only with the approval of a second person: propose the new value with 'tribune kv propose'`;
+    return `${quoteGo(key)} changes only with the approval of a second token: propose the new value with 'tribune kv propose'`;
   }
 
   /** Why a proposal, or a value for some clients, may not be stored. */

@@ -116,7 +116,7 @@ test('where a second person approves, nobody writes what he has proposed himself
   expect(await refusalOf(proposal, 'bob')).toMatchObject({ reason: 'a proposal belongs to the token that makes it' });
   expect(await refusalOf(proposal, 'ann')).toBeUndefined();
   apply(proposal);
-  expect(await putBy('ann', setTo('two/a', '1'))).toContain('another person has to approve it');
+  expect(await putBy('ann', setTo('two/a', '1'))).toContain('a second token has to approve it');
   expect(await putBy('bob', setTo('two/a', '2'))).toContain('propose the new value');
   expect(await putBy('bob', setTo('two/a', '1'))).toBeUndefined();
   apply({ type: 'kv', operation: setTo('two/a', '1') });
@@ -143,6 +143,6 @@ test('a value for some clients needs the second person, too', async () => {
     reason: expect.stringContaining('nobody has proposed'),
   });
   apply(proposal);
-  expect(await refusalOf(staged('ann'), 'ann')).toMatchObject({ reason: expect.stringContaining('another person') });
+  expect(await refusalOf(staged('ann'), 'ann')).toMatchObject({ reason: expect.stringContaining('a second token') });
   expect(await refusalOf(staged('bob'), 'bob')).toBeUndefined();
 });

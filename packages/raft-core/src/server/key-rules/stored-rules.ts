@@ -41,7 +41,7 @@ export class StoredRules {
     return this.all().some(({ needsApproval }) => needsApproval);
   }
 
-  /** Whether a key, or one of those below a prefix, changes only with the approval of a second person. */
+  /** Whether a key, or one of those below a prefix, changes only with the approval of a second token. */
   needApproval(key: string, isPrefix = false): boolean {
     return this.all().some(
       ({ keys, needsApproval }) => needsApproval && (concernsKey(keys, key) || (isPrefix && isUnder(key, keys))),

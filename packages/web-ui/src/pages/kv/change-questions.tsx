@@ -10,7 +10,7 @@ export const STEPS = {
   approve: {
     title: 'Approve the change of',
     verb: 'Approve',
-    text: 'You are the second person: the change is in your name, too.',
+    text: 'Yours is the second token: the change is in your name, too.',
     done: 'Approved',
   },
   release: {

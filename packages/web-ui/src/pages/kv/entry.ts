@@ -36,9 +36,9 @@ export interface Write {
 export const tryWrite = (key: string, { value, flags, index, message }: Write): Promise<boolean> =>
   call('PUT /v1/kv/{key}', { key, cas: index, flags: BigInt(flags), message }, value);
 
-export const PROPOSED = 'A second person has to approve the change';
+export const PROPOSED = 'A second token has to approve the change';
 
-/** For a second person to approve, or for some clients first. */
+/** For a second token to approve, or for some clients first. */
 export const propose = (
   key: string,
   { value, flags, index, message }: Write,

@@ -43,7 +43,7 @@ export function askFirst(name: string, editing: Editing, message: string): void 
       });
       editing.restart(draftOf(base));
       if (Warnings.length > 0) return `Stored. ${Warnings.join('. ')}`;
-      return State === 'waiting' ? 'A second person has to approve the change' : 'The canaries have the value';
+      return State === 'waiting' ? 'A second token has to approve the change' : 'The canaries have the value';
     },
   });
 }

@@ -28,7 +28,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
         <PendingChanges name={name} />
         <div class={styles.padded}>
           <Empty title="This key is proposed">
-            <p>It will exist when a second person has approved it.</p>
+            <p>It will exist when a second token has approved it.</p>
           </Empty>
         </div>
       </section>

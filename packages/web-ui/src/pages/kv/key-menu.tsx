@@ -157,7 +157,7 @@ function askProposeDeletion(name: string, live: Stored): void {
   const message = signal('');
   ask({
     title: `Propose to delete ${lastName(name)}?`,
-    text: 'It stays until a second person approves.',
+    text: 'It stays until a second token approves.',
     facts: [['Key', name]],
     children: <ReasonField text={message} />,
     commands: () => [{ name: 'kv propose', flags: { delete: true, message: message.value.trim() }, args: [name] }],

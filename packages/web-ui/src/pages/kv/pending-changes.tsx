@@ -116,7 +116,7 @@ function Sentence({ change }: { readonly change: Change }) {
     return (
       <>
         {author} wants {Value === null ? 'to delete the key' : Before === null ? 'to create the key' : 'another value'}
-        {clients && `, first for ${clients}`} (<Since at={Time} /> ago){reason}. A second person has to approve it.
+        {clients && `, first for ${clients}`} (<Since at={Time} /> ago){reason}. A second token has to approve it.
       </>
     );
   const left = spanText(Math.max(0, Date.parse(Until ?? '') - Date.now()));

@@ -60,7 +60,7 @@ export function FirstSteps() {
         </div>
         <Command text={registration(way, origin)} />
         <p class={styles.waiting}>
-          <i /> Waiting for it. This page changes by itself.
+          <i /> Waiting for it. This page updates automatically.
         </p>
       </li>
       <li>

@@ -30,7 +30,7 @@ type Known = KeyState & { readonly tables: ReadTables };
 const conflict = (message: string): HttpError => new HttpError(409, message);
 
 /**
- * Changes of keys that a second person approves, or that some clients get first. The leader decides whether each step is allowed. Every
+ * Changes of keys that a second token approves, or that some clients get first. The leader decides whether each step is allowed. Every
  * other write of a key ends its change, so what is left of an interrupted step does no harm.
  */
 @Injectable()

@@ -41,7 +41,8 @@ type Attempt = 'conflict' | 'casMismatch' | Omit<Restored, 'restoredTo'>;
 /** An attempt fails only if one of the keys is written at the same time. */
 const ATTEMPTS_MAX = 20;
 const PROPOSALS_MAX = 128;
-const NEEDS_APPROVAL = / changes only with the approval of a second person: [^"]*$/;
+/** The leader of an earlier release says "person". */
+const NEEDS_APPROVAL = / changes only with the approval of a second (?:token|person): [^"]*$/;
 
 /** Brings keys back to what they were, in one transaction. */
 @Injectable()
@@ -102,7 +103,7 @@ export class KeyRestore {
   /** The request fails nevertheless: nothing is restored until the proposals are approved. */
   private async propose(changes: readonly RestoreStep[], caller: Caller): Promise<never> {
     if (changes.length > PROPOSALS_MAX)
-      throw badRequest(`${changes.length} keys need a second person: restore at most ${PROPOSALS_MAX} of them at once`);
+      throw badRequest(`${changes.length} keys need a second token: restore at most ${PROPOSALS_MAX} of them at once`);
     for (const { key, now, then } of changes) {
       const change = { value: then?.value, flags: then?.flags ?? 0n, cas: now?.modifyIndex ?? 0 };
       await this.keyChanges.propose(key, { ...change, first: [], forMs: 0, service: '' }, caller);
@@ -110,7 +111,7 @@ export class KeyRestore {
     const keys = changes.length === 1 ? quoteGo(changes[0]!.key) : `${changes.length} keys`;
     throw new HttpError(
       409,
-      `Nothing is restored yet: the change of ${keys} is proposed, and waits for a second person ('tribune kv approve')`,
+      `Nothing is restored yet: the change of ${keys} is proposed, and waits for a second token ('tribune kv approve')`,
     );
   }
 }

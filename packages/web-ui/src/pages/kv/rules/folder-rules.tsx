@@ -29,7 +29,7 @@ const concerns = ({ Keys }: Rule, folder: string): boolean =>
   Keys.startsWith(folder) || (Keys.endsWith('/') && folder.startsWith(Keys));
 
 const demandsOf = ({ Schema, NeedsApproval }: Rule): string =>
-  [Schema !== undefined && 'schema', NeedsApproval && 'second person'].filter(Boolean).join(', ');
+  [Schema !== undefined && 'schema', NeedsApproval && 'second token'].filter(Boolean).join(', ');
 
 const SORT_VALUES = { Rule: ({ Name }: Rule) => Name, Keys: ({ Keys }: Rule) => Keys, 'Asks for': demandsOf };
 

@@ -7,7 +7,7 @@ export function RulesNote({ name }: { readonly name: string }) {
   if (Rules.length === 0) return null;
   return (
     <div class={styles.note}>
-      {NeedsApproval && <p>A second person has to approve changes.</p>}
+      {NeedsApproval && <p>A second token has to approve changes.</p>}
       {Rules.filter(({ Schema }) => Schema !== null).map(({ Name, Schema }) => (
         <details key={Name}>
           <summary>Values must match the schema of the rule {Name}.</summary>
