@@ -164,28 +164,5 @@ export {
 } from './type';
 export { asksForPeer } from './description/reach';
 export { asksForPast, asksForRestore, PAST_PARAMETERS } from './description/journal-parameters';
-export {
-  ANY_NAMESPACE,
-  DEFAULT_NAME,
-  DEFAULT_TENANT,
-  displayName,
-  inPartition,
-  isDefaultTenant,
-  isInTenant,
-  isQualified,
-  isSameTenant,
-  isUnder,
-  localName,
-  partitionPrefix,
-  QUALIFIED_RANGE,
-  qualify,
-  qualifyLike,
-  readable,
-  tenant,
-  tenantNameProblem,
-  tenantOf,
-  withLocalNames,
-  type Tenant,
-} from './tenancy/tenant';
 export { showsTenants, showTenants } from './tenancy/display';
 export { localText, namespaceField, partitionField, tenantFields, withTenantsOnly } from './tenancy/fields';

@@ -1,4 +1,5 @@
-import { localName, qualifyLike, type JsonObject } from '@tribune/http-api';
+import { type JsonObject } from '@tribune/http-api';
+import { localName, qualifyLike } from '@tribune/http-api/tenant';
 import type { Lease } from './lease';
 
 /**

@@ -227,7 +227,29 @@ export {
   serviceMetadataProblem,
 } from './definitions/metadata-rules';
 export { AI_ROLE_KEY } from './definitions/service-role';
-export * from '@tribune/http-api/tenant';
+export {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  DEFAULT_TENANT,
+  displayName,
+  inPartition,
+  isDefaultTenant,
+  isInTenant,
+  isQualified,
+  isSameTenant,
+  isUnder,
+  localName,
+  partitionPrefix,
+  QUALIFIED_RANGE,
+  qualify,
+  qualifyLike,
+  readable,
+  tenant,
+  tenantNameProblem,
+  tenantOf,
+  withLocalNames,
+  type Tenant,
+} from '@tribune/http-api/tenant';
 export {
   NAMESPACE,
   namespaceEntryName,

@@ -1,4 +1,4 @@
-import { inPartition, localName, tenantOf } from '@tribune/http-api';
+import { inPartition, localName, tenantOf } from '@tribune/http-api/tenant';
 import { derivedCheckId, type HealthCheck, type Node, type Unindexed } from './catalog';
 
 /**

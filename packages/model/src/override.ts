@@ -1,4 +1,4 @@
-import { localName, qualifyLike } from '@tribune/http-api';
+import { localName, qualifyLike } from '@tribune/http-api/tenant';
 import {
   derivedCheckId,
   isMaintenance,

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/http-api';
+import type { Tenant } from '@tribune/http-api/tenant';
 
 export interface SessionServiceCheck {
   /** The stored id of the check, which includes its tenant. */

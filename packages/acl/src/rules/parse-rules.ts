@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/http-api';
+import type { Tenant } from '@tribune/http-api/tenant';
 import { hclItems, HclError, jsonItems, placeOf, type HclItem } from '@tribune/platform';
 import { needsTenants, scopedDrafts } from './blocks';
 import { draftsOf } from './drafts';

@@ -1,13 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import {
-  DEFAULT_TENANT,
-  inPartition,
-  isQualified,
-  qualify,
-  type JsonLayout,
-  type KnownReach,
-  type Tenant,
-} from '@tribune/http-api';
+import { type JsonLayout, type KnownReach } from '@tribune/http-api';
+import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '@tribune/http-api/tenant';
 import type { Grant } from '@tribune/acl';
 import { announcesBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';

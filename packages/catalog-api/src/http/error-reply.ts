@@ -1,4 +1,4 @@
-import { readable, withLocalNames } from '@tribune/http-api';
+import { readable, withLocalNames } from '@tribune/http-api/tenant';
 import { messageOf, type Logger } from '@tribune/platform';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';

@@ -1,6 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { ANY_NAMESPACE, DEFAULT_NAME, quoteGo, tenantNameProblem } from '@tribune/http-api';
-import type { KnownReach, Tenant } from '@tribune/http-api';
+import { quoteGo } from '@tribune/http-api';
+import { ANY_NAMESPACE, DEFAULT_NAME, tenantNameProblem } from '@tribune/http-api/tenant';
+import type { KnownReach } from '@tribune/http-api';
+import type { Tenant } from '@tribune/http-api/tenant';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, type HttpError } from '@tribune/platform/http-error';
 

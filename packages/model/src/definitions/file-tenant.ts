@@ -1,4 +1,4 @@
-import { tenant, tenantNameProblem, type Tenant } from '@tribune/http-api';
+import { tenant, tenantNameProblem, type Tenant } from '@tribune/http-api/tenant';
 import { checkDefinitionIn, markedNameOf, recordsOf, serviceDefinitionIn } from '../catalog-tenants';
 import type { CheckDefinition, ServiceDefinition } from '../service-definition';
 import type { DecodedDefinition, DefinitionProblem } from './definition-problem';

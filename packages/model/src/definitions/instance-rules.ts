@@ -1,4 +1,5 @@
-import { showsTenants, tenantNameProblem } from '@tribune/http-api';
+import { showsTenants } from '@tribune/http-api';
+import { tenantNameProblem } from '@tribune/http-api/tenant';
 import type { JsonObject, JsonValue, Locality, ServiceInstance, ServicePort, Unindexed, Weights } from '../catalog';
 
 /** The fields that the rules check. */

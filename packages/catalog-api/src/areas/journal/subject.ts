@@ -1,4 +1,5 @@
-import { ANY_NAMESPACE, localName, quoteGo, showsTenants } from '@tribune/http-api';
+import { quoteGo, showsTenants } from '@tribune/http-api';
+import { ANY_NAMESPACE, localName } from '@tribune/http-api/tenant';
 import { entryKind, isKeyChange, PARTITION, TENANCY } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';

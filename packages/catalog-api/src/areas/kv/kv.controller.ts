@@ -1,5 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { asksForPast, asksForRestore, indexFrom, localName } from '@tribune/http-api';
+import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
+import { localName } from '@tribune/http-api/tenant';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
-import { encodeString, localName, qualifyLike, showsTenants } from '@tribune/http-api';
+import { encodeString, showsTenants } from '@tribune/http-api';
+import { localName, qualifyLike } from '@tribune/http-api/tenant';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
 import { kvGet, kvKeys, kvList, spansNamespaces, type KvOperation, type ReadTables } from '@tribune/state-store';

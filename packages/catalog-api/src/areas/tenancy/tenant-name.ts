@@ -1,4 +1,5 @@
-import { quoteGo, tenantNameProblem } from '@tribune/http-api';
+import { quoteGo } from '@tribune/http-api';
+import { tenantNameProblem } from '@tribune/http-api/tenant';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../http/call';
 

@@ -13,9 +13,9 @@ import {
   txnInstance,
   txnNode,
   uint64,
-  withLocalNames,
   type ValueOf,
 } from '@tribune/http-api';
+import { withLocalNames } from '@tribune/http-api/tenant';
 import {
   checkOf,
   completeInstance,

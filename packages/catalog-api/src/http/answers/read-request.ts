@@ -1,5 +1,6 @@
 import type { Grant } from '@tribune/acl';
-import { asksForPeer, DEFAULT_TENANT, showsTenants } from '@tribune/http-api';
+import { asksForPeer, showsTenants } from '@tribune/http-api';
+import { DEFAULT_TENANT } from '@tribune/http-api/tenant';
 import type { Topic } from '@tribune/protocol';
 import type { Permit } from '@tribune/replica';
 import { hasStaged, inTenant, StagedTables, type ReadTables } from '@tribune/state-store';

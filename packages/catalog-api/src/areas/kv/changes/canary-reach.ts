@@ -1,5 +1,6 @@
 import { tokenWithAccessor, type Authorizer } from '@tribune/acl';
-import { quoteGo, tenantOf } from '@tribune/http-api';
+import { quoteGo } from '@tribune/http-api';
+import { tenantOf } from '@tribune/http-api/tenant';
 import { isFirst, type ReadTables } from '@tribune/state-store';
 
 const BY_TOKEN = 'token=';

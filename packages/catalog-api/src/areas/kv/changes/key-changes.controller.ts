@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadEntry } from '@tribune/acl';
-import { indexFrom, isUnder, localName, quoteGo, withLocalNames } from '@tribune/http-api';
+import { indexFrom, quoteGo } from '@tribune/http-api';
+import { isUnder, localName, withLocalNames } from '@tribune/http-api/tenant';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';

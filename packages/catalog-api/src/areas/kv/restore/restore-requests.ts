@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { indexFrom, localName, quoteGo } from '@tribune/http-api';
+import { indexFrom, quoteGo } from '@tribune/http-api';
+import { localName } from '@tribune/http-api/tenant';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { RowSubject } from '../../history/past-table';
