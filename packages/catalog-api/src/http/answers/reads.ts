@@ -156,7 +156,7 @@ export class Reads {
   /** Waits until the view is as current as required. Returns how current it is. */
   private freshness(options: ReadOptions): Freshness | Promise<Freshness> {
     if (options.consistency !== 'stale') return chain(this.fence.pass(), () => FRESH);
-    return chain(this.status.get(), (status) => {
+    return chain(options.maxStaleMs === Infinity ? this.status.recent() : this.status.get(), (status) => {
       const { lastContactMs } = status;
       if (lastContactMs === Infinity && this.view.revision === 0) throw noClusterLeader();
       if (lastContactMs > options.maxStaleMs) return chain(this.fence.pass(), () => FRESH);

@@ -4,6 +4,7 @@ import { SharedStatus } from './shared-status';
 const status = (term: number): LeaderStatus => ({ term }) as LeaderStatus;
 
 const CONNECTED = { disconnectedMs: 0 };
+const STOPPED = { monotonicMs: () => 0 };
 
 /** A server that is asked over a network: answers when told to. */
 function remote() {
@@ -12,8 +13,9 @@ function remote() {
     new Promise((resolve, reject) =>
       answers.push((result) => (result instanceof Error ? reject(result) : resolve(result))),
     );
-  const shared = new SharedStatus({ status: ask }, CONNECTED);
-  return { shared, answers };
+  const [view, time] = [{ ...CONNECTED }, { ms: 0 }];
+  const shared = new SharedStatus({ status: ask }, view, { monotonicMs: () => time.ms });
+  return { shared, answers, view, time };
 }
 
 test('who asks while an answer is coming shares it', async () => {
@@ -24,7 +26,23 @@ test('who asks while an answer is coming shares it', async () => {
   expect(await Promise.all(asked)).toEqual([status(7), status(7), status(7)]);
 });
 
-test('an answer is not kept', async () => {
+test('a recent status needs no round trip for 100 ms, unless the connection is lost', async () => {
+  const { shared, answers, view, time } = remote();
+  const first = shared.recent();
+  answers[0]!(status(7));
+  await first;
+  time.ms = 99;
+  expect(shared.recent()).toEqual(status(7));
+  view.disconnectedMs = 5;
+  expect(shared.recent()).toEqual({ leaderAddress: '', lastContactMs: 5 });
+  view.disconnectedMs = 0;
+  time.ms = 100;
+  const second = shared.recent();
+  answers[1]!(status(8));
+  expect(await second).toEqual(status(8));
+});
+
+test('a read with a bound on staleness gets a new status', async () => {
   const { shared, answers } = remote();
   const first = shared.get();
   answers[0]!(status(7));
@@ -46,14 +64,14 @@ test('a failure reaches all who shared it and nobody after them', async () => {
 
 test('a server in this process is asked each time, without a promise', () => {
   let term = 0;
-  const shared = new SharedStatus({ status: () => status(++term) }, CONNECTED);
+  const shared = new SharedStatus({ status: () => status(++term) }, CONNECTED, STOPPED);
   expect([shared.get(), shared.get()]).toEqual([status(1), status(2)]);
 });
 
 test('what a stale read reported holds until the time since the last contact changes, or the connection is lost', () => {
   const view = { disconnectedMs: 0 };
   let lastContactMs = 0;
-  const shared = new SharedStatus({ status: () => ({ leaderAddress: 'a:8300', lastContactMs }) as LeaderStatus }, view);
+  const shared = new SharedStatus({ status: () => ({ leaderAddress: 'a:8300', lastContactMs }) as LeaderStatus }, view, STOPPED);
   const reported = { knownLeader: true, lastContactMs: 0 };
   expect(shared.isStill(reported)).toBe(true);
   lastContactMs = 20;

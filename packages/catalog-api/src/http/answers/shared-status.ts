@@ -1,32 +1,42 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { Clock } from '@tribune/platform';
 import type { LeaderStatus, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import { STATE, VIEW } from '../tokens';
+import { CLOCK, STATE, VIEW } from '../tokens';
 import type { Freshness } from './answer';
 
 type Contact = Pick<LeaderStatus, 'leaderAddress' | 'lastContactMs'>;
 
-/**
- * How current the view is, as every stale read reports it. In a separate process that needs a round trip, which concurrent reads
- * share: with one call for each, a stale read took ten times as long as a default one.
- */
+/** A status from another process serves this long, so that stale reads do not wait for a round trip each. */
+const REUSE_MS = 100;
+
+/** How current the view is, as every stale read reports it. In a separate process that needs a round trip, which reads share. */
 @Injectable()
 export class SharedStatus {
   private pending: Promise<Contact> | undefined;
+  private received: { readonly contact: Contact; readonly untilMs: number } | undefined;
 
   constructor(
     @Inject(STATE) private readonly state: Pick<StateApi, 'status'>,
     @Inject(VIEW) private readonly view: Pick<View, 'disconnectedMs'>,
+    @Inject(CLOCK) private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
-  /** At most one round trip old. */
+  /** Returns a status that arrived at most {@link REUSE_MS} ago. */
+  recent(): Contact | Promise<Contact> {
+    const { received } = this;
+    const isUsable = received && this.view.disconnectedMs === 0 && this.clock.monotonicMs() < received.untilMs;
+    return isUsable ? received.contact : this.get();
+  }
+
+  /** Returns a status that is at most one round trip old. */
   get(): Contact | Promise<Contact> {
     const { disconnectedMs } = this.view;
     if (disconnectedMs > 0) return { leaderAddress: '', lastContactMs: disconnectedMs };
     if (this.pending) return this.pending;
     const status = this.state.status();
     if (!(status instanceof Promise)) return status;
-    this.pending = status.finally(() => (this.pending = undefined));
+    this.pending = status.then((contact) => this.keep(contact)).finally(() => (this.pending = undefined));
     return this.pending;
   }
 
@@ -34,10 +44,15 @@ export class SharedStatus {
   isStill(reported: Freshness | 'cached'): boolean {
     if (reported === 'cached') return this.view.disconnectedMs === 0;
     const { knownLeader, lastContactMs } = reported;
-    const status = this.get();
+    const status = this.recent();
     if (status instanceof Promise) return false;
     const now = freshnessOf(status);
     return now.knownLeader === knownLeader && now.lastContactMs === lastContactMs;
+  }
+
+  private keep(contact: Contact): Contact {
+    this.received = { contact, untilMs: this.clock.monotonicMs() + REUSE_MS };
+    return contact;
   }
 }
 
