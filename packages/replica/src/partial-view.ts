@@ -1,7 +1,8 @@
 import type { Timer } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
-import { Replica, type WatchKey } from '@tribune/state-store';
+import { Replica, type DeferredFence, type WatchKey } from '@tribune/state-store';
 import { BaseView } from './base-view';
+import { FeedFences } from './feed-fences';
 import type { ReplicaCollaborators, ReplicaOptions } from './feed-view';
 import { TokenTopics } from './tokens/token-topics';
 import { TopicLeases, type Lease } from './topic-leases';
@@ -14,6 +15,7 @@ export class PartialView extends BaseView {
   readonly isPartial = true;
   readonly permits: TokenTopics | undefined;
   private readonly leases: TopicLeases;
+  private readonly fences: FeedFences;
   private readonly idleMs: number;
   private awaited = 0;
   private sweep: Timer | undefined;
@@ -26,6 +28,7 @@ export class PartialView extends BaseView {
       taken: (lease) => this.take(lease),
       dropped: (lease) => this.drop(lease),
     });
+    this.fences = new FeedFences((request) => this.reader.send(request), collaborators.clock);
     this.permits =
       options.tokens &&
       new TokenTopics(options.tokens, {
@@ -65,6 +68,10 @@ export class PartialView extends BaseView {
     return reached;
   }
 
+  deferFence(): DeferredFence | undefined {
+    return this.isUnconfirmed ? undefined : this.fences.defer();
+  }
+
   override park(keys: readonly WatchKey[], wake: () => void): () => void {
     const unpin = this.leases.holdKeys(keys);
     const cancel = super.park(keys, () => {
@@ -84,6 +91,7 @@ export class PartialView extends BaseView {
 
   override async stop(): Promise<void> {
     this.sweep?.cancel();
+    this.fences.lost();
     await super.stop();
   }
 
@@ -99,12 +107,15 @@ export class PartialView extends BaseView {
   protected override receive(event: FeedEvent): void {
     this.permits?.receive(event);
     super.receive(event);
-    if (event.kind === 'progress') this.permits?.shown();
+    if (event.kind !== 'progress') return;
+    this.permits?.shown();
+    this.fences.progress(event, this.revision);
   }
 
   protected override lose(): void {
     super.lose();
     this.permits?.lost();
+    this.fences.lost();
   }
 
   private subscription({ id, topic }: Pick<Lease, 'id' | 'topic'>): FeedRequest & { kind: 'subscribe' } {

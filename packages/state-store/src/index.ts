@@ -109,7 +109,7 @@ export { PastKeys } from './tables/past-keys';
 export { connectTarget, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
-export type { ChangeListener, Indexed, View, WatchKey } from './view/view';
+export type { ChangeListener, DeferredFence, Indexed, View, WatchKey } from './view/view';
 export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';

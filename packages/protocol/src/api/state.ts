@@ -69,7 +69,9 @@ export type FeedRequest =
    * Send `progress` as soon as `revision` is reached. A stream that subscribes to `all` gets progress with every batch;
    * others get it with their deltas, on request, and every few seconds.
    */
-  | { readonly kind: 'await'; readonly revision: number };
+  | { readonly kind: 'await'; readonly revision: number }
+  /** Asks for a read fence that a later `progress` reports. Older servers end the stream, so it may be sent only after a `fenceId`. */
+  | { readonly kind: 'fence'; readonly id: number };
 
 /**
  * Server → client. All subscriptions of a stream see one order of revisions. `rows` is a list of deltas in
@@ -102,6 +104,8 @@ export type FeedEvent =
       readonly history?: string;
       /** Is in the first progress of a server that follows the tokens of clients. */
       readonly defaultPolicy?: string;
+      /** `revision` includes everything that was committed before this `fence` request arrived. The first progress has 0. */
+      readonly fenceId?: number;
     };
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {

@@ -105,6 +105,7 @@ export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRe
   if (request.kind === 'unsubscribe') return { unsubscribe: { id: request.id } };
   if (request.kind === 'await') return { awaitRevision: { revision: request.revision } };
   if (request.kind === 'token') return { followToken: request };
+  if (request.kind === 'fence') return { deferFence: { id: request.id } };
   const { id, topic, fromRevision, history = '', tokenId = 0, lacksTenants } = request;
   return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, knowsTenants: !lacksTenants } };
 }
@@ -114,6 +115,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
   if (wire.awaitRevision) {
     return { kind: 'await', revision: indexFromWire(String(wire.awaitRevision.revision), 'await_revision.revision') };
   }
+  if (wire.deferFence) return { kind: 'fence', id: indexFromWire(String(wire.deferFence.id), 'defer_fence.id') };
   if (wire.followToken) {
     const { id, secret, node, address } = wire.followToken;
     return { kind: 'token', id, secret, node, address };
@@ -146,10 +148,9 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
     case 'refused':
       return { refused: event };
     case 'progress': {
-      const { revision, history = '', defaultPolicy = '' } = event;
-      return {
-        progress: { revision, history, defaultPolicy, lastContactMs: lastContactMs && contactToWire(lastContactMs) },
-      };
+      const { revision, history = '', defaultPolicy = '', fenceId } = event;
+      const contact = lastContactMs && contactToWire(lastContactMs);
+      return { progress: { revision, history, defaultPolicy, fenceId, lastContactMs: contact } };
     }
   }
 }
@@ -160,7 +161,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    const { lastContactMs, history, defaultPolicy } = wire.progress;
+    const { lastContactMs, history, defaultPolicy, fenceId } = wire.progress;
     const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
     return {
       kind: 'progress',
@@ -168,6 +169,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
       lastContactMs: lastContactMs && contactFromWire(lastContactMs),
       history: history || undefined,
       defaultPolicy: defaultPolicy || undefined,
+      fenceId: fenceId === undefined ? undefined : indexFromWire(String(fenceId), 'progress.fence_id'),
     };
   }
   if (wire.resumed) return { kind: 'resumed', id: wire.resumed.id };

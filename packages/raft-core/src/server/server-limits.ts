@@ -45,10 +45,14 @@ export class ServerLimits {
     this.ofAll = requestLimitsOf(options, this.collaborators);
   }
 
+  get hasReadRate(): boolean {
+    return this.ofAll?.hasReadRate ?? false;
+  }
+
   /** Whether this server must see each read of a topic, because it counts for a limit. */
   countsReads(topic: Topic): boolean {
     const { ofClients } = this;
-    if (ofClients.isOn || this.ofAll?.hasReadRate) return true;
+    if (ofClients.isOn || this.hasReadRate) return true;
     if (topic.kind === 'kvPrefix') return ofClients.hasRateFor(topic.prefix);
     return topic.kind === 'service' && ofClients.hasRateFor(topic.service);
   }

@@ -20,6 +20,7 @@ import type { MembershipChange } from '../core/membership';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
 import { mergedTerms, type TermRecord } from '../node/term-log';
 import { Write } from './admission/write';
+import { DeferredFences } from './feed/deferred-fences';
 import type { FeedHub } from './feed/feed-hub';
 import type { LeaderGate } from './leader-gate';
 import type { LeaderRouter } from './leader-router';
@@ -80,8 +81,13 @@ const NO_LEADER_REASON = 'No cluster leader';
 /** The in-process {@link StateApi}: forwards to the leader. */
 export class StateBinding implements StateApi {
   private known: { readonly atMs: number; readonly status: LeaderStatus } | undefined;
+  private readonly deferred: DeferredFences;
 
-  constructor(protected readonly parts: StateBindingParts) {}
+  constructor(protected readonly parts: StateBindingParts) {
+    // A rate limit counts the fences of each agent, so agents must ask for ordinary ones while it is set.
+    const readFence = () => (parts.limits.hasReadRate ? ({ kind: 'noLeader' } as const) : parts.fence.get());
+    this.deferred = new DeferredFences(readFence, parts.clock);
+  }
 
   propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {
     return this.parts.proposer.propose(new Write(command, { token, origin }, 'process'));
@@ -98,6 +104,7 @@ export class StateBinding implements StateApi {
       signal,
       access.visibilityOf(token),
       access.tokenSource((topic) => limits.countsReads(topic)),
+      this.deferred.forStream(),
     );
   }
 

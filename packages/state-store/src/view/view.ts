@@ -24,6 +24,8 @@ export interface View {
   withTopics<T>(topics: readonly Topic[], read: () => T | Promise<T>): T | Promise<T>;
   /** Resolves once `revision` is reached; undefined when it is already. */
   atLeast(revision: number): Promise<void> | undefined;
+  /** Begins a fence for a read that will wait anyway. Only a partial replica has it, and returns undefined if it cannot be done. */
+  deferFence?(): DeferredFence | undefined;
   /** Calls `wake` once, when one of these watch keys changes; the returned function cancels. See {@link WatchKey}. */
   park(keys: readonly WatchKey[], wake: () => void): () => void;
   /**
@@ -49,4 +51,10 @@ export interface Indexed<T> {
   readonly index: number;
   readonly value: T;
   readonly watch: readonly WatchKey[];
+}
+
+/** A read fence that is cheaper than an ordinary one, and may take seconds. */
+export interface DeferredFence {
+  /** Must be called once. Returns whether the view includes everything that was committed before the fence began. */
+  end(): boolean;
 }

@@ -19,7 +19,7 @@ export class LocalFeed implements FeedStream {
   }
 
   send(request: FeedRequest): void {
-    if (this.closed) return;
+    if (this.closed || request.kind === 'fence') return;
     if (request.kind === 'unsubscribe') return void this.filters.delete(request.id);
     if (request.kind === 'token') return this.push({ kind: 'refused', id: request.id });
     // Progress is sent with every revision; for a past one it is repeated.

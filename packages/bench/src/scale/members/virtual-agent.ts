@@ -61,9 +61,12 @@ export class VirtualAgent implements Member {
     );
     const agentCount = (): number => plan.members;
     const state = (this.state = connectState({ ...ports, servers: () => servers, security, agentCount }));
+    // An application repeats its blocking query after each change, and each query needs a fence.
+    const feed: StateApi['feed'] = (signal) =>
+      withoutUnreadRows(state.feed(signal, secretOf(node)), () => this.view.deferFence?.());
     this.view = createReplica(
       { topics: 'on-demand', tokens: { defaultPolicy: 'deny', offlineMs: Infinity } },
-      { ...ports, agentCount, state: { feed: (signal) => withoutUnreadRows(state.feed(signal, secretOf(node))) } },
+      { ...ports, agentCount, state: { feed } },
     );
     this.runner = createHealthRunner(
       {

@@ -89,6 +89,11 @@ export class AnswerCache {
     return running.answer;
   }
 
+  /** Returns the current answer if it is cached. */
+  known({ key }: Question): Answer | undefined {
+    return this.kept.get(key)?.answer;
+  }
+
   /** The current reply to this request target, if it is cached. */
   atTarget(target: string): ReadyReply | undefined {
     const ready = this.byTarget.get(target);

@@ -9,6 +9,7 @@ import { LocalState, SimClock } from '@tribune/testkit';
 import type { Call } from '../call';
 import { catalogApiDefaults } from '../options';
 import { createQueryResources } from '../queries/query-run';
+import type { ParkedReply, Reply } from '../reply';
 import { Parking } from './parking';
 import { RequestTokens } from '../request-tokens';
 import { PUBLIC } from './read-access';
@@ -20,9 +21,7 @@ const LIMITS = catalogApiDefaults.limits;
 const TOKENS = new RequestTokens(NO_ACCESS_CONTROL, () => '');
 
 /** Reads over a view that differs from a server's in these parts. */
-function readsOver(parts: Partial<View>): Reads {
-  const clock = new SimClock();
-  const state = new LocalState(clock);
+function readsOver(parts: Partial<View>, clock = new SimClock(), state = new LocalState(clock)): Reads {
   const random = seededRandom(1);
   const view = Object.assign(Object.create(state.view) as View, parts);
   const fence = new Fence(state, view, new LeaderHold(clock, random, { leaderHoldMs: 0 }));
@@ -30,7 +29,7 @@ function readsOver(parts: Partial<View>): Reads {
   const options = { ...catalogApiDefaults, http: [], nodeName: 'n', nodeId: '' };
   return new Reads(
     options,
-    new SharedStatus(state, view),
+    new SharedStatus(state, view, clock),
     view,
     fence,
     new LeaderWatch(state, view, fence, clock, { leaderHoldMs: 0 }),
@@ -77,5 +76,59 @@ test('no way to a server is what Consul calls it', async () => {
   await expect(reads.serve(call, spec)).rejects.toMatchObject({
     message: 'No known Consul servers',
     detail: { status: 500 },
+  });
+});
+
+describe('a blocking query whose client has the current answer', () => {
+  async function blocked(query: string, hasPassed: boolean) {
+    const clock = new SimClock();
+    const state = new LocalState(clock);
+    const set = (value: string) =>
+      state.apply({ type: 'kv', operation: { verb: 'set', key: 'a', value: Buffer.from(value), flags: 0n } });
+    set('first');
+    const deferFence = jest.fn(() => ({ end: () => hasPassed }));
+    const reads = readsOver({ deferFence }, clock, state);
+    const ofKey: ReadSpec = {
+      ...spec,
+      evaluate: ({ kv }) => ({ index: kv.get('a')!.modifyIndex, watch: ['kv/a'], content: { kind: 'notFound' } }),
+    };
+    const blocking = {
+      ...call,
+      query: Query.parse(`index=${state.view.revision}&${query}`)!,
+      closeRequestBody: () => undefined,
+      onClose: () => undefined,
+    } as unknown as Call;
+    // The first query computes the answer, after an ordinary fence.
+    await reads.serve(blocking, ofKey);
+    const fences = jest.spyOn(state, 'readFence');
+    const parked = (await reads.serve(blocking, ofKey)) as ParkedReply;
+    const index = new Promise<Reply>((resolve) => parked.subscribe(resolve)).then(({ headers }) =>
+      Number(headers[headers.indexOf('X-Consul-Index') + 1]),
+    );
+    return { state, set, fences, deferFence, index };
+  }
+
+  test('needs no ordinary fence if its deferred one has passed', async () => {
+    const { state, set, fences, index } = await blocked('wait=1m', true);
+    set('second');
+    expect(await index).toBe(state.view.revision);
+    expect(fences).not.toHaveBeenCalled();
+  });
+
+  test('otherwise gets what was committed before it began, not the first change that arrives', async () => {
+    const { state, set, fences, index } = await blocked('wait=1m', false);
+    fences.mockImplementation(async () => {
+      set('third');
+      return { kind: 'confirmed', revision: state.view.revision };
+    });
+    const before = state.view.revision;
+    set('second');
+    expect(await index).toBe(before + 2);
+  });
+
+  test('begins with an ordinary fence if its wait is short', async () => {
+    const { fences, deferFence } = await blocked('wait=2s', true);
+    expect(fences).toHaveBeenCalledTimes(1);
+    expect(deferFence).not.toHaveBeenCalled();
   });
 });

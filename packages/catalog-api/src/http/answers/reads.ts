@@ -3,8 +3,8 @@ import { PeerReads } from '@tribune/federation';
 import { asksForPeer, showsTenants } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
-import { Fence, LeaderWatch, type Permits } from '@tribune/replica';
-import { hasStaged, spansNamespaces, type View } from '@tribune/state-store';
+import { Fence, LeaderWatch, type Permit, type Permits } from '@tribune/replica';
+import { hasStaged, spansNamespaces, type DeferredFence, type View } from '@tribune/state-store';
 import { RequestTokens } from '../request-tokens';
 import type { Call } from '../call';
 import { httpErrorOf, noClusterLeader, tooManyQueries } from '../http-error';
@@ -125,14 +125,17 @@ export class Reads {
       spec.cacheable === true && options.cached && this.cached.isHit(call.method === 'GET' ? keyOf(call, {}) : key);
     const request: ReadRequest = { call, spec, options, key, isHit };
     if (this.permits && call.reach.answeredBy !== 'agent') return this.readInPlaceOfServers(request, this.permits);
-    return this.view.withTopics(spec.topics, () =>
-      chain(isHit ? FRESH : this.freshness(options), (freshness) =>
-        // After the fence: a token that was just created is known.
-        chain(call.caller.grant(), (grant) => {
-          if (asksForPeer(call.reach, call.query)) checkImported(this.view.tables, call, grant);
-          return this.find(grantedRead(request, grant, this.view.tables), freshness);
-        }),
-      ),
+    return this.view.withTopics(spec.topics, () => this.blockUnfenced(request) ?? this.readFenced(request));
+  }
+
+  private readFenced(request: ReadRequest): Answering | Promise<Answering> {
+    const { call, options, isHit } = request;
+    return chain(isHit ? FRESH : this.freshness(options), (freshness) =>
+      // After the fence: a token that was just created is known.
+      chain(call.caller.grant(), (grant) => {
+        if (asksForPeer(call.reach, call.query)) checkImported(this.view.tables, call, grant);
+        return this.find(grantedRead(request, grant, this.view.tables), freshness);
+      }),
     );
   }
 
@@ -144,6 +147,8 @@ export class Reads {
     return chain(permits.get(call.caller, topics[0], options.cached), (permit) => {
       // An agent that has just started may not know yet that tenants are on.
       if (!permit || (permit.tenant && !call.hasTenants)) return askServers(call.url);
+      const blocked = this.blockUnfenced(request, permit);
+      if (blocked) return blocked;
       return chain(isHit ? FRESH : this.freshness(options), (freshness) => {
         // A revocation that was committed before the fence has arrived by now.
         if (!permit.isCurrent) return askServers(call.url);
@@ -151,6 +156,26 @@ export class Reads {
         return this.find(grantedRead(request, permit, this.view.tables, permit), freshness);
       });
     });
+  }
+
+  /**
+   * A client that has the current answer will wait anyway, so its fence need only have passed when it gets the next one. Returns
+   * undefined for every other read, and for one that would fail: an error needs a fence, too.
+   */
+  private blockUnfenced(request: ReadRequest, permit?: Permit): ParkedReply | undefined {
+    const { call, options } = request;
+    if (!this.view.deferFence || !mayDeferFence(options) || asksForPeer(call.reach, call.query)) return undefined;
+    const read = attempt(() => {
+      const grant = permit ?? call.caller.grant();
+      return grant instanceof Promise ? undefined : grantedRead(request, grant, this.view.tables, permit);
+    });
+    const answer = read && this.parking.answers.known(read.question);
+    if (!answer || answer.index > options.index) return undefined;
+    this.requireRoom();
+    const fence = this.view.deferFence();
+    if (!fence) return undefined;
+    if (permit) call.caller.assume(permit);
+    return this.block(read, answer, FRESH, fence);
   }
 
   /** Waits until the view is as current as required. Returns how current it is. */
@@ -173,6 +198,7 @@ export class Reads {
         // The rows may have disappeared during a long query.
         if (request.permit?.isCurrent === false) return askServers(call.url);
         if (mayBlock && answer.index <= options.index) {
+          this.requireRoom();
           return this.block(request, answer, freshness);
         }
         const { disconnectedMs } = this.view;
@@ -198,11 +224,12 @@ export class Reads {
     );
   }
 
-  private block(request: GrantedRead, answer: Answer, freshness: Freshness): ParkedReply {
+  private requireRoom(): void {
+    if (this.parking.parked >= this.options.limits.blockingQueriesMax) throw tooManyQueries();
+  }
+
+  private block(request: GrantedRead, answer: Answer, freshness: Freshness, fence?: DeferredFence): ParkedReply {
     const { call, options, question, permit } = request;
-    if (this.parking.parked >= this.options.limits.blockingQueriesMax) {
-      throw tooManyQueries();
-    }
     const { defaultQueryTimeMs, maxQueryTimeMs } = this.options;
     const waitMs = options.waitMs <= 0 ? defaultQueryTimeMs : Math.min(options.waitMs, maxQueryTimeMs);
     const jitter = Math.floor(JITTER_STEPS * this.random.next()) / JITTER_STEPS;
@@ -217,10 +244,11 @@ export class Reads {
       const release = this.parking.park(question, answer, above, waitMs + jitterMs, call, (final) => {
         forget();
         unwatch();
+        const isFenced = !fence || (fence.end() && final.isCurrent) || call.isOver;
+        const isGranted = request.grant.isCurrent && !this.isStagedSince(request);
         if (failure) send(failureReply(request, failure));
-        else if (request.grant.isCurrent && !this.isStagedSince(request))
-          send(replyOf(request, final, freshness, this.view.disconnectedMs));
-        else if (permit) send(handedOver(request, endMs - performance.now()));
+        else if (isGranted && isFenced) send(replyOf(request, final, freshness, this.view.disconnectedMs));
+        else if (permit && !isGranted) send(handedOver(request, endMs - performance.now()));
         else void this.askAgain(request).then(send);
       });
       if (call.isOver) return;
@@ -238,11 +266,13 @@ export class Reads {
     return keys !== undefined && !isPersonal && hasStaged(this.view.tables, keys);
   }
 
-  /** The token or its policies have changed during the wait: the client gets what it may read now. */
-  private async askAgain({ call, spec, options }: ReadRequest): Promise<Reply> {
+  /** The token or its policies have changed during the wait, or its fence has not passed: the client gets what it may read now. */
+  private async askAgain(request: GrantedRead): Promise<Reply> {
+    const { call, spec, options } = request;
     try {
       call.caller.renew();
-      return (await this.read(call, spec, { ...options, index: 0 })) as Reply;
+      const reply = (await this.read(call, spec, { ...options, index: 0 })) as Reply;
+      return reply.serverTarget === undefined ? reply : handedOver(request, 0);
     } catch (error) {
       const { status, message } = httpErrorOf(error) ?? serverError(String(error));
       return text(status, message);
@@ -255,6 +285,20 @@ const hasTenantOfTarget = (call: Call): boolean =>
   call.hasTenants
     ? call.header('x-consul-namespace') === undefined && call.header('x-consul-partition') === undefined
     : !showsTenants();
+
+/** Servers report deferred fences at least every 5 s, so a short wait would often need an ordinary one as well. */
+const DEFERRING_WAIT_MS_MIN = 10_000;
+
+const mayDeferFence = ({ index, consistency, cached, waitMs }: ReadOptions): boolean =>
+  index > 0 && consistency !== 'stale' && !cached && (waitMs <= 0 || waitMs >= DEFERRING_WAIT_MS_MIN);
+
+function attempt<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch {
+    return undefined;
+  }
+}
 
 const NOTHING = (): void => undefined;
 

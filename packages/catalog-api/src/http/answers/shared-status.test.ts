@@ -71,7 +71,11 @@ test('a server in this process is asked each time, without a promise', () => {
 test('what a stale read reported holds until the time since the last contact changes, or the connection is lost', () => {
   const view = { disconnectedMs: 0 };
   let lastContactMs = 0;
-  const shared = new SharedStatus({ status: () => ({ leaderAddress: 'a:8300', lastContactMs }) as LeaderStatus }, view, STOPPED);
+  const shared = new SharedStatus(
+    { status: () => ({ leaderAddress: 'a:8300', lastContactMs }) as LeaderStatus },
+    view,
+    STOPPED,
+  );
   const reported = { knownLeader: true, lastContactMs: 0 };
   expect(shared.isStill(reported)).toBe(true);
   lastContactMs = 20;

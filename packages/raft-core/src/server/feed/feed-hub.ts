@@ -5,6 +5,7 @@ import type { Clock, Timer } from '@tribune/platform';
 import type { FeedStream, Topic } from '@tribune/protocol';
 import type { Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
+import type { StreamFences } from './deferred-fences';
 import { Batch, History, historyDefaults, type HistoryLimits, type Revision } from './history';
 import { FeedSubscriber } from './feed-subscriber';
 import type { FeedVisibility } from './feed-visibility';
@@ -127,7 +128,7 @@ export class FeedHub {
     this.awaiting.add(subscriber);
   }
 
-  open(signal: AbortSignal, visibility?: FeedVisibility, tokens?: TokenSource): FeedStream {
+  open(signal: AbortSignal, visibility?: FeedVisibility, tokens?: TokenSource, fences?: StreamFences): FeedStream {
     const onAbort = (): void => subscriber.close();
     const onEnd = (): void => {
       signal.removeEventListener('abort', onAbort);
@@ -135,7 +136,8 @@ export class FeedHub {
       this.awaiting.delete(subscriber);
       this.restricted.delete(subscriber);
     };
-    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, tokens && new ClientTokens(tokens));
+    const followed = tokens && new ClientTokens(tokens);
+    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, followed, fences);
     this.subscribers.add(subscriber);
     if (visibility) this.restricted.add(subscriber);
     this.history.hasSubscribers = true;

@@ -1,6 +1,7 @@
-import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { Metrics, silentLogger, sleep, systemClock, systemRandom } from '@tribune/platform';
 import { connectState, type StateApi, type StateClient } from '@tribune/protocol';
 import { createReplica, type FeedView } from '@tribune/replica';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../../testing/fake-membership';
 import { proposeKey, setKey, TestServer, until, write } from '../../testing/test-server';
 
@@ -45,6 +46,22 @@ describe('replicas of the state', () => {
   const revisionOf = async (state: StateApi, key: string): Promise<number> =>
     ((await proposeKey(state, key, 'v')) as { revision: number }).revision;
   const keys = (replica: FeedView): string[] => [...replica.tables.kv.rows()].map(({ key }) => key);
+
+  it('pass a deferred fence with a later change, at the leader and at followers', async () => {
+    const replicas = await Promise.all(servers.map((server) => view('on-demand', connect(server))));
+    for (const replica of replicas) {
+      await replica.require([{ kind: 'kvPrefix', prefix: 'k' }]);
+      await until(() => !replica.isUnconfirmed);
+      const hasPassed = async (): Promise<boolean> => {
+        const fence = replica.deferFence!()!;
+        await sleep(systemClock, 150);
+        await replica.atLeast(await revisionOf(servers[0]!.state, 'k'));
+        return fence.end();
+      };
+      await eventually('a passed fence', hasPassed);
+      expect(replica.deferFence!()!.end()).toBe(false);
+    }
+  });
 
   it('are equal in process and over gRPC', async () => {
     const remote = await view('all', connect(servers[0]!));

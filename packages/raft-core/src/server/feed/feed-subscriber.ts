@@ -2,6 +2,7 @@ import { CodedError } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream, Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
+import type { StreamFences } from './deferred-fences';
 import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
@@ -63,9 +64,11 @@ export class FeedSubscriber implements FeedStream {
     private readonly visibility?: FeedVisibility,
     /** Undefined without access control. */
     private readonly tokens?: ClientTokens,
+    private readonly fences?: StreamFences,
   ) {}
 
   send(request: FeedRequest): void {
+    if (request.kind === 'fence') return this.fences?.request(request.id);
     if (this.requests.length >= REQUESTS_MAX) {
       this.fail();
       throw new FeedError({ code: 'FEED_TOO_MANY_REQUESTS' }, 'too many requests on a feed whose events are not read');
@@ -256,6 +259,7 @@ export class FeedSubscriber implements FeedStream {
       revision,
       history: history === this.sentHistory ? undefined : history,
       defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
+      fenceId: this.fences?.reportAt(revision),
     };
     this.sentHistory = history;
     this.hasSentProgress = true;
