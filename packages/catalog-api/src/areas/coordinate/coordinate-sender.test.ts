@@ -14,7 +14,7 @@ function setup(
   tags: Readonly<Record<string, string>> = { role: 'node' },
 ) {
   const clock = new SimClock();
-  const sent: { readonly atMs: number; readonly command: Command }[] = [];
+  const sent: { readonly wallMs: number; readonly command: Command }[] = [];
   const membership = {
     coordinate: async () => coordinate(),
     localMember: async () => ({ tags }) as unknown as Member,
@@ -22,7 +22,7 @@ function setup(
   } as unknown as MembershipApi;
   const state = {
     propose: async (bytes: Uint8Array) => {
-      sent.push({ atMs: clock.monotonicMs(), command: decodeCommand(bytes) });
+      sent.push({ wallMs: clock.wallMs(), command: decodeCommand(bytes) });
       return { kind: 'noLeader' };
     },
   } as unknown as StateApi;
@@ -30,13 +30,14 @@ function setup(
   return { clock, sent, sender: new CoordinateSender({ nodeName: 'n1' }, ...ports) };
 }
 
-test('the coordinate is sent every 15 to 30 s', async () => {
+test('the coordinate is sent every 15 to 30 s, at multiples of 5 s', async () => {
   const { clock, sent, sender } = setup(3);
   await sender.start();
   await clock.elapse(600_000);
   await sender.stop();
   expect(sent.length).toBeGreaterThanOrEqual(20);
   expect(sent.length).toBeLessThanOrEqual(40);
+  expect(sent.filter(({ wallMs }) => Math.round(wallMs) % 5_000 !== 0)).toEqual([]);
   expect(sent[0]!.command).toEqual({
     type: 'coordinate-update',
     updates: [{ node: 'n1', segment: '', ...COORDINATE }],

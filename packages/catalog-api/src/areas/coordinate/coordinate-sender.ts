@@ -11,6 +11,12 @@ const UPDATES_PER_SECOND = 64;
 const INTERVAL_MIN_MS = 15_000;
 
 /**
+ * Agents send at multiples of this time on their wall clocks, so that their updates share an `fsync` and the servers are idle in
+ * between. In a large datacenter the multiples are closer, which keeps the bursts small.
+ */
+const beatAmong = (members: number): number => (members <= 128 ? 5_000 : 1_000);
+
+/**
  * Periodically writes this node's network coordinate from gossip to the catalog, where `?near` and `/v1/coordinate/nodes`
  * read it.
  */
@@ -53,22 +59,25 @@ export class CoordinateSender implements Startable {
 
   private async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this;
-    let intervalMs = INTERVAL_MIN_MS;
+    let members = 0;
     for (;;) {
-      // Up to twice as long, so that agents that started together do not send together.
-      await sleep(clock, intervalMs * (1 + random.next()), signal);
+      const intervalMs = Math.max(INTERVAL_MIN_MS, (members / UPDATES_PER_SECOND) * 1000);
+      // The wait is up to twice as long, so that agents that started together spread over the beats.
+      const waitMs = intervalMs * (1 + random.next());
+      await sleep(clock, waitMs - ((clock.wallMs() + waitMs) % beatAmong(members)), signal);
       if (signal.aborted) return;
       try {
-        intervalMs = await this.send();
+        await this.send();
+        members = (await this.membership.members('lan')).length;
       } catch (error) {
         logger.debug('failed to send the coordinate update', { reason: messageOf(error) });
       }
     }
   }
 
-  /** Sends one update, without retry: the next one replaces it. Resolves with the milliseconds until the next. */
-  private async send(): Promise<number> {
-    const { membership, state, token, logger } = this;
+  /** Sends one update, without retry: the next one replaces it. */
+  private async send(): Promise<void> {
+    const { state, token, logger } = this;
     const updates = await this.updates();
     if (updates.length > 0) {
       const command = encodeCommand({ type: 'coordinate-update', updates });
@@ -77,8 +86,6 @@ export class CoordinateSender implements Startable {
       if (reason !== '' && reason !== this.refusal) logger.warn('Coordinate update blocked by ACLs', { reason });
       this.refusal = reason;
     }
-    const members = (await membership.members('lan')).length;
-    return Math.max(INTERVAL_MIN_MS, (members / UPDATES_PER_SECOND) * 1000);
   }
 
   /** A server has a coordinate in each network segment. */
