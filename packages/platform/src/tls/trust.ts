@@ -33,7 +33,7 @@ export function withTrust<T extends ClientTls>(options: T): T & { readonly secur
 }
 
 /**
- * The same rule for listeners and for grpc-js, which do not pass `allowPartialTrustChain` on. OpenSSL also ends a chain at an
+ * The same rule for listeners, which do not pass `allowPartialTrustChain` on. OpenSSL also ends a chain at an
  * intermediate authority if that is marked as trusted, so this marks them.
  */
 export const trustAnchors = (authorities: readonly string[]): string[] =>

@@ -8,7 +8,7 @@ import {
   type ServiceError,
 } from '@grpc/grpc-js';
 import { splitHostPort, TransportSecurity, type Security } from '@tribune/platform';
-import { channelSecurity } from './channel-security';
+import { channelCredentials } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
 
 /** With open calls, a ping every `timeMs`; without a response within `timeoutMs` the connection is closed. Milliseconds. */
@@ -48,13 +48,10 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
   const { address, security, keepalive, channel, messageBytesMax } = settings;
   const Constructor = loadService(name).client;
   const own = security === 'plain' || security instanceof TransportSecurity;
-  const { credentials, options } = own
-    ? channelSecurity(security, settings.isAmongServers)
-    : { credentials: security, options: {} };
+  const credentials = own ? channelCredentials(security, settings.isAmongServers) : security;
   return new Constructor(targetOf(address), credentials, {
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,
-    ...options,
     ...(messageBytesMax !== undefined && { 'grpc.max_receive_message_length': messageBytesMax }),
     ...(keepalive && {
       'grpc.keepalive_time_ms': keepalive.timeMs,

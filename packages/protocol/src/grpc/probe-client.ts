@@ -1,7 +1,7 @@
 import { credentials, status, type Client, type ServiceError } from '@grpc/grpc-js';
 import { callUnary, openClient } from './channel';
 import type { Ask, HealthProto } from './messages';
-import { ProbeCredentials, type ProbeTls } from './probe-credentials';
+import { probeCredentials, type ProbeTls } from './probe-credentials';
 
 export interface HealthProbeSettings extends ProbeTls {
   readonly useTls: boolean;
@@ -21,7 +21,7 @@ export interface HealthProbeClient {
 export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClient {
   const client: Client = openClient('grpc.health.v1.Health', {
     address: settings.address,
-    security: settings.useTls ? new ProbeCredentials(settings) : credentials.createInsecure(),
+    security: settings.useTls ? probeCredentials(settings) : credentials.createInsecure(),
   });
   const ask: Ask<HealthProto['Health'], [timeoutMs: number]> = (method, request, timeoutMs) =>
     callUnary(client, method, request, timeoutMs);

@@ -1,8 +1,7 @@
-import type { Socket } from 'node:net';
-import { connect, type ConnectionOptions, type SecureContextOptions } from 'node:tls';
-import { ChannelCredentials, credentials } from '@grpc/grpc-js';
+import type { SecureContextOptions } from 'node:tls';
 import { splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
+import { TlsCredentials } from './tls-credentials';
 
 export interface ProbeTls {
   /** `host:port` */
@@ -14,45 +13,12 @@ export interface ProbeTls {
   readonly agentTls?: SecureContextOptions;
 }
 
-type Connector = ReturnType<ChannelCredentials['_createSecureConnector']>;
-
-/** TLS to a service of a user. The credentials of grpc-js would name the host as server also if it is an IP address, which Node 26 refuses. */
-export class ProbeCredentials extends ChannelCredentials {
-  private readonly options: ConnectionOptions;
-
-  constructor({ address, tlsServerName, tlsSkipVerify, agentTls }: ProbeTls) {
-    super();
-    this.options = withTrust({
-      ...expectedServer(tlsServerName, splitHostPort(address)?.host),
-      ...agentTls,
-      rejectUnauthorized: !tlsSkipVerify,
-      ALPNProtocols: ['h2'],
-    });
-  }
-
-  override _isSecure(): boolean {
-    return true;
-  }
-
-  override _equals(other: ChannelCredentials): boolean {
-    return this === other;
-  }
-
-  override _createSecureConnector(
-    ...[, , calls = credentials.createEmpty()]: Parameters<ChannelCredentials['_createSecureConnector']>
-  ): Connector {
-    return {
-      connect: (socket) => this.connect(socket),
-      waitForReady: () => Promise.resolve(),
-      getCallCredentials: () => calls,
-      destroy: () => undefined,
-    };
-  }
-
-  private connect(socket: Socket): ReturnType<Connector['connect']> {
-    return new Promise((resolve, reject) => {
-      const secured = connect({ ...this.options, socket }, () => resolve({ socket: secured, secure: true }));
-      secured.on('error', reject);
-    });
-  }
+/** Returns the credentials for TLS to a service of a user. */
+export function probeCredentials({ address, tlsServerName, tlsSkipVerify, agentTls }: ProbeTls): TlsCredentials {
+  const options = withTrust({
+    ...expectedServer(tlsServerName, splitHostPort(address)?.host),
+    ...agentTls,
+    rejectUnauthorized: !tlsSkipVerify,
+  });
+  return new TlsCredentials(() => options);
 }
