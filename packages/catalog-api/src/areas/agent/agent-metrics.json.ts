@@ -37,14 +37,18 @@ function consulEntry(one: Series): Entry {
   const { value } = one;
   // JSON has no NaN.
   if (one.type === 'gauge') return { Name, Value: Number.isFinite(value) ? value : null, Labels };
-  return { Name, Count: value, Rate: value / seconds, Sum: value, Min: 1, Max: 1, Mean: 1, Stddev: 0, Labels };
+  const Count = wholeCount(value);
+  return { Name, Count, Rate: value / seconds, Sum: value, Min: 1, Max: 1, Mean: 1, Stddev: 0, Labels };
 }
+
+/** Go's client rejects the whole response if a `Count` has a fraction, as a counter of seconds does. `Sum` has the exact value. */
+const wholeCount = (value: number): number => Math.ceil(value);
 
 const gauges = ({ name, values }: MetricReading): Entry[] =>
   values.map(({ value, labels }) => ({ Name: name, Value: value, Labels: textLabels(labels) }));
 
 const counters = ({ name, values }: MetricReading): Entry[] =>
-  values.map(({ value, labels }) => aggregate(name, labels, value, value));
+  values.map(({ value, labels }) => aggregate(name, labels, wholeCount(value), value));
 
 function samples({ name, values }: MetricReading): Entry[] {
   const sums = values.filter(({ metricName }) => metricName === `${name}_sum`);
