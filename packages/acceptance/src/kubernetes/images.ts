@@ -11,6 +11,8 @@ const BUNDLE = resolve(TRIBUNE, '../../../../dist');
 const LIBRARY = '/usr/lib/tribune';
 const SCRIPTS = join(ROOT, 'deploy/docker');
 const BIN = '/usr/local/bin';
+/** Node gets a path of its own, because a pod's volume can hide the checkout: the chart mounts one at /tmp. */
+const NODE = '/opt/node/bin/node';
 const ENTRYPOINT = `${BIN}/docker-entrypoint.sh`;
 
 /** What a container finds beside the programs of this machine. */
@@ -40,11 +42,12 @@ export class Images {
     switch (name) {
       case 'tribune/agent': {
         const scripts = readdirSync(SCRIPTS).map((script) => [`${BIN}/${script}`, join(SCRIPTS, script)]);
-        const tribune = this.script('tribune', `${process.execPath} ${LIBRARY}/tribune.js`);
+        const tribune = this.script('tribune', `${NODE} ${LIBRARY}/tribune.js`);
         const names = [`${BIN}/tribune`, `${BIN}/consul`, '/usr/bin/consul'].map((path) => [path, tribune]);
         const programs = {
           ...Object.fromEntries([...scripts, ...names]),
           [LIBRARY]: BUNDLE,
+          [NODE]: process.execPath,
           '/consul/config': this.emptyFolder(),
           '/tribune/config': this.emptyFolder(),
         };
