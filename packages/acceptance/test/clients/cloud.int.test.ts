@@ -36,7 +36,8 @@ describeClient('moto as EC2 and ECS', ['python3'], () => {
 
   test('running instances with the tag are found on all pages', async () => {
     expect(await discovered(query)).toEqual(expected.private.sort());
-    expect(await discovered(`${query} addr_type=public_v4`)).toEqual(expected.public.sort());
+    // moto draws public addresses at random, so two instances can get the same one. It is listed once.
+    expect(await discovered(`${query} addr_type=public_v4`)).toEqual([...new Set<string>(expected.public)].sort());
   });
 
   test('tasks with the tag are found', async () => {

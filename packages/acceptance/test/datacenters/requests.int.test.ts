@@ -3,14 +3,14 @@ import type { AgentProcess } from '../../src/agent-process';
 import { Child, TRIBUNE } from '../../src/child';
 import { Federation } from '../../src/federation';
 
-/** Three datacenters with one server each, 50 ms apart. */
+/** Three datacenters with one server each. `dc2` is 50 ms away from `dc1`, and `dc3` 150 ms. */
 describe('requests to another datacenter', () => {
   let federation: Federation;
   let near: AgentProcess;
   let far: AgentProcess;
 
   beforeAll(async () => {
-    federation = await Federation.start({ servers: [1, 1, 1] });
+    federation = await Federation.start({ servers: [1, 1, 1], extraMs: [0, 0, 100] });
     near = federation.first('dc1');
     far = federation.first('dc2');
   });
@@ -32,7 +32,9 @@ describe('requests to another datacenter', () => {
   }
 
   it('every datacenter knows the others, the nearest first', async () => {
-    expect(await near.http.json('/v1/catalog/datacenters')).toEqual(['dc1', 'dc2', 'dc3']);
+    await eventually('the distances', async () => {
+      return (await near.http.json<readonly string[]>('/v1/catalog/datacenters')).join() === 'dc1,dc2,dc3';
+    });
     await eventually('coordinates of all servers', async () => {
       const maps = await near.http.json<readonly { readonly Datacenter: string }[]>('/v1/coordinate/datacenters');
       return JSON.stringify(maps.map(({ Datacenter }) => Datacenter)) === '["dc1","dc2","dc3"]';
