@@ -48,11 +48,21 @@ export function selfSign(content: CertificateContent, privateKey: string): Promi
 
 /** A certificate for `publicKey` (PEM; a private key stands for its public one), signed by `issuer`. PEM. */
 export function issue(content: CertificateContent, publicKey: string, issuer: Issuer): Promise<string> {
-  const authority = partsOf(issuer.certificate);
+  const authority = authorityOf(issuer);
   const key = createPublicKey(publicKey);
   const extensions = extensionsOf(content, key, authority.subjectKeyId);
   const parts = { ...content, issuer: authority.subject, subject: subjectOf(content), publicKey: key, extensions };
-  return signed(parts, createPrivateKey(issuer.privateKey));
+  return signed(parts, authority.key);
+}
+
+type Authority = Issuer & ReturnType<typeof partsOf> & { readonly key: KeyObject };
+let lastAuthority: Authority | undefined;
+
+/** One issuer signs thousands of certificates in a row, and parsing it takes longer than a signature. */
+function authorityOf({ certificate, privateKey }: Issuer): Authority {
+  if (lastAuthority?.certificate !== certificate || lastAuthority.privateKey !== privateKey)
+    lastAuthority = { certificate, privateKey, ...partsOf(certificate), key: createPrivateKey(privateKey) };
+  return lastAuthority;
 }
 
 /**
