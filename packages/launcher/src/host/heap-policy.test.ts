@@ -3,12 +3,12 @@ import { HeapPolicy } from './heap-policy';
 const MIB = 1 << 20;
 
 const calm = (policy: HeapPolicy, mib = 1): void => {
-  for (let i = 0; i < 9; i++) policy.next(0.1, mib * MIB);
+  for (let i = 0; i < 9; i++) policy.next(0.1, mib * MIB, MIB);
 };
 
 it('the young generation grows until an agent is calm, and again with the next load', () => {
   const policy = new HeapPolicy();
-  const grows = (load: number): boolean => policy.next(load, 30 * MIB).growsYoungGeneration;
+  const grows = (load: number): boolean => policy.next(load, 30 * MIB, MIB).growsYoungGeneration;
   expect([grows(0.9), grows(0.1)]).toEqual([true, true]);
   calm(policy);
   expect([grows(0.1), grows(0.9), grows(0.1)]).toEqual([false, true, true]);
@@ -16,7 +16,7 @@ it('the young generation grows until an agent is calm, and again with the next l
 
 it('a calm agent collects when its heap has grown by a quarter', () => {
   const policy = new HeapPolicy();
-  const collects = (load: number, mib: number): boolean => policy.next(load, mib * MIB).collects;
+  const collects = (load: number, mib: number): boolean => policy.next(load, mib * MIB, MIB).collects;
   expect([collects(0.9, 30), collects(0.1, 30)]).toEqual([false, false]);
   calm(policy);
   expect(collects(0.1, 30)).toBe(true);
@@ -27,5 +27,11 @@ it('a calm agent collects when its heap has grown by a quarter', () => {
 it('a large heap is left to V8, as a collection would delay heartbeats', () => {
   const policy = new HeapPolicy();
   calm(policy, 200);
-  expect(policy.next(0, 200 * MIB).collects).toBe(false);
+  expect(policy.next(0, 200 * MIB, MIB).collects).toBe(false);
+});
+
+it('the young generation passes 32 MiB only in a large heap', () => {
+  const grows = (heap: number, young: number) =>
+    new HeapPolicy().next(0.9, heap * MIB, young * MIB).growsYoungGeneration;
+  expect([grows(60, 16), grows(90, 32), grows(400, 32), grows(400, 128)]).toEqual([true, false, true, false]);
 });

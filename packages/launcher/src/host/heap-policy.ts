@@ -6,6 +6,9 @@ const IDLE_CHECKS = 10;
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
 const COLLECTED_BYTES_MAX = 96 << 20;
+/** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. Node 24 would take 128 MiB. */
+const YOUNG_BYTES = 32 << 20;
+const YOUNG_SHARE = 1 / 5;
 
 /** When the heap may grow, and when unused objects are collected earlier than V8 would. It is asked in regular intervals. */
 export class HeapPolicy {
@@ -13,11 +16,15 @@ export class HeapPolicy {
   private collectedBytes = 0;
 
   /** @param utilization of the event loop since the last call */
-  next(utilization: number, heapBytes: number): { readonly growsYoungGeneration: boolean; readonly collects: boolean } {
+  next(
+    utilization: number,
+    heapBytes: number,
+    youngBytes: number,
+  ): { readonly growsYoungGeneration: boolean; readonly collects: boolean } {
     this.idleChecks = utilization > BUSY ? 0 : this.idleChecks + 1;
     const isIdle = this.idleChecks >= IDLE_CHECKS;
     return {
-      growsYoungGeneration: !isIdle,
+      growsYoungGeneration: !isIdle && youngBytes < Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes),
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { getHeapStatistics } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { collectGarbage, collectUnusedCode, setV8Flag, systemClock, untilBeat, v8Tuning } from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
@@ -7,7 +7,7 @@ import { OptimiserPolicy } from './optimiser-policy';
 const CHECK_MS = 1_000;
 
 /**
- * V8 doubles its young generation whenever much of it survives, up to 32 MiB, and while modules are loaded nearly
+ * V8 doubles its young generation whenever much of it survives, and while modules are loaded nearly
  * everything does. It stays small until the returned function is called, and then grows until the agent is idle. Small for
  * good would halve the rate of writes that come in bursts.
  */
@@ -23,7 +23,7 @@ export function keepHeapSmall(): () => void {
     const check = (): void => {
       systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
       optimise(optimiser.optimises(processorShare()));
-      const { growsYoungGeneration, collects } = heap.next(utilization(), heapBytes());
+      const { growsYoungGeneration, collects } = heap.next(utilization(), heapBytes(), youngBytes());
       growYoungGeneration(growsYoungGeneration);
       if (!collects) return;
       if (heap.hasCollected) collectGarbage();
@@ -62,3 +62,6 @@ function processorMs(): number {
 }
 
 const heapBytes = (): number => getHeapStatistics().total_heap_size;
+
+const youngBytes = (): number =>
+  getHeapSpaceStatistics().find(({ space_name: name }) => name === 'new_space')?.space_size ?? 0;
