@@ -59,16 +59,16 @@ export class CoordinateSender implements Startable {
 
   private async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this;
-    let members = 0;
+    let intervalMs = INTERVAL_MIN_MS;
     for (;;) {
-      const intervalMs = Math.max(INTERVAL_MIN_MS, (members / UPDATES_PER_SECOND) * 1000);
-      // The wait is up to twice as long, so that agents that started together spread over the beats.
-      const waitMs = intervalMs * (1 + random.next());
-      await sleep(clock, waitMs - ((clock.wallMs() + waitMs) % beatAmong(members)), signal);
+      // The wait is random, so that agents that started together spread over the beats.
+      await sleep(clock, intervalMs * (1 + (2 / 3) * random.next()), signal);
       if (signal.aborted) return;
       try {
-        await this.send();
-        members = (await this.membership.members('lan')).length;
+        const members = (await this.membership.members('lan')).length;
+        intervalMs = Math.max(INTERVAL_MIN_MS, (members / UPDATES_PER_SECOND) * 1000);
+        await sleep(clock, beatAmong(members) - (clock.wallMs() % beatAmong(members)), signal);
+        if (!signal.aborted) await this.send();
       } catch (error) {
         logger.debug('failed to send the coordinate update', { reason: messageOf(error) });
       }
