@@ -27,10 +27,10 @@ class TestServer {
     private readonly options: Partial<RaftNodeOptions> = {},
   ) {}
 
-  async start(): Promise<void> {
+  async start(machine = new JournalMachine()): Promise<void> {
     const { id } = this;
     if (!this.address) this.address = `127.0.0.1:${await freePort()}`;
-    this.machine = new JournalMachine();
+    this.machine = machine;
     this.grpc = new GrpcServer({ security: 'plain', address: this.address }, silentLogger);
     const transport = new GrpcPeerTransport(
       { id, security: 'plain' },
@@ -186,6 +186,43 @@ describe('servers over gRPC and LevelDB', () => {
     await away.stop();
     await away.start();
     await eventually(() => away.machine.texts.length === 100, 'the follower has caught up again');
+  });
+
+  it('a restarting server completes a quorum while it loads its snapshot, and applies the log afterwards', async () => {
+    const servers = await boot(['a', 'b', 'c'], { snapshotThreshold: 10 });
+    for (const server of servers) await server.node.bootstrap(membersOf(servers));
+    const first = await leaderOf(servers);
+    for (let i = 0; i < 20; i++) await first.node.propose(text(`command ${i}`));
+    const [slow, away] = servers.filter((server) => server !== first) as [TestServer, TestServer];
+    await eventually(() => slow.node.status().snapshotIndex > 0, 'a snapshot');
+    await Promise.all([slow.stop(), away.stop()]);
+    running = [first, slow];
+    const machine = new JournalMachine();
+    let load!: () => void;
+    const mayLoad = new Promise<void>((resolve) => (load = resolve));
+    const restore = machine.restore.bind(machine);
+    machine.restore = (chunks, index) => mayLoad.then(() => restore(chunks, index));
+    const started = slow.start(machine);
+    await patiently('a commit', async () => (await first.node.propose(text('meanwhile'))).kind === 'applied');
+    expect(machine.texts).toEqual([]);
+    load();
+    await started;
+    await eventually(() => machine.appliedIndex === first.machine.appliedIndex, 'the same index');
+    expect(machine.journal).toEqual(first.machine.journal);
+  });
+
+  it('a snapshot that cannot be loaded fails the start, and leaves the data to the next one', async () => {
+    const [server] = (await boot(['a'], { snapshotThreshold: 2 })) as [TestServer];
+    await server.node.bootstrap(membersOf([server]));
+    await leaderOf([server]);
+    for (let i = 0; i < 5; i++) await server.node.propose(text(`command ${i}`));
+    await eventually(() => server.node.status().snapshotIndex > 0, 'a snapshot');
+    await server.stop();
+    const broken = Object.assign(new JournalMachine(), { restore: () => Promise.reject(new Error('unknown format')) });
+    await expect(server.start(broken)).rejects.toThrow('unknown format');
+    await server.stop();
+    await server.start();
+    await eventually(() => server.machine.texts.length === 5, 'all commands');
   });
 
   it('a write whose append failed is unknown, never refused, and the node stops', async () => {

@@ -46,8 +46,10 @@ export interface PersistentState {
   readonly lastIndex: LogIndex;
   readonly termStarts: readonly TermStart[];
   readonly configurations: readonly { readonly index: LogIndex; readonly configuration: Configuration }[];
-  /** The newest snapshot; the state machine has already loaded it. */
+  /** The newest snapshot. */
   readonly snapshot?: SnapshotMeta;
+  /** The state machine is still loading that snapshot, and `Raft.restored` will follow. @default it has loaded it */
+  readonly isRestoring?: boolean;
   /** The log has to be recovered: see `RestoredLog.missingUpTo`. */
   readonly missingUpTo?: LogIndex;
 }

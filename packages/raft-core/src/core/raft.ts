@@ -291,7 +291,7 @@ export class Raft {
     this.application.onLoaded(current);
   }
 
-  /** The state machine has loaded the snapshot of `Ready.restore`. */
+  /** The state machine has loaded the snapshot of `Ready.restore`, or the one from before the start. */
   restored(): void {
     const { state } = this;
     assert(state.restoring, 'a snapshot was being restored');

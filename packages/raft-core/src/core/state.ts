@@ -89,6 +89,7 @@ export class RaftState {
     this.durableRecovery = restored.missingUpTo !== undefined;
     this.log = new RaftLog(restored, config.cacheBytesMax);
     const { snapshot } = restored;
+    this.restoring = restored.isRestoring ? snapshot : undefined;
     const base = { index: snapshot?.index ?? 0, configuration: snapshot?.configuration ?? noConfiguration };
     this.history = new ConfigurationHistory(base, restored.configurations);
     if (this.durableRecovery) beginRecovery(this);

@@ -86,7 +86,7 @@ export class RaftNode implements Startable {
   private readonly termLog: TermLog;
   private readonly commits: RecentLatency;
   private readonly persists: RecentLatency;
-  private startedMs = 0;
+  private startedMs = Infinity;
   private leaderHeardMs = -Infinity;
 
   constructor(
@@ -146,15 +146,26 @@ export class RaftNode implements Startable {
     collectGauges(metrics, this.loop, this.spaceGuard);
   }
 
-  /** Opens and verifies the log, restores the newest snapshot and starts. Throws if the data is unusable. */
+  /** Opens and verifies the log, and answers its peers while it restores the newest snapshot. Throws if the data is unusable. */
   async start(): Promise<void> {
     if (this.loop.isRunning) return;
-    const { transport, random } = this.collaborators;
+    const { clock } = this.collaborators;
     await this.spaceGuard.start();
-    const startedMs = this.collaborators.clock.monotonicMs();
-    const state = await this.recover();
-    this.metrics.recoverySeconds.set((this.collaborators.clock.monotonicMs() - startedMs) / 1000);
-    const raft = new Raft(raftConfigOf(this.options), state, random);
+    const startedMs = clock.monotonicMs();
+    await this.join(await this.recover());
+    try {
+      await this.snapshotWork.restoreOwn();
+    } catch (error) {
+      await this.stop();
+      throw error;
+    }
+    this.startedMs = clock.monotonicMs();
+    this.metrics.recoverySeconds.set((this.startedMs - startedMs) / 1000);
+  }
+
+  private async join(state: PersistentState): Promise<void> {
+    const { transport, random } = this.collaborators;
+    const raft = new Raft(raftConfigOf(this.options), { ...state, isRestoring: true }, random);
     this.loop.begin(raft, this.workers());
     transport.attach({
       message: (message) => this.receive(message),
@@ -164,7 +175,6 @@ export class RaftNode implements Startable {
     });
     await transport.start();
     this.connectPeers();
-    this.startedMs = this.collaborators.clock.monotonicMs();
     this.ticker.start();
     this.commits.start();
     this.persists.start();

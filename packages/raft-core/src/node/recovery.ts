@@ -4,24 +4,21 @@ import { allowsElection, type LogPosition, type ServerId, type Term } from '../c
 import type { LogStore, RestoredLog } from '../storage/log-store';
 import type { SnapshotStore, StoredSnapshot } from '../storage/snapshot-store';
 import { StorageError } from '../storage/storage-error';
-import type { StateMachine } from './state-machine';
 
 export interface RecoveryCollaborators {
   readonly logStore: LogStore;
   readonly snapshotStore: SnapshotStore;
-  readonly stateMachine: StateMachine;
   readonly logger: Logger;
 }
 
-/** Loads the newest snapshot and the log that follows it. */
+/** Opens and verifies the newest snapshot and the log that follows it. The caller loads the snapshot into its state machine. */
 export async function recover(id: ServerId, collaborators: RecoveryCollaborators): Promise<PersistentState> {
-  const { logStore, snapshotStore, stateMachine, logger } = collaborators;
+  const { logStore, snapshotStore, logger } = collaborators;
   const snapshot = await snapshotStore.open();
   const log = await logStore.open();
   report(log, logger);
   const state = await join(log, snapshot, logStore);
   refuseUnrecoverableStart(id, state, log);
-  if (snapshot) await stateMachine.restore(snapshot.chunks(), snapshot.meta.index);
   return state;
 }
 

@@ -78,6 +78,15 @@ export class SnapshotWork {
     return { type: 'installSnapshot', from, to, term, snapshot };
   }
 
+  /** Loads the snapshot with which the server has started. Until then the core votes and appends, but applies nothing. */
+  async restoreOwn(): Promise<void> {
+    const { loop, snapshotStore, stateMachine } = this.collaborators;
+    const snapshot = snapshotStore.latest();
+    if (!snapshot) return;
+    await stateMachine.restore(snapshot.chunks(), snapshot.meta.index);
+    loop.input((raft) => raft.restored());
+  }
+
   async restore(meta: SnapshotMeta): Promise<void> {
     const { loop, snapshotStore, stateMachine, reporter, metrics, logger } = this.collaborators;
     const snapshot = snapshotStore.latest();

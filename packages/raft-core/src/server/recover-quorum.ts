@@ -4,7 +4,7 @@ import { isVoter } from '../core/membership';
 import { allowsElection, INDEX_MAX, TERM_MAX, type Configuration, type SnapshotMeta, type Term } from '../core/message';
 import { recover } from '../node/recovery';
 import type { LogStore } from '../storage/log-store';
-import type { ByteChunks, SnapshotStore } from '../storage/snapshot-store';
+import type { ByteChunks, SnapshotStore, StoredSnapshot } from '../storage/snapshot-store';
 import { PeersFile, RecoveryError } from './peers-file';
 
 export interface RecoveryParts {
@@ -92,8 +92,8 @@ export const skippedInTerm = (term: Term): number => SKIPPED_INDEXES + term * IN
 
 /** All data on this disk, committed or not. */
 async function allOf({ id, logStore, snapshotStore, logger }: RecoveryParts) {
-  const machine = new StateMachine();
-  const state = await recover(id, { logStore, snapshotStore, stateMachine: restorable(machine), logger });
+  const state = await recover(id, { logStore, snapshotStore, logger });
+  const machine = await machineOf(snapshotStore.latest());
   const { lastIndex, missingUpTo, snapshot, base, hardState } = state;
   if (lastIndex === 0) throw new RecoveryError('there is nothing to recover: this server has neither log nor snapshot');
   if (missingUpTo !== undefined)
@@ -114,14 +114,11 @@ async function allOf({ id, logStore, snapshotStore, logger }: RecoveryParts) {
 const validTerm = (term: Term, previous: Term): Term =>
   allowsElection(term) ? term : Math.min(previous + 1, TERM_MAX - 1);
 
-function restorable(machine: StateMachine) {
-  return {
-    apply: () => undefined,
-    snapshot: () => ({ index: machine.revision, chunks: machine.snapshot().chunks() }),
-    async restore(chunks: AsyncIterable<Uint8Array>, index: number): Promise<void> {
-      const builder = machine.restore(index);
-      for await (const chunk of chunks) builder.push(chunk);
-      builder.finish();
-    },
-  };
+async function machineOf(snapshot: StoredSnapshot | undefined): Promise<StateMachine> {
+  const machine = new StateMachine();
+  if (!snapshot) return machine;
+  const builder = machine.restore(snapshot.meta.index);
+  for await (const chunk of snapshot.chunks()) builder.push(chunk);
+  builder.finish();
+  return machine;
 }
