@@ -95,6 +95,16 @@ describe.each(Object.entries(makers))('the %s mirror of the catalog', (_name, Mi
     expect((await known(() => mirror.instances('api'))).value).toHaveLength(1);
   });
 
+  it('closes the watch of a service 5 s after its last instance is gone', async () => {
+    await known(() => mirror.instances('api'));
+    const watches = mirror.watchCount;
+    changes.length = 0;
+    await catalog.deregister({ node: 'n1', serviceId: 'api' });
+    await eventually('the change', async () => changes.includes('service/api'));
+    clock.advance(5_000);
+    expect(mirror.watchCount).toBe(watches - 1);
+  });
+
   it('keeps watches that are used, also by cached answers alone', async () => {
     const { sources } = await known(() => mirror.instances('api'));
     for (let i = 0; i < 5; i++) {

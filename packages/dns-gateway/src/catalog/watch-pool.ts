@@ -68,7 +68,11 @@ export class WatchPool {
   private open<Item, Key>(description: ItemsDescription<Item, Key>): WatchedItems<Item, Key> {
     const { name } = description;
     if (this.watches.size >= this.options.watchesMax) this.makeRoom();
-    const items = new WatchedItems(description, () => this.changed(name));
+    const items: WatchedItems<Item, Key> = new WatchedItems(description, () => {
+      this.changed(name);
+      // Short-lived services would otherwise fill the pool, and each watch holds a subscription at a server.
+      if (items.isEmpty) this.limitEmpty(name);
+    });
     this.watches.set(name, items as unknown as AnyItems);
     const task = items.start(this.collaborators);
     this.running.add(task);
