@@ -38,6 +38,25 @@ describe('sessions with a TTL', () => {
   });
 
   it.each([
+    [350, 15_000, 35_000],
+    [350, 9_000, 23_000],
+    [50, 15_000, 20_000],
+  ])(
+    'among %d agents, when another is renewed %d ms after the election, end after %d ms',
+    async (agents, renewalMs, expiryMs) => {
+      addAgents(world, agents);
+      for (const id of [A, B]) world.apply(sessionCommand(id, { ttl: '10s' }));
+      duty.begin();
+      await world.settle(renewalMs);
+      await duty.renew(B, confirmed);
+      await world.settle(expiryMs - renewalMs - 1);
+      expect(ended()).toEqual([]);
+      await world.settle(1);
+      expect(ended()).toContain(A);
+    },
+  );
+
+  it.each([
     [50_000, 70_000],
     [Infinity, 320_000],
   ])(

@@ -16,6 +16,8 @@ const RETRY_MS = 1_000;
 export class ExpireSessions implements Duty {
   readonly name = 'expire-sessions';
   private readonly timers = new Map<string, Timer>();
+  /** When the TTL of each session last began. */
+  private readonly armedAtMs = new Map<string, number>();
   /** Their invalidation was proposed. */
   private readonly ending = new Set<string>();
   private readonly grace: ReconnectGrace;
@@ -37,6 +39,7 @@ export class ExpireSessions implements Duty {
     this.unfollow = undefined;
     for (const timer of this.timers.values()) timer.cancel();
     this.timers.clear();
+    this.armedAtMs.clear();
     this.ending.clear();
   }
 
@@ -74,7 +77,11 @@ export class ExpireSessions implements Duty {
 
   private arm(session: Session): void {
     const delayMs = expiryMs(session);
-    if (delayMs !== undefined) this.schedule(session, delayMs);
+    if (delayMs === undefined) return;
+    const nowMs = this.collaborators.clock.monotonicMs();
+    if (nowMs - (this.armedAtMs.get(session.id) ?? nowMs) > delayMs / TTL_MULTIPLIER) this.grace.renewalWasLate();
+    this.armedAtMs.set(session.id, nowMs);
+    this.schedule(session, delayMs);
   }
 
   private schedule(session: Session, delayMs: number): void {
@@ -99,6 +106,7 @@ export class ExpireSessions implements Duty {
   private cancelTimer(id: string): void {
     this.timers.get(id)?.cancel();
     this.timers.delete(id);
+    this.armedAtMs.delete(id);
     this.ending.delete(id);
   }
 }

@@ -14,6 +14,7 @@ const GRACE_MS_MAX = 300_000;
 export class ReconnectGrace {
   private beganMs = 0;
   private expectedEndMs = 0;
+  private lateAtMs = -Infinity;
 
   constructor(private readonly collaborators: Pick<DutyCollaborators, 'view' | 'clock' | 'congestedAtMs'>) {}
 
@@ -21,13 +22,23 @@ export class ReconnectGrace {
     const { view, clock } = this.collaborators;
     const agents = view.tables.checks.ofService('').filter(({ checkId }) => checkId === SERF_HEALTH_CHECK_ID).length;
     this.beganMs = clock.monotonicMs();
+    this.lateAtMs = -Infinity;
     this.expectedEndMs = this.beganMs + Math.min(Math.floor(agents / AGENTS_PER_SECOND) * 1_000, EXPECTED_MS_MAX);
+  }
+
+  /**
+   * A holder has renewed later than its TTL asks. In a large datacenter this shows that others are still delayed, also where they
+   * wait at a follower, whose queue the leader does not see.
+   */
+  renewalWasLate(): void {
+    if (this.expectedEndMs > this.beganMs) this.lateAtMs = this.collaborators.clock.monotonicMs();
   }
 
   /** Returns how long a TTL that has run out must still be honoured: it begins anew at the end of the grace. */
   leftMs(ttlMs: number): number {
     const { clock, congestedAtMs } = this.collaborators;
-    const congestionEndMs = Math.min(congestedAtMs?.() ?? -Infinity, this.beganMs + GRACE_MS_MAX);
+    const delayedAtMs = Math.max(congestedAtMs?.() ?? -Infinity, this.lateAtMs);
+    const congestionEndMs = Math.min(delayedAtMs, this.beganMs + GRACE_MS_MAX);
     const endMs = Math.max(this.expectedEndMs, congestionEndMs);
     return endMs > this.beganMs ? endMs + ttlMs - clock.monotonicMs() : 0;
   }
