@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { Resolver } from 'node:dns/promises';
-import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
@@ -21,6 +20,7 @@ describe('an agent with several instances of its front ends', () => {
   afterAll(() => agent.dispose());
 
   const instancesOf = (piece: string): readonly number[] => childrenOf(agent.process.pid, piece);
+  const starts = (): number => agent.process.output.split('catalog-api is ready').length;
 
   it('is linearizable, also while an instance is killed and replaced', async () => {
     const workload = await new Workload([agent, agent]).start();
@@ -48,11 +48,10 @@ describe('an agent with several instances of its front ends', () => {
     agent.http.close();
     await eventually('no other connection', async () => (await connectionsOf(agent)) === 1);
     const open: Socket[] = [];
-    const ask = async (): Promise<string> => {
+    const ask = (): Promise<string> => {
       const socket = connect(agent.ports.http, '127.0.0.1');
       open.push(socket);
-      socket.write('GET /v1/status/leader HTTP/1.1\r\nHost: localhost\r\n\r\n');
-      return String((await once(socket, 'data'))[0]);
+      return responseOn(socket);
     };
     for (let count = 0; count < CONNECTIONS_MAX; count++) expect(await ask()).toMatch(/^HTTP\/1.1 200/);
     expect(await ask()).toMatch(/^HTTP\/1.1 429/);
@@ -67,14 +66,12 @@ describe('an agent with several instances of its front ends', () => {
     const open = new Set<Socket>();
     const isAdmitted = async (): Promise<boolean> => {
       const socket = connect(agent.ports.http, '127.0.0.1');
-      socket.on('error', () => undefined).on('close', () => open.delete(socket));
-      socket.write('GET /v1/status/leader HTTP/1.1\r\nHost: localhost\r\n\r\n');
-      const isServed = String((await once(socket, 'data'))[0]).startsWith('HTTP/1.1 200');
+      socket.on('close', () => open.delete(socket));
+      const isServed = (await responseOn(socket)).startsWith('HTTP/1.1 200');
       if (isServed) open.add(socket);
       else socket.destroy();
       return isServed;
     };
-    const starts = (): number => agent.process.output.split('catalog-api is ready').length;
     try {
       while (await isAdmitted());
       const before = starts();
@@ -89,6 +86,24 @@ describe('an agent with several instances of its front ends', () => {
       expect(open.size).toBeLessThanOrEqual(CONNECTIONS_MAX);
     } finally {
       for (const socket of open) socket.destroy();
+    }
+  });
+
+  it('closes a connection that was in transit to a killed instance', async () => {
+    const [victim] = instancesOf('catalog-api');
+    const before = starts();
+    process.kill(victim!, 'SIGSTOP');
+    const sockets = Array.from({ length: 6 }, () => connect(agent.ports.http, '127.0.0.1'));
+    const responses: string[] = [];
+    for (const socket of sockets) void responseOn(socket).then((response) => responses.push(response));
+    try {
+      await eventually('the other instances respond', async () => responses.length >= sockets.length - 1);
+      process.kill(victim!, 'SIGKILL');
+      await eventually('no client waits', async () => responses.length === sockets.length);
+      expect(responses.filter((response) => response === '')).toHaveLength(1);
+      await eventually('a new instance', async () => starts() > before);
+    } finally {
+      for (const socket of sockets) socket.destroy();
     }
   });
 
@@ -147,6 +162,15 @@ describe('an agent with several instances of its front ends', () => {
     }
   });
 });
+
+/** Sends a request, and returns the first bytes of the response, or nothing if the connection ends first. */
+function responseOn(socket: Socket): Promise<string> {
+  socket.write('GET /v1/status/leader HTTP/1.1\r\nHost: localhost\r\n\r\n');
+  return new Promise((resolve) => {
+    socket.on('error', () => undefined);
+    socket.once('data', (bytes) => resolve(String(bytes))).once('close', () => resolve(''));
+  });
+}
 
 /** Open HTTP connections to all instances, with the one that asks. */
 async function connectionsOf({ ports }: AgentProcess): Promise<number> {

@@ -1,5 +1,4 @@
 import { fork, type ChildProcess, type IOType } from 'node:child_process';
-import type { Cluster } from 'node:cluster';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -10,6 +9,7 @@ import type { PieceName } from '../config/schema/pieces';
 import type { AgentCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
 import { childEnvironment } from '../host/child-environment';
+import { forkWorker } from './cluster-worker';
 
 export interface PieceProcessOptions {
   readonly piece: PieceName;
@@ -121,24 +121,6 @@ export class PieceProcess implements Component {
     if (log && child.stdout) createInterface(child.stdout).on('line', (line) => void log.write(`${line}\n`));
     return child;
   }
-}
-
-interface WorkerOptions {
-  readonly serialization: 'advanced';
-  readonly stdio: (IOType | 'ipc')[];
-  readonly execArgv: string[];
-  readonly env: NodeJS.ProcessEnv;
-}
-
-/**
- * Node's cluster: this process opens the ports, and gives each connection to one of the workers in turn. It works in all versions of Node, and
- * with Unix sockets.
- */
-function forkWorker(exec: string, args: string[], { env, ...options }: WorkerOptions): ChildProcess {
-  const cluster = require('node:cluster') as Cluster;
-  cluster.setupPrimary({ ...options, exec, args, silent: false });
-  // The worker repeats the errors of its process, which the caller follows.
-  return cluster.fork(env).on('error', () => undefined).process;
 }
 
 /** Limits of memory, and what helps to read stack traces. */

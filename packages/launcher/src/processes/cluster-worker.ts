@@ -1,0 +1,49 @@
+import type { ChildProcess, IOType } from 'node:child_process';
+import type { Cluster } from 'node:cluster';
+
+export interface WorkerOptions {
+  readonly serialization: 'advanced';
+  readonly stdio: (IOType | 'ipc')[];
+  readonly execArgv: string[];
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** These are the fields of the messages with which Node's cluster passes a connection to a worker, which acknowledges it. */
+interface ClusterMessage {
+  readonly act?: string;
+  readonly seq?: number;
+  readonly ack?: number;
+}
+
+interface ConnectionHandle {
+  close(): void;
+}
+
+/**
+ * Starts a worker of Node's cluster: this process opens the ports, and gives each connection to one of the workers in turn. That
+ * works in all versions of Node, and with Unix sockets.
+ */
+export function forkWorker(exec: string, args: string[], { env, ...options }: WorkerOptions): ChildProcess {
+  const cluster = require('node:cluster') as Cluster;
+  cluster.setupPrimary({ ...options, exec, args, silent: false });
+  // The worker repeats the errors of its process, which the caller follows.
+  const worker = cluster.fork(env).on('error', () => undefined).process;
+  closeUnacknowledgedConnections(worker);
+  // Node omits this event if the worker dies while a connection is in transit, and would go on giving it connections of other ports.
+  worker.once('close', () => worker.emit('disconnect'));
+  return worker;
+}
+
+/** Node keeps a connection open until the worker acknowledges it. If the worker dies first, the client would wait forever. */
+function closeUnacknowledgedConnections(worker: ChildProcess): void {
+  if (!worker.connected) return;
+  const inTransit = new Map<number | undefined, ConnectionHandle>();
+  const send = worker.send.bind(worker) as (...args: unknown[]) => boolean;
+  worker.send = (message: unknown, ...others: unknown[]): boolean => {
+    const { act, seq } = message as ClusterMessage;
+    if (act === 'newconn') inTransit.set(seq, others[0] as ConnectionHandle);
+    return send(message, ...others);
+  };
+  worker.on('internalMessage', ({ ack }: ClusterMessage) => inTransit.delete(ack));
+  worker.once('close', () => inTransit.forEach((connection) => connection.close()));
+}
