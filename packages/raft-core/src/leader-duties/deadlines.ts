@@ -18,6 +18,10 @@ export class Deadlines {
     return this.entries.size;
   }
 
+  get(key: string): number | undefined {
+    return this.entries.get(key)?.atMs;
+  }
+
   set(key: string, atMs: number): void {
     const slot = Math.max(this.slotOf(atMs), this.next);
     const entry = this.entries.get(key);

@@ -43,6 +43,26 @@ describe('an instance with a lease', () => {
     expect(isThere()).toBe(false);
   });
 
+  it.each([
+    [350, 12_000, 12_000 + TTL_MS],
+    [350, 6_000, 3_000 + TTL_MS],
+    [50, 12_000, TTL_MS],
+  ])(
+    'among %d agents, when another is renewed %d ms after the election, is removed after %d ms',
+    async (agents, renewalMs, expiryMs) => {
+      addAgents(world, agents);
+      world.apply(registered('b'));
+      duty.end();
+      duty.begin();
+      await world.settle(renewalMs);
+      await renew('b', 'b-lease');
+      await world.settle(expiryMs - renewalMs - 1);
+      expect(isThere()).toBe(true);
+      await world.settle(LATE_MS);
+      expect(isThere()).toBe(false);
+    },
+  );
+
   it('is removed after its TTL, and not before', async () => {
     await world.settle(TTL_MS);
     expect(isThere()).toBe(true);

@@ -94,12 +94,19 @@ export class ExpireLeases implements Duty {
     for (const { instance, lease } of leases) {
       const row = view.tables.services.get(leasedNodeOf(instance), instance);
       const isCurrent = row?.lease?.id === lease && !row.lease.isEnding && !this.isExpired(row);
-      if (this.unfollow && isCurrent) this.arm(row);
+      if (!this.unfollow || !isCurrent) continue;
+      if (this.isRenewedLate(keyOf(row), row.lease.ttlMs)) this.grace.renewalWasLate();
+      this.arm(row);
     }
     const index = await confirm();
     if (index === undefined) return undefined;
     await view.atLeast(index);
     return leases.map((lease) => this.stateOf(lease));
+  }
+
+  /** Holders renew after a third of the TTL, so a renewal in the last third was delayed. */
+  private isRenewedLate(key: string, ttlMs: number): boolean {
+    return (this.deadlines.get(key) ?? 0) - this.nowMs() < ttlMs / 3;
   }
 
   private stateOf({ instance, lease }: LeaseKey): LeaseRenewal {
