@@ -1,7 +1,7 @@
-import { Resolver } from 'node:dns/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { eventually } from '@tribune/testkit';
+import { freshResolver } from '../src/dns-resolver';
 import { HttpClient } from '../src/http';
 import { SERVICES, ServiceProcesses } from '../src/service-processes';
 import { call, plainClient } from '../src/plain-grpc';
@@ -11,7 +11,6 @@ describe('the five services as five processes', () => {
   const web = createServer((_, response) => response.end('hello'));
   let processes: ServiceProcesses;
   let http: HttpClient;
-  let resolver: Resolver;
   let port: number;
 
   beforeAll(async () => {
@@ -21,9 +20,6 @@ describe('the five services as five processes', () => {
     for (const service of SERVICES) processes.start(service);
     for (const service of SERVICES) await processes.ready(service);
     http = new HttpClient(processes.port(8500));
-    // Longer than an event loop blocks on an overloaded machine.
-    resolver = new Resolver({ timeout: 30_000, tries: 1 });
-    resolver.setServers([`127.0.0.1:${processes.port(8600)}`]);
   });
 
   afterAll(async () => {
@@ -34,7 +30,9 @@ describe('the five services as five processes', () => {
   });
 
   const dnsPorts = async (): Promise<number[]> =>
-    (await resolver.resolveSrv('web.service.consul')).map((record) => record.port);
+    (await freshResolver(`127.0.0.1:${processes.port(8600)}`).resolveSrv('web.service.consul')).map(
+      (record) => record.port,
+    );
 
   it('register a service, check it, and find it by HTTP, DNS and gRPC', async () => {
     const check = { HTTP: `http://127.0.0.1:${port}/`, Interval: '1s' };

@@ -1,9 +1,9 @@
-import { Resolver } from 'node:dns/promises';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, freePort } from '@tribune/testkit';
 import { isInstalled, RunningClient } from '../client-program';
+import { freshResolver } from '../dns-resolver';
 import { HttpClient } from '../http';
 import { SteadyWriter } from '../workload/steady-writer';
 import { CONSUL, type Machine } from './machine';
@@ -110,12 +110,9 @@ export class Applications {
   }
 
   private askDns({ agent }: Machine): Promise<void> {
-    const resolver = new Resolver({ timeout: DNS_MS, tries: 1 });
-    resolver.setServers([`${agent.host}:${agent.ports.dns}`]);
-    return this.repeat(
-      'DNS',
-      async () => (await resolver.resolve4('web.service.consul')).length === this.clients.length,
-    );
+    const resolve = (): Promise<string[]> =>
+      freshResolver(`${agent.host}:${agent.ports.dns}`, DNS_MS).resolve4('web.service.consul');
+    return this.repeat('DNS', async () => (await resolve()).length === this.clients.length);
   }
 
   private readStale(client: Machine): Promise<void> {

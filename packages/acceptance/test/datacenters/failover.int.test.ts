@@ -1,6 +1,6 @@
-import { Resolver } from 'node:dns/promises';
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
+import { freshResolver } from '../../src/dns-resolver';
 import { Federation } from '../../src/federation';
 import type { HttpClient } from '../../src/http';
 import { SteadyRequests } from '../../src/workload/steady-requests';
@@ -25,8 +25,8 @@ class Executions extends SteadyRequests {
 describe('a service that runs in other datacenters only', () => {
   let federation: Federation;
   let near: AgentProcess;
-  let dns: Resolver;
 
+  const resolve = (name: string) => freshResolver(`${near.host}:${near.ports.dns}`).resolve4(name);
   const execute = (): Promise<Execution> => near.http.json('/v1/query/web/execute');
   const answeredBy = (datacenter: string): Promise<true> =>
     eventually(`an answer of ${datacenter}`, async () => (await execute()).Datacenter === datacenter || undefined);
@@ -34,8 +34,6 @@ describe('a service that runs in other datacenters only', () => {
   beforeAll(async () => {
     federation = await Federation.start({ servers: [1, 1, 3], extraMs: [0, 100, 0] });
     near = federation.first('dc1');
-    dns = new Resolver({ tries: 1, timeout: 10_000 });
-    dns.setServers([`${near.host}:${near.ports.dns}`]);
     for (const Datacenter of ['dc2', 'dc3']) {
       const Address = Datacenter === 'dc2' ? '10.0.2.1' : '10.0.3.1';
       await near.http.put('/v1/catalog/register', { Datacenter, Node: 'w', Address, Service: { Service: 'web' } });
@@ -50,8 +48,8 @@ describe('a service that runs in other datacenters only', () => {
       return (await near.http.json<readonly string[]>('/v1/catalog/datacenters')).join() === 'dc1,dc3,dc2';
     });
     expect((await execute()).Datacenter).toBe('dc3');
-    expect(await dns.resolve4('web.query.consul')).toEqual(['10.0.3.1']);
-    expect(await dns.resolve4('web.service.dc2.consul')).toEqual(['10.0.2.1']);
+    expect(await resolve('web.query.consul')).toEqual(['10.0.3.1']);
+    expect(await resolve('web.service.dc2.consul')).toEqual(['10.0.2.1']);
   });
 
   it('is always found during a rolling restart there', async () => {
@@ -71,14 +69,14 @@ describe('a service that runs in other datacenters only', () => {
     expect(await execute()).toMatchObject({ Datacenter: 'dc2', Nodes: [{}] });
     expect(performance.now() - beganMs).toBeLessThan(PASSED_OVER_MS);
     await eventually('SERVFAIL', () =>
-      dns.resolve4('web.service.dc3.consul').then(
+      resolve('web.service.dc3.consul').then(
         () => false,
         ({ code }: NodeJS.ErrnoException) => code === 'ESERVFAIL',
       ),
     );
-    expect(await dns.resolve4('web.service.dc2.consul')).toEqual(['10.0.2.1']);
+    expect(await resolve('web.service.dc2.consul')).toEqual(['10.0.2.1']);
     federation.links.heal(2);
     await answeredBy('dc3');
-    await eventually('DNS', async () => (await dns.resolve4('web.service.dc3.consul'))[0] === '10.0.3.1');
+    await eventually('DNS', async () => (await resolve('web.service.dc3.consul'))[0] === '10.0.3.1');
   });
 });
