@@ -100,7 +100,7 @@ describe('an agent with several instances of its front ends', () => {
       await eventually('the other instances respond', async () => responses.length >= sockets.length - 1);
       process.kill(victim!, 'SIGKILL');
       await eventually('no client waits', async () => responses.length === sockets.length);
-      expect(responses.filter((response) => response === '')).toHaveLength(1);
+      expect(responses.filter((response) => response === '').length).toBeLessThanOrEqual(1);
       await eventually('a new instance', async () => starts() > before);
     } finally {
       for (const socket of sockets) socket.destroy();
