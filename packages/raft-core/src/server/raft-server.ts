@@ -384,10 +384,11 @@ class Server implements RaftServer {
   }
 
   private addressOf(id: string): string | undefined {
-    // A server of Consul does not answer ours.
-    if (this.members.consulServers().some(({ tags }) => tags.id === id)) return undefined;
+    const { members } = this;
+    // A server of Consul does not answer ours, also while it leaves.
+    if (members.consulServers().some(({ tags }) => tags.id === id) || members.isOnlyOfConsul(id)) return undefined;
     const configured = this.configuredAddress(id);
-    return this.members.serverById(id, configured)?.rpcAddress ?? configured;
+    return members.serverById(id, configured)?.rpcAddress ?? configured;
   }
 
   private configuredAddress(id: string): string | undefined {
