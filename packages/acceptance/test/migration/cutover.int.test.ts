@@ -123,6 +123,8 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
 test('an abort before the cutover leaves Consul with every write', async () => {
   const [first, second, last] = await start(1_000);
   await replace(first, second);
+  // A server of Consul that stops without leaving fails the writes that it is forwarding.
+  applications.observations();
   for (const server of [second, first]) {
     await server.leave();
     rmSync(join(server.agent.dataFolder, 'raft.follower'), { recursive: true });
@@ -132,6 +134,23 @@ test('an abort before the cutover leaves Consul with every write', async () => {
   await expectUnnoticed('the abort');
   await last.stop();
   expect(await applications.lostWrites(first)).toEqual([]);
+});
+
+test("the gRPC calls of Consul's agents get past followers, also in a datacenter with a peer", async () => {
+  const [first, second, last] = await start(1_000);
+  const [client] = cluster.clients;
+  await last.api('POST', '/v1/peering/token', { PeerName: 'other' });
+  await replace(first, second);
+  // After each failed call, an agent of Consul changes to the server that has failed least recently.
+  const errorsAt = async (machine) => {
+    const errors = [];
+    const ask = () => machine.api('POST', '/v1/operator/raft/transfer-leader?id=nobody');
+    for (let count = 0; count < 6; count++) errors.push(await ask().catch(({ message }) => message));
+    return errors;
+  };
+  const ofLeader = expect.stringContaining('for server id nobody');
+  expect(await errorsAt(last)).toEqual(Array(6).fill(ofLeader));
+  expect(await errorsAt(client)).toEqual(expect.arrayContaining([ofLeader, expect.stringContaining('for peers')]));
 });
 
 test('all servers are stopped, and a majority of them starts as Tribune', async () => {

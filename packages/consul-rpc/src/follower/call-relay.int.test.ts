@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { createServer } from 'node:net';
+import { connect as connectHttp2, createServer as createHttp2Server } from 'node:http2';
+import { connect, createServer } from 'node:net';
 import { systemClock } from '@tribune/platform';
 import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { eventually } from '@tribune/testkit';
@@ -95,9 +96,53 @@ test('answers the blocking queries that wait at Consul when the cutover has happ
   expect(await query).toBe('here0');
 });
 
-test.each(['hasPeers', 'isConsulServer'])("leaves gRPC to Consul's servers if %s", async (reason) => {
-  const connection = { destroy: () => (connection.isDestroyed = true) };
-  expect(await relay.takes(connection, PROTOCOL.grpc)).toBe(false);
-  state[reason] = true;
-  expect([await relay.takes(connection, PROTOCOL.grpc), connection.isDestroyed]).toEqual([true, true]);
+describe('gRPC', () => {
+  let listeners;
+  let session;
+  beforeEach(() => (listeners = []));
+  afterEach(() => {
+    session.destroy();
+    for (const listener of listeners) listener.close();
+  });
+
+  /** Listens on a port of HTTP/2 connections that begin with the byte of the protocol. */
+  async function listen(accept) {
+    const listener = createServer((socket) => {
+      sockets.push(socket.on('error', () => undefined));
+      socket.once('readable', () => accept(socket, socket.read(1)[0]));
+    });
+    listeners.push(listener);
+    await once(listener.listen(0, '127.0.0.1'), 'listening');
+    return listener.address().port;
+  }
+
+  const serveAs = (name, socket) =>
+    createHttp2Server()
+      .on('stream', (stream) => stream.respond({ 'grpc-status': 0, server: name }, { endStream: true }))
+      .emit('connection', socket);
+
+  async function responseToCall() {
+    state.upstream = `127.0.0.1:${await listen((socket) => serveAs('consul', socket))}`;
+    const port = await listen(async (socket, protocol) => {
+      if (!(await relay.takes(socket, protocol))) serveAs('follower', socket);
+    });
+    const socket = connect(port, '127.0.0.1');
+    await new Promise((resolve) => socket.write(Buffer.from([PROTOCOL.grpc]), resolve));
+    session = connectHttp2('http://server', { createConnection: () => socket }).on('error', () => undefined);
+    return (await once(session.request({ ':method': 'POST' }).end(), 'response'))[0];
+  }
+
+  test('of client agents is served by the follower', async () => {
+    expect(await responseToCall()).toMatchObject({ server: 'follower' });
+  });
+
+  test("of Consul's servers reaches their leader", async () => {
+    state.isConsulServer = true;
+    expect(await responseToCall()).toMatchObject({ server: 'consul' });
+  });
+
+  test('fails in a datacenter with peers, so that the agent takes another server', async () => {
+    state.hasPeers = true;
+    expect(await responseToCall()).toMatchObject({ 'grpc-status': '14' });
+  });
 });

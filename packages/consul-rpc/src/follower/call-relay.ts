@@ -6,6 +6,7 @@ import { PROTOCOL, type Detour, type RelayedCall } from '../detour';
 import { NO_LEADER } from '../http/server-api';
 import { connectServer, dialServer } from '../servers/connect-server';
 import { RemoteError, type RemoteCalls } from '../servers/remote-calls';
+import { refuseGrpc } from './grpc-refusal';
 import { packed, type Fields } from './messages';
 
 /** What the relay needs to know about the follower. */
@@ -52,23 +53,8 @@ export class CallRelay implements Detour {
   ) {}
 
   async takes(connection: Socket, protocol: number): Promise<boolean> {
-    const { source } = this;
-    if (protocol === PROTOCOL.grpc) {
-      // Streams are served from the converted state, so that they last through the cutover. If not, the agent takes another server.
-      // Consul's servers send their own gRPC calls to any server, and one of those is the transfer that begins the cutover.
-      const needsConsul = (): boolean =>
-        source.hasPeers() || source.isConsulServer((connection.remoteAddress ?? '').replace(/^::ffff:/, ''));
-      const isServed = (): boolean => source.isComplete() || (source.isCurrent() && !needsConsul());
-      await this.until(() => isServed() || (source.isCurrent() && source.upstream() !== undefined));
-      if (isServed()) return false;
-      connection.destroy();
-      return true;
-    }
-    const upstream = source.upstream();
-    if (upstream === undefined || (protocol !== PROTOCOL.snapshot && protocol !== PROTOCOL.enrolment)) return false;
-    const there = await dialServer(upstream, this.security, protocol, CONNECT_MS);
-    pipeline(connection, there, connection, () => undefined);
-    return true;
+    if (protocol === PROTOCOL.grpc) return this.takesGrpc(connection);
+    return (protocol === PROTOCOL.snapshot || protocol === PROTOCOL.enrolment) && this.passOn(connection, protocol);
   }
 
   async answer(call: RelayedCall): Promise<Buffer> {
@@ -96,6 +82,28 @@ export class CallRelay implements Detour {
 
   close(): void {
     for (const { calls } of [...this.pools.values()].flat()) calls.then((one) => one.close()).catch(() => undefined);
+  }
+
+  /** Streams are served from the converted state if possible, so that they last through the cutover. */
+  private async takesGrpc(connection: Socket): Promise<boolean> {
+    const { source } = this;
+    // Consul's servers send their own gRPC calls to any server, and one of those is the transfer that begins the cutover.
+    const isOfServer = (): boolean => source.isConsulServer((connection.remoteAddress ?? '').replace(/^::ffff:/, ''));
+    const isServed = (): boolean => source.isComplete() || (source.isCurrent() && !source.hasPeers() && !isOfServer());
+    await this.until(() => isServed() || (source.isCurrent() && source.upstream() !== undefined));
+    if (isServed()) return false;
+    // The connections of all client agents would exceed Consul's limit for one address.
+    if (!isOfServer() || !(await this.passOn(connection, PROTOCOL.grpc))) refuseGrpc(connection);
+    return true;
+  }
+
+  /** Joins the connection to one with a server of Consul. False if none can answer now. */
+  private async passOn(connection: Socket, protocol: number): Promise<boolean> {
+    const upstream = this.source.upstream();
+    if (upstream === undefined) return false;
+    const there = await dialServer(upstream, this.security, protocol, CONNECT_MS);
+    pipeline(connection, there, connection, () => undefined);
+    return true;
   }
 
   /** Undefined if the call can be sent again without being executed twice. */
