@@ -40,7 +40,11 @@ export class NamespaceLinks implements Links {
   }
 
   async close(): Promise<void> {
-    for (let i = 0; i < this.count; i++) ip('netns', 'del', this.namespace(i));
+    for (let i = 0; i < this.count; i++) {
+      // The kernel removes a namespace and its devices later, and the next cluster needs the same names.
+      ip('link', 'del', `${this.tag}v${i}`);
+      ip('netns', 'del', this.namespace(i));
+    }
     ip('link', 'del', `${this.tag}b`);
   }
 
