@@ -33,20 +33,19 @@ const NO_TENANTS = 'namespaces and admin partitions are not enabled in this clus
 export class CatalogLink {
   /** The minimum revision for a comparison: this agent's newest write, or the newest read fence. */
   private requiredRevision = 0;
-  private readonly closed: Promise<never>;
-  private rejectClosed!: (reason: Error) => void;
+  private isClosed = false;
+  /** These reject the calls in progress. */
+  private readonly waiting = new Set<(reason: Error) => void>();
 
-  constructor(private readonly collaborators: CatalogLinkCollaborators) {
-    this.closed = new Promise((_resolve, reject) => (this.rejectClosed = reject));
-    this.closed.catch(() => undefined);
-  }
+  constructor(private readonly collaborators: CatalogLinkCollaborators) {}
 
   /**
    * Ends all waiting for servers, so that a stop does not take as long as a timeout. Commands that were sent may still
    * be applied.
    */
   close(): void {
-    this.rejectClosed(new Error('the agent stops'));
+    this.isClosed = true;
+    for (const reject of this.waiting) reject(new Error('the agent stops'));
   }
 
   get tables(): View['tables'] {
@@ -118,8 +117,15 @@ export class CatalogLink {
     return DONE;
   }
 
+  /** A race with one promise for the closing would keep every result in memory until the agent stops. */
   private unlessClosed<T>(work: T | Promise<T>): Promise<T> {
-    return Promise.race([work, this.closed]);
+    return new Promise((resolve, reject) => {
+      this.waiting.add(reject);
+      void Promise.resolve(work)
+        .then(resolve, reject)
+        .finally(() => this.waiting.delete(reject));
+      if (this.isClosed) this.close();
+    });
   }
 
   private async propose({ command, token }: CatalogWrite): Promise<AgentOutcome> {
