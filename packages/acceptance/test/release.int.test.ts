@@ -38,3 +38,15 @@ test.each([
 ])('breaking changes cannot be released after %s as %s', (current, version) => {
   expect(dated('Breaking', current, version).stderr).toContain('lists changes under "Breaking", so the version cannot');
 });
+
+test.each([
+  ['0.1.1', '^0.1.0'],
+  ['0.2.0', '^0.1.0 || ^0.2.0'],
+])('the release of %s keeps the earlier versions in a peer range', (version, range) => {
+  const manifest = (own, client) =>
+    JSON.stringify({ version: own, peerDependencies: { '@tribune/client': client } }, null, 2);
+  const script = `import { versionedManifest } from './manifest.mjs'; console.log(versionedManifest(...process.argv.slice(1)));`;
+  const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8' };
+  const args = ['--input-type=module', '-e', script, manifest('0.1.0', '^0.1.0'), version];
+  expect(execFileSync(process.execPath, args, options).trim()).toBe(manifest(version, range));
+});

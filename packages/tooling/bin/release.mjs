@@ -30,21 +30,21 @@ function options(argv) {
 }
 
 /** New contents of all files that state the version, by path. */
-function changedFiles(version) {
+async function changedFiles(version) {
+  // It needs a dependency, which is installed only now.
+  const { versionedManifest } = await import('../release/manifest.mjs');
   const manifests = [
     'package.json',
     ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/package.json`),
-  ];
-  // Packages for applications are released together, and need each other.
-  const inManifest = /(?<="version": "|"@tribune\/client": "\^)[^"]*/g;
+  ].filter((path) => existsSync(join(root, path)));
   const edits = [
-    ...manifests.filter((path) => existsSync(join(root, path))).map((path) => [path, inManifest]),
     ['deploy/kubernetes/chart/Chart.yaml', /(?<=^(version|appVersion): ).*/gm],
     ['deploy/kubernetes/base/server.yaml', /(?<=tribune\/agent:).*/g],
     ['deploy/kubernetes/client/client.yaml', /(?<=tribune\/agent:).*/g],
     ['deploy/kubernetes/overlays/production/kustomization.yaml', /(?<=newTag: ).*/],
   ];
   return [
+    ...manifests.map((path) => [path, versionedManifest(read(path), version)]),
     ...edits.map(([path, text]) => [path, read(path).replace(text, version)]),
     ['CHANGELOG.md', datedChangelog(read('CHANGELOG.md'), JSON.parse(read('package.json')).version, version)],
   ];
@@ -77,7 +77,7 @@ async function release({ version, isDryRun, skipsTests, skipsImages }) {
   install('all');
   await checkVersion(version);
   check(git('status', '--porcelain') === '', 'There are changes that are not committed. Commit or discard them first.');
-  const files = changedFiles(version);
+  const files = await changedFiles(version);
   if (isDryRun) {
     const paths = files.map(([path]) => `  ${path}\n`).join('');
     return `Would${skipsTests ? '' : ' run the tests,'} change these files, commit them, tag the commit v${version}, and make its artefacts:\n${paths}`;
