@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { HttpClient } from '../../src/http';
@@ -7,7 +8,9 @@ import { SteadyWriter } from '../../src/workload/steady-writer';
 
 const ENTRIES = 100_000;
 const STATE_BYTES = 200 * 1024 * 1024;
-const VALUE_BYTES = 400 * 1024;
+/** The latest snapshot lacks the last 32 MiB or so of the log, so the values add up to more than `STATE_BYTES`. */
+const VALUE_BYTES = 500 * 1024;
+const KEYS = 512;
 /** Concurrent requests while the log is filled. */
 const LANES = 64;
 
@@ -26,11 +29,11 @@ describe('a follower', () => {
   }
 
   /** Writes `count` entries through one server, with as many concurrent requests as there are lanes. */
-  async function fill(server: AgentProcess, count: number, body: (i: number) => string | Buffer): Promise<void> {
+  async function fill(server: AgentProcess, prefix: string, count: number, body: (i: number) => string | Buffer) {
     const http = new HttpClient(server.ports.http, 30_000);
     let next = 0;
     const lane = async (): Promise<void> => {
-      for (let i = next++; i < count; i = next++) await http.put(`/v1/kv/fill/${i % 512}`, body(i));
+      for (let i = next++; i < count; i = next++) await http.put(`/v1/kv/${prefix}/${i % KEYS}`, body(i));
     };
     await Promise.all(Array.from({ length: LANES }, lane));
     http.close();
@@ -44,7 +47,7 @@ describe('a follower', () => {
     const idle = quantile(writer.latenciesSince(0), 0.99);
     await lagging.kill();
     const behindAt = await applied(leader);
-    await fill(leader, ENTRIES, (i) => `value ${i}`);
+    await fill(leader, 'small', ENTRIES, (i) => `value ${i}`);
     const lacking = (await applied(leader)) - behindAt;
     const mark = writer.mark;
     const began = performance.now();
@@ -64,13 +67,13 @@ describe('a follower', () => {
 
   it('receives a snapshot of 200 MB although receiver and sender are killed meanwhile', async () => {
     await cluster.ready();
-    const value = Buffer.alloc(VALUE_BYTES, 'v');
+    const value = randomBytes(VALUE_BYTES);
     const first = await cluster.leader();
     const lagging = cluster.followersOf(first)[0]!;
     await lagging.kill();
-    await fill(first, Math.ceil(STATE_BYTES / VALUE_BYTES), () => value);
+    await fill(first, 'large', KEYS, () => value);
     // More entries than the log keeps.
-    await fill(first, 20_000, (i) => (i < 512 ? value : `value ${i}`)).catch(() => undefined);
+    await fill(first, 'small', 20_000, (i) => `value ${i}`);
     const installs = (): boolean => /sending a snapshot/.test(allOutput());
     const allOutput = (): string => cluster.servers.map((server) => server.process.output).join('\n');
     lagging.start();
@@ -90,9 +93,11 @@ describe('a follower', () => {
     );
     expect(performance.now() - began).toBeLessThan(20_000);
     await cluster.ready();
-    const [mine, theirs] = await Promise.all(
-      [lagging, leader].map(({ http }) => http.send('GET', '/v1/kv/fill/?recurse&stale').then(({ text }) => text)),
-    );
-    expect(mine === theirs).toBe(true);
+    const installed = [...lagging.process.output.matchAll(/snapshot installed.*bytes=(\d+)/g)];
+    expect(Number(installed.at(-1)?.[1])).toBeGreaterThanOrEqual(STATE_BYTES);
+    for (const path of ['small/?recurse&stale', ...Array.from({ length: KEYS }, (_, i) => `large/${i}?stale`)]) {
+      const [mine, theirs] = await Promise.all([lagging, leader].map(({ http }) => http.send('GET', `/v1/kv/${path}`)));
+      expect([path, mine!.status, mine!.text === theirs!.text]).toEqual([path, 200, true]);
+    }
   }, 600_000);
 });
