@@ -68,7 +68,11 @@ export class WanLinks {
       process.kill(-filter.pid!, 'SIGKILL');
       process.kill(Number(readFileSync(join(this.folder, `${i}.pid`), 'utf8')), 'SIGKILL');
     }
-    for (let i = 0; i < this.datacenters; i++) run('ip', 'netns', 'del', this.namespace(i));
+    for (let i = 0; i < this.datacenters; i++) {
+      // The kernel removes a namespace and its devices later, and the next cluster needs the same names.
+      run('ip', 'link', 'del', `${this.tag}c${i}`);
+      run('ip', 'netns', 'del', this.namespace(i));
+    }
     run('ip', 'netns', 'del', this.middle);
     run('ip', 'link', 'del', this.bridge);
     rmSync(this.folder, { recursive: true, force: true });
