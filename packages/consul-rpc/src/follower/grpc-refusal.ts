@@ -5,7 +5,7 @@ const UNAVAILABLE = {
   ':status': 200,
   'content-type': 'application/grpc',
   'grpc-status': '14',
-  'grpc-message': 'this server cannot answer for peers before the cutover',
+  'grpc-message': 'before the cutover, this server cannot answer for peers or while it is behind the leader',
 };
 const IDLE_MS = 10_000;
 
