@@ -6,7 +6,7 @@
  *   data blocks … · meta blocks … · index block · footer (48 bytes: two handles, padding, magic)
  *   block = contents · type u8 · masked crc32c u32, little-endian, over contents and type
  */
-import { open, readdir, type FileHandle } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '@tribune/platform/crc32c';
 import { tablesInUse } from './level-manifest';
@@ -31,40 +31,30 @@ export async function findDamagedTable(directory: string): Promise<string | unde
   const inUse = await tablesInUse(directory);
   for (const name of names.filter((name) => /\.(ldb|sst)$/.test(name))) {
     if (inUse && !inUse.has(parseInt(name, 10))) continue;
-    if (!(await isSound(join(directory, name)))) return name;
+    // A table has a few MiB. Reading it block by block would wait for the event loop a thousand times.
+    if (!isSound(await readFile(join(directory, name)))) return name;
   }
   return undefined;
 }
 
-async function isSound(path: string): Promise<boolean> {
-  const file = await open(path, 'r');
+function isSound(table: Buffer): boolean {
+  if (table.byteLength < FOOTER_BYTES || !table.subarray(-MAGIC.byteLength).equals(MAGIC)) return false;
   try {
-    const { size } = await file.stat();
-    if (size < FOOTER_BYTES) return false;
-    const footer = await take(file, size - FOOTER_BYTES, FOOTER_BYTES);
-    if (!footer.subarray(FOOTER_BYTES - MAGIC.byteLength).equals(MAGIC)) return false;
-    const reader = new LevelReader(footer);
-    const handles = [handleIn(reader), handleIn(reader)];
-    const index = await validBlock(file, handles[1]!, size);
-    const meta = await validBlock(file, handles[0]!, size);
+    const footer = new LevelReader(table.subarray(-FOOTER_BYTES));
+    const meta = validBlock(table, handleIn(footer));
+    const index = validBlock(table, handleIn(footer));
     if (!index || !meta) return false;
-    for (const handle of handlesIn(index)) if (!(await validBlock(file, handle, size))) return false;
+    for (const handle of handlesIn(index)) if (!validBlock(table, handle)) return false;
     return true;
   } catch {
     // A table that cannot be parsed is damaged.
     return false;
-  } finally {
-    await file.close();
   }
 }
 
-async function validBlock(
-  file: FileHandle,
-  { offset, size }: BlockHandle,
-  fileSize: number,
-): Promise<Buffer | undefined> {
-  if (offset + size + TRAILER_BYTES > fileSize - FOOTER_BYTES) return undefined;
-  const block = await take(file, offset, size + TRAILER_BYTES);
+function validBlock(table: Buffer, { offset, size }: BlockHandle): Buffer | undefined {
+  if (offset + size + TRAILER_BYTES > table.byteLength - FOOTER_BYTES) return undefined;
+  const block = table.subarray(offset, offset + size + TRAILER_BYTES);
   const stored = (block.readUInt32LE(size + 1) - MASK_DELTA) >>> 0;
   const unmasked = ((stored >>> 17) | (stored << 15)) >>> 0;
   return crc32c(block.subarray(0, size + 1)) === unmasked ? block.subarray(0, size) : undefined;
@@ -84,10 +74,3 @@ function* handlesIn(index: Buffer): Iterable<BlockHandle> {
 }
 
 const handleIn = (reader: LevelReader): BlockHandle => ({ offset: reader.varint(), size: reader.varint() });
-
-async function take(file: FileHandle, offset: number, count: number): Promise<Buffer> {
-  const bytes = Buffer.alloc(count);
-  const { bytesRead } = await file.read(bytes, 0, count, offset);
-  if (bytesRead < count) throw new RangeError('the file ends early');
-  return bytes;
-}
