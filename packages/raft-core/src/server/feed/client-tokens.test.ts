@@ -65,6 +65,7 @@ async function scene() {
   await settle();
   return {
     hub,
+    access,
     resolver,
     server,
     events,
@@ -212,4 +213,20 @@ test('an unused topic is dropped, one for cached reads later', async () => {
   const permits = [await permit(prefix('app/a')), await permit(prefix('app/b'), APP, true)];
   await settle(120_000);
   expect(permits.map((one) => one!.isCurrent)).toEqual([false, true]);
+});
+
+test('a snapshot that has waited for its turn follows the permissions of that time', async () => {
+  const { hub, access, put, setPolicy, settle } = await scene();
+  let giveTurn = () => {};
+  const turn = new Promise<void>((resolve) => (giveTurn = resolve));
+  jest.spyOn(hub.snapshots, 'run').mockImplementation((take) => turn.then(take));
+  const stream = hub.open(new AbortController().signal, access.visibilityOf(APP));
+  stream.send({ kind: 'subscribe', id: 1, topic: prefix('app/'), fromRevision: 0 });
+  const first = stream[Symbol.asyncIterator]().next();
+  await settle();
+  await setPolicy('key "app/a" { policy = "read" }');
+  await put('app/b');
+  giveTurn();
+  const rows = decodeDeltas((await first).value.rows);
+  expect(rows.flatMap((delta) => (delta.table === 'kv' ? delta.row.key : []))).toEqual(['app/a']);
 });

@@ -10,6 +10,7 @@ import { Batch, History, historyDefaults, type HistoryLimits, type Revision } fr
 import { FeedSubscriber } from './feed-subscriber';
 import type { FeedVisibility } from './feed-visibility';
 import { MissedChanges } from './missed-changes';
+import { SnapshotQueue } from './snapshot-queue';
 import { ALL, TopicRegistry, type TopicSource } from './topic-registry';
 
 /** What the feed needs from the state machine. */
@@ -39,6 +40,7 @@ const WAKE_SLICE = 128;
 export class FeedHub {
   readonly topics: TopicRegistry<FeedSubscriber>;
   readonly history: History;
+  readonly snapshots: SnapshotQueue;
   private readonly subscribers = new Set<FeedSubscriber>();
   private readonly awaiting = new Set<FeedSubscriber>();
   /** Those that see only what their token may read. */
@@ -55,6 +57,7 @@ export class FeedHub {
     private readonly options: FeedHubOptions = feedHubDefaults,
   ) {
     this.topics = new TopicRegistry(source);
+    this.snapshots = new SnapshotQueue(clock);
     this.committed = source.revision;
     this.history = new History(this.committed, options.history);
     this.sendHeartbeats();

@@ -6,6 +6,7 @@ import type { StreamFences } from './deferred-fences';
 import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
+import type { SnapshotQueue } from './snapshot-queue';
 import { Subscriptions, type Subscription } from './subscriptions';
 import { ALL, type TopicRegistry } from './topic-registry';
 
@@ -19,12 +20,22 @@ export interface SharedFeed {
   readonly hasTenants: boolean;
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
+  readonly snapshots: SnapshotQueue;
   /** The rows for a new subscription, and their revision. */
   cut(topic: Topic): { readonly revision: number; readonly chunks: Iterable<Uint8Array> };
   /** Whether the topic certainly has the same rows as at `position`. */
   isUnchanged(topic: Topic, position: number): boolean;
   /** This subscriber needs progress events even for batches without changes for it. */
   await(subscriber: FeedSubscriber): void;
+}
+
+/** The rows of a subscription at one revision. The first chunk is encoded, and the others when they are read. */
+interface Snapshot {
+  readonly kind: 'rows';
+  readonly revision: number;
+  readonly head: IteratorResult<Uint8Array>;
+  readonly rest: Iterator<Uint8Array>;
+  readonly hidesTenants: boolean;
 }
 
 /**
@@ -51,6 +62,8 @@ export class FeedSubscriber implements FeedStream {
   private restartDue = false;
   /** The subscriptions of clients' tokens must be checked again. */
   private reviewDue = false;
+  /** It has had a snapshot since it last had nothing to do. */
+  private hasBegunSnapshots = false;
   private heartbeatsAhead = 0;
   private hasSentProgress = false;
   private sentHistory: string | undefined;
@@ -131,13 +144,18 @@ export class FeedSubscriber implements FeedStream {
         const request = this.requests.shift();
         if (request) yield* this.handle(request);
         else if (this.hasChanges()) yield* this.catchUp();
-        else await new Promise<void>((resolve) => (this.resume = resolve));
+        else await this.untilWoken();
       }
     } finally {
       this.end('closed');
     }
     if (this.ended === 'failed') throw new FeedError({ code: 'FEED_ENDED' }, 'the server ended the feed');
     return undefined;
+  }
+
+  private untilWoken(): Promise<void> {
+    this.hasBegunSnapshots = false;
+    return new Promise((resolve) => (this.resume = resolve));
   }
 
   private async *handle(request: FeedRequest): AsyncGenerator<FeedEvent> {
@@ -201,7 +219,7 @@ export class FeedSubscriber implements FeedStream {
     return ids;
   }
 
-  private refuse(id: number): FeedEvent {
+  private refuse(id: number): FeedEvent & { kind: 'refused' } {
     this.drop(id);
     return { kind: 'refused', id };
   }
@@ -319,19 +337,33 @@ export class FeedSubscriber implements FeedStream {
     return true;
   }
 
-  /** Yields to the event loop between chunks. */
-  private async *sendSnapshot(subscription: Subscription): AsyncGenerator<FeedEvent> {
+  /** Returns an event instead if the subscription is refused or needs no snapshot. */
+  private takeSnapshot(subscription: Subscription): Snapshot | (FeedEvent & { kind: 'refused' | 'resumed' }) {
     const { id, topic, tokenId } = subscription;
+    // The permissions may have changed while it waited.
+    if (this.visibility?.hasChanged()) this.restart();
     const hidesTenants = this.hidesTenants(subscription);
     // Such an agent would answer a token of another namespace from the default one.
-    if (tokenId !== undefined && (hidesTenants || !this.tokens?.admits(tokenId, topic))) return yield this.refuse(id);
-    if (this.resumeFromEarlierStream(subscription)) return yield { kind: 'resumed', id };
-    const visibility = tokenId === undefined ? this.visibility : undefined;
+    if (tokenId !== undefined && (hidesTenants || !this.tokens?.admits(tokenId, topic))) return this.refuse(id);
+    if (this.resumeFromEarlierStream(subscription)) return { kind: 'resumed', id };
     const { revision, chunks } = this.hub.cut(topic);
     subscription.position = revision;
     subscription.needsSnapshot = false;
-    const iterator = chunks[Symbol.iterator]();
-    let chunk = iterator.next();
+    const rest = chunks[Symbol.iterator]();
+    return { kind: 'rows', revision, head: rest.next(), rest, hidesTenants };
+  }
+
+  /** Waits for its turn, and yields to the event loop between chunks. */
+  private async *sendSnapshot(subscription: Subscription): AsyncGenerator<FeedEvent> {
+    const { id, tokenId } = subscription;
+    const take = () => (this.ended ? undefined : this.takeSnapshot(subscription));
+    const taken = await this.hub.snapshots.run(take, this.hasBegunSnapshots);
+    this.hasBegunSnapshots = true;
+    if (!taken) return;
+    if (taken.kind !== 'rows') return yield taken;
+    const { revision, rest, hidesTenants } = taken;
+    const visibility = tokenId === undefined ? this.visibility : undefined;
+    let chunk = taken.head;
     for (let first = true; !this.ended && (first || !chunk.done); first = false) {
       const all: Uint8Array = chunk.done ? encodeDeltas([]) : chunk.value;
       const visible = visibility?.rows(all) ?? all;
@@ -339,7 +371,7 @@ export class FeedSubscriber implements FeedStream {
       if (!chunk.done) {
         // Only the last chunk can be small: if the first one is, there are no more.
         if (!first || rows.length > SMALL_CHUNK_BYTES) await new Promise(setImmediate);
-        chunk = iterator.next();
+        chunk = rest.next();
       }
       yield { kind: 'snapshot', id, revision, rows, first, last: chunk.done === true };
     }
