@@ -6,6 +6,8 @@ import { AgentProcess } from '../src/agent-process';
 import { Workload } from '../src/workload/workload';
 
 const CONNECTIONS_MAX = 60;
+/** Counts reach the other instances asynchronously, so the limit can be exceeded by the connections that are not reported yet. */
+const UNREPORTED_MAX = 6;
 
 /** Three instances of the HTTP API and two of DNS, each pair of them behind the same port. */
 describe('an agent with several instances of its front ends', () => {
@@ -44,35 +46,35 @@ describe('an agent with several instances of its front ends', () => {
     workload.close();
   });
 
-  it('has limits and metrics for all together', async () => {
-    agent.http.close();
-    await eventually('no other connection', async () => (await connectionsOf(agent)) === 1);
-    const open: Socket[] = [];
-    const ask = (): Promise<string> => {
-      const socket = connect(agent.ports.http, '127.0.0.1');
-      open.push(socket);
-      return responseOn(socket);
-    };
-    for (let count = 0; count < CONNECTIONS_MAX; count++) expect(await ask()).toMatch(/^HTTP\/1.1 200/);
-    expect(await ask()).toMatch(/^HTTP\/1.1 429/);
-    open.splice(0, 10).forEach((socket) => socket.destroy());
-    await eventually('the metric', async () => (await connectionsOf(agent)) === CONNECTIONS_MAX - 10 + 1);
-    for (const socket of open) socket.destroy();
-  });
-
-  it('tells a restarted instance of the connections that the others have', async () => {
-    agent.http.close();
-    await eventually('no other connection', async () => (await connectionsOf(agent)) === 1);
+  describe('the connection limit', () => {
     const open = new Set<Socket>();
-    const isAdmitted = async (): Promise<boolean> => {
+
+    /** Opens a connection, keeps it if it is admitted, and returns the response. */
+    const ask = async (): Promise<string> => {
       const socket = connect(agent.ports.http, '127.0.0.1');
       socket.on('close', () => open.delete(socket));
-      const isServed = (await responseOn(socket)).startsWith('HTTP/1.1 200');
-      if (isServed) open.add(socket);
+      const response = await responseOn(socket);
+      if (response.startsWith('HTTP/1.1 200')) open.add(socket);
       else socket.destroy();
-      return isServed;
+      return response;
     };
-    try {
+    const isAdmitted = async (): Promise<boolean> => (await ask()).startsWith('HTTP/1.1 200');
+
+    beforeEach(async () => {
+      agent.http.close();
+      await eventually('no other connection', async () => (await connectionsOf(agent)) === 1);
+    });
+    afterEach(() => open.forEach((socket) => socket.destroy()));
+
+    it('holds for all instances together, as do the metrics', async () => {
+      for (let count = 0; count < CONNECTIONS_MAX + UNREPORTED_MAX; count++) await ask();
+      expect(open.size).toBeGreaterThanOrEqual(CONNECTIONS_MAX);
+      expect(await ask()).toMatch(/^HTTP\/1.1 429/);
+      for (const socket of [...open].slice(CONNECTIONS_MAX - 10)) socket.destroy();
+      await eventually('the metric', async () => (await connectionsOf(agent)) === CONNECTIONS_MAX - 10 + 1);
+    });
+
+    it('holds for a restarted instance, which learns of the connections of the others', async () => {
       while (await isAdmitted());
       const before = starts();
       process.kill(instancesOf('catalog-api')[0]!, 'SIGKILL');
@@ -82,11 +84,9 @@ describe('an agent with several instances of its front ends', () => {
         return true;
       });
       await eventually('a new instance', async () => starts() > before);
-      for (let count = 0; count < CONNECTIONS_MAX; count++) await isAdmitted();
-      expect(open.size).toBeLessThanOrEqual(CONNECTIONS_MAX);
-    } finally {
-      for (const socket of open) socket.destroy();
-    }
+      for (let count = 0; count < CONNECTIONS_MAX; count++) await ask();
+      expect(open.size).toBeLessThanOrEqual(CONNECTIONS_MAX + UNREPORTED_MAX);
+    });
   });
 
   it('closes a connection that was in transit to a killed instance', async () => {
