@@ -23,9 +23,9 @@ const SERVER_KEEPALIVE: Keepalive = { timeMs: 1_000, timeoutMs: 2_000 };
 /** The servers of a large datacenter pause for longer, and it takes them longer to accept all agents again. */
 const patienceAmong = (agents: number): number => Math.min(2 * agents, 10_000);
 
-const patientKeepalive = (patienceMs: number): Keepalive => ({
-  timeMs: CLIENT_KEEPALIVE.timeMs + Math.round(patienceMs / 2),
-  timeoutMs: CLIENT_KEEPALIVE.timeoutMs + patienceMs,
+const patientKeepalive = ({ timeMs, timeoutMs }: Keepalive, patienceMs: number): Keepalive => ({
+  timeMs: timeMs + Math.round(patienceMs / 2),
+  timeoutMs: timeoutMs + patienceMs,
 });
 
 /** Uses one server while it works and is listed. After a failure, chooses the one whose last failure is the oldest. */
@@ -111,7 +111,7 @@ export class ServerChoice<Stub extends Client = StateStub> {
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
     const { security, forwarded, service = 'tribune.state.v1.State' } = this.options;
     const patienceMs = patienceAmong(this.options.agentCount?.() ?? 0);
-    const { keepalive = forwarded ? SERVER_KEEPALIVE : patientKeepalive(patienceMs) } = this.options;
+    const { keepalive = patientKeepalive(forwarded ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE, patienceMs) } = this.options;
     return {
       address,
       stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),

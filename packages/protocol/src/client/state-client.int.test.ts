@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { createServer, type AddressInfo, type Socket } from 'node:net';
+import { connect as connectTo, createServer, type AddressInfo, type Socket } from 'node:net';
+import { pipeline } from 'node:stream';
 import { Metadata } from '@grpc/grpc-js';
 import { silentLogger, systemClock, systemRandom, type Clock } from '@tribune/platform';
 import { ownChange } from '../api/origin';
@@ -200,6 +201,37 @@ describe('the state client', () => {
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     first.answerAll();
     expect(await early).toMatchObject({ kind: 'applied' });
+  });
+
+  it('keeps its connection to the leader of a large datacenter during a pause of seconds', async () => {
+    const sockets: Socket[] = [];
+    const relay = createServer((socket) => {
+      const upstream = connectTo(Number(first.address.split(':')[1]), '127.0.0.1');
+      sockets.push(socket, upstream);
+      pipeline(socket, upstream, socket, () => undefined);
+    }).listen(0, '127.0.0.1');
+    await once(relay, 'listening');
+    client.close();
+    client = connectState({
+      security: 'plain',
+      servers: () => [`127.0.0.1:${(relay.address() as AddressInfo).port}`],
+      clock: systemClock,
+      random: systemRandom,
+      logger: silentLogger,
+      forwarded: true,
+      agentCount: () => 5_000,
+    });
+    try {
+      await propose('a');
+      for (const socket of sockets) socket.pause();
+      const during = propose('b');
+      await new Promise((resolve) => setTimeout(resolve, 3_500));
+      for (const socket of sockets) socket.resume();
+      expect(await during).toMatchObject({ kind: 'applied' });
+    } finally {
+      for (const socket of sockets) socket.destroy();
+      relay.close();
+    }
   });
 
   it('waits for a server for a while, then says that there is no leader', async () => {

@@ -13,6 +13,8 @@ export interface LeaderRouterCollaborators {
   readonly source: LeaderSource;
   /** The current address of a server: gossip is more current than an old configuration. */
   readonly addressOf: (id: string) => string | undefined;
+  /** In a large datacenter, a leader can pause for longer before its connection counts as broken. */
+  readonly agentCount: () => number;
   readonly security: Security;
   readonly clock: Clock;
   readonly random: Random;
@@ -116,7 +118,7 @@ export class LeaderRouter {
   }
 
   private leader(): StateApi | undefined {
-    const { source, addressOf, security, clock, random, logger } = this.collaborators;
+    const { source, addressOf, agentCount, security, clock, random, logger } = this.collaborators;
     const { leaderId } = source;
     if (this.stopped || leaderId === undefined) return undefined;
     const address = addressOf(leaderId) ?? source.status().leaderAddress;
@@ -125,7 +127,7 @@ export class LeaderRouter {
       this.dropLink();
       // No hold time on this connection: failures return at once, and the router looks for the leader again.
       const ports = { security, clock, random, logger };
-      const client = connectState({ servers: () => [address], holdMs: 0, forwarded: true, ...ports });
+      const client = connectState({ servers: () => [address], holdMs: 0, forwarded: true, agentCount, ...ports });
       this.link = { address, client };
     }
     return this.link.client;

@@ -55,8 +55,10 @@ export class ServerCore {
     const node = (this.node = raftNode(parts));
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
     const addressOf = (id: string): string | undefined => members.serverById(id)?.rpcAddress;
+    const agentCount = (): number => replicated.machine.view.tables.nodes.size;
+    const { security } = collaborators;
     const router = (this.router = new LeaderRouter(
-      { source: node, addressOf, security: collaborators.security, clock, random, logger: logger.child('forward') },
+      { source: node, addressOf, agentCount, security, clock, random, logger: logger.child('forward') },
       options.rpcHoldMs,
     ));
     this.gate = new LeaderGate(node);
