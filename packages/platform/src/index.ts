@@ -22,6 +22,7 @@ export {
 export { fileErrorText } from './errors/file-error';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
+export { CAN_SHARE_PORTS } from './network/shared-ports';
 export { takesReservedDescriptor } from './network/spare-descriptors';
 export { IpAddress } from './network/ip-address';
 export { ipVersion } from './network/ip-version';

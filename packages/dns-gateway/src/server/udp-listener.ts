@@ -13,11 +13,6 @@ const SEND_QUEUE_MAX = 10_000;
 /** Only for sockets of one user, unlike `reuseAddr`: nobody else gets our queries. Node 20 overlooks it, and its types lack it. */
 const SHARED = { reusePort: process.platform === 'linux' };
 
-const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number);
-/** Whether several sockets of ours can have one port: on Linux, from Node 22.12 on. */
-export const CAN_SHARE_PORTS =
-  SHARED.reusePort && (MAJOR > 23 || (MAJOR === 23 && MINOR >= 1) || (MAJOR === 22 && MINOR >= 12));
-
 /** One address. */
 export class UdpListener implements Startable {
   private socket: Socket | undefined;

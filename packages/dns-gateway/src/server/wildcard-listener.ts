@@ -1,8 +1,8 @@
 import type { RemoteInfo } from 'node:dgram';
-import { messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
+import { CAN_SHARE_PORTS, messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
 import { localAddresses, LOOPBACK_ALIASES } from './local-addresses';
 import type { Answering } from './answering';
-import { CAN_SHARE_PORTS, UdpListener } from './udp-listener';
+import { UdpListener } from './udp-listener';
 
 export interface WildcardCollaborators {
   readonly handler: Answering;

@@ -9,7 +9,7 @@ import {
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import type { EventEmitter } from 'node:events';
-import { createServer, type AddressInfo, type Server as NetServer, type Socket } from 'node:net';
+import type { Server as NetServer, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import {
@@ -17,7 +17,6 @@ import {
   CodedError,
   joinHostPort,
   messageOf,
-  splitHostPort,
   type Logger,
   type OtherConnections,
   type Security,
@@ -31,6 +30,7 @@ import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-auth
 import { peek } from './first-bytes';
 import { limitHandshakes } from './http2-sessions';
 import { HealthService } from './health';
+import { listenAt } from './port-listeners';
 import { addReflection } from './reflection';
 import { RefusalLog } from './refusal-log';
 import { loadService, rawDefinition, type ServiceName } from './load-service';
@@ -68,6 +68,8 @@ export interface GrpcServerOptions {
   readonly acceptsEmptyAuthority?: boolean;
   /** Connections whose client does not answer are closed. Milliseconds. @default every 30000, after 20000 */
   readonly keepalive?: Keepalive;
+  /** Up to this many connections are accepted in each turn of the event loop. A cluster worker must not raise it. @default 1 */
+  readonly acceptsPerTurn?: number;
   /** While this is true, few TLS handshakes are made, except with other servers. @default never */
   readonly isStarting?: () => boolean;
 }
@@ -91,9 +93,6 @@ const STRANGER_CALLS_MAX = 16;
 /** A client of HTTP/2 sends something at once, and its settings soon after. */
 const FIRST_BYTES_MS = 10_000;
 const SETTINGS_MS = 10_000;
-
-/** This many connections can wait to be accepted. With Node's 511, those of other servers are lost when all agents reconnect. */
-const BACKLOG = 4_096;
 
 type Services = Map<ServiceName, UntypedServiceImplementation>;
 
@@ -201,8 +200,8 @@ export class GrpcServer implements Startable {
     connections: ClientConnections,
     accept: (socket: Socket) => void,
   ): Promise<number> {
-    const { accepted } = this.options;
-    const listener = createServer({ noDelay: true }, (socket) => {
+    const { accepted, acceptsPerTurn = 1 } = this.options;
+    const { port, listeners } = await listenAt(address, acceptsPerTurn, (socket) => {
       this.sockets.add(socket);
       socket.once('close', () => this.sockets.delete(socket));
       if (connections.admit(socket)) {
@@ -211,14 +210,10 @@ export class GrpcServer implements Startable {
       }
       this.refusals.refuse(socket, 'the client has as many connections as it may have');
     });
-    const target = address.startsWith('unix:') ? { path: address.slice('unix:'.length) } : splitHostPort(address);
-    await new Promise<void>((resolve, reject) =>
-      listener.once('error', reject).listen({ ...target, backlog: BACKLOG }, resolve),
-    );
-    listener.on('error', (error) => this.logger.error('gRPC listener failed', { error }));
-    this.listeners = [...this.listeners, listener];
-    const bound = listener.address() as AddressInfo | string;
-    return typeof bound === 'string' ? 1 : bound.port;
+    for (const listener of listeners)
+      listener.on('error', (error) => this.logger.error('gRPC listener failed', { error }));
+    this.listeners = [...this.listeners, ...listeners];
+    return port;
   }
 
   /** With TLS, a connection goes to the server object with the services that its client may call. */

@@ -76,6 +76,8 @@ class ServerNotStartedError extends CodedError<{ code: 'SERVER_NOT_STARTED' }> {
 
 /** gRPC messages between servers: an append of 1 MiB, which one largest entry may exceed. */
 const MESSAGE_BYTES_MAX = 8 << 20;
+/** A server whose turns take 300 ms then still accepts a hundred agents per second. */
+const ACCEPTS_PER_TURN = 32;
 /** At shutdown, clients have this long to receive pending results and to disconnect. */
 const DRAIN_TIMEOUT_MS = 1_000;
 const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
@@ -231,6 +233,7 @@ class Server implements RaftServer {
         messageBytesMax: MESSAGE_BYTES_MAX,
         connectionsPerClientMax: () => this.options.rpcConnectionsPerClientMax ?? 0,
         accepted: metrics.connections,
+        acceptsPerTurn: ACCEPTS_PER_TURN,
         isStarting: () => !this.catchUp?.isReady && !this.follower?.isCurrent,
       },
       collaborators.logger.child('rpc'),
