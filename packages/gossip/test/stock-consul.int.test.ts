@@ -92,9 +92,9 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     // Consul crashes and returns with another tag; then it leaves.
     await consul.kill();
     await membersAre(a, { ...everybody, c: 'left', stock: 'failed' });
-    consul.start('raft_protocol = 2');
+    consul.start('acl { enabled = true }');
     await eventually(a, 'lan', (members) =>
-      members.some(({ name, status: now, tags: its }) => name === 'stock' && now === 'alive' && its.raft_vsn === '2'),
+      members.some(({ name, status: now, tags: its }) => name === 'stock' && now === 'alive' && its.acls !== '0'),
     );
     await status('a', ALIVE);
     await consul.cli('leave');

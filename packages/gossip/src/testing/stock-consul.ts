@@ -54,7 +54,7 @@ export class StockConsul {
     const cluster = ['-server', '-bootstrap-expect=1', `-node=${this.name}`, '-bind=127.0.0.1'];
     const joining = [`-retry-join=${join}`, '-retry-interval=1s'];
     const encrypt = key === undefined ? [] : [`-encrypt=${key}`];
-    const quick = ['-hcl', `performance { raft_multiplier = 1 } ${config}`];
+    const quick = ['-hcl', `disable_update_check = true performance { raft_multiplier = 1 } ${config}`];
     const args = ['agent', `-data-dir=${dataDir}`, ...quick, ...ports, ...unused, ...cluster, ...joining, ...encrypt];
     this.process = spawn('consul', args, { stdio: ['ignore', 'pipe', 'ignore'] });
     this.process.stdout!.on('data', (chunk: Buffer) => (this.output += chunk.toString()));
