@@ -4,4 +4,4 @@ resources: [../../base, namespace.yaml]
 components: [../../client]
 images:
   - name: tribune/agent
-    newTag: latest
+    newTag: 0.2.0
