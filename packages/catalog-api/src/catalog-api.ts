@@ -199,19 +199,16 @@ function serversOf(
     collaborators.otherConnections,
   );
   const dispatcherOf = (routes: Router, own: CatalogApiOptions, tokens: RequestTokens, parts: Parts): Dispatcher => {
-    const stalledMs = own.limits.stalledReaderMs ?? STALLED_READER_MS;
-    const headers = endpointHeaders(own, tokens);
-    const [fence, status] = [context.get(Fence), context.get(SharedStatus)];
-    const shortcut = readShortcut(
-      parking.answers,
-      fence,
-      status,
+    const shortcut = readShortcut({
+      answers: parking.answers,
+      fence: context.get(Fence),
+      status: context.get(SharedStatus),
       tokens,
-      headers,
-      stalledMs,
-      counted,
-      limits && hasRateIn(limits),
-    );
+      headers: endpointHeaders(own, tokens),
+      stalledMs: own.limits.stalledReaderMs ?? STALLED_READER_MS,
+      onAnswered: counted,
+      isCounted: limits && hasRateIn(limits),
+    });
     const quick = limits ? limitedShortcut(shortcut, limits) : shortcut;
     return new Dispatcher(routes, own, { metrics: requestCounter, logger, shortcut: quick, tokens, tenancy, ...parts });
   };
@@ -258,7 +255,7 @@ function serversOf(
     {
       metrics: requestCounter,
       logger,
-      shortcut: () => false,
+      shortcut: () => undefined,
       tenancy,
       tokens: new PeerTokens(collaborators.view),
       // A peered cluster knows nothing about the agents here.

@@ -1,4 +1,4 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { splitHostPort } from '@tribune/platform';
 import { text, type Reply } from './reply';
@@ -8,6 +8,9 @@ const OF_PROXIES = ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forward
 
 /** Nobody can register these names on the internet. */
 const PRIVATE_NAME = /^[^.]*$|\.(localhost|local|internal|lan|test|home\.arpa)$/;
+
+export const isBrowser = (headers: IncomingHttpHeaders): boolean =>
+  headers['user-agent']?.startsWith('Mozilla/') === true;
 
 /**
  * Pages of other sites can send requests to an agent on the same machine or network. Browsers protect most of them: a page
@@ -32,7 +35,7 @@ export class BrowserRules {
   /** Undefined for a request that may pass, and for all clients that are no browser. */
   refusal(request: IncomingMessage): Reply | undefined {
     const { headers } = request;
-    if (headers['user-agent']?.startsWith('Mozilla/') !== true) return undefined;
+    if (!isBrowser(headers)) return undefined;
     if (request.method === 'POST' && this.isForeign(request))
       return text(403, `Requests from ${headers.origin} are not allowed. See http_config.response_headers.`);
     if (!this.isRebound(request)) return undefined;

@@ -1,4 +1,4 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
 import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
 import { messageOf, Networks, type Logger } from '@tribune/platform';
@@ -8,7 +8,8 @@ import type { TenancySwitch } from '@tribune/replica';
 import type { RequestTokens } from './request-tokens';
 import { auditedRequest, type AuditLog } from './audit-log';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
-import { BrowserRules } from './browser';
+import { BrowserRules, isBrowser } from './browser';
+import type { CachedResponse, RequestHead, Shortcut } from './cached-response';
 import { Call } from './call';
 import { chain } from './chain';
 import { closeAfterAnswer, drain } from './drain';
@@ -36,12 +37,6 @@ export interface DispatcherOptions extends RelayOptions {
   readonly allowedHosts: readonly string[];
   readonly limits: { readonly stalledReaderMs?: number };
 }
-
-/**
- * Answers a GET from the cache of encoded answers, without parsing the request. False if it is not cached. Calls `fallback` if
- * the answer turns out to be outdated.
- */
-export type Shortcut = (request: IncomingMessage, response: ServerResponse, fallback: () => void) => boolean;
 
 export interface DispatcherCollaborators extends Relays {
   readonly metrics: RequestMetrics;
@@ -109,17 +104,31 @@ export class Dispatcher {
     this.writers = options.allowWriteFrom.length > 0 ? new Networks(options.allowWriteFrom) : undefined;
   }
 
-  dispatch(request: IncomingMessage, response: ServerResponse): void {
-    const fallback = (): void => this.guarded(request, response, () => this.route(request, response));
+  /** `onHit` is called before a cached response is sent that does not depend on the client's address. */
+  dispatch(request: IncomingMessage, response: ServerResponse, onHit?: RequestListener): void {
     this.guarded(request, response, () => {
       const refusal = this.browsers.refusal(request);
       if (refusal) return this.plain(request, response, refusal);
-      const { audit, shortcut } = this.collaborators;
-      // The request log and the audit log need every request.
-      const isObserved = audit !== undefined || this.logsRequests();
-      if (request.method === 'GET' && !isObserved && shortcut(request, response, fallback)) return;
-      this.route(request, response);
+      const cached = request.method === 'GET' && this.cachedResponse(request);
+      if (!cached) return this.route(request, response);
+      if (!isBrowser(request.headers)) onHit?.(request, response);
+      this.sendIfCurrent(request, response, cached);
     });
+  }
+
+  cachedResponse(request: RequestHead): CachedResponse | undefined {
+    const { audit, shortcut } = this.collaborators;
+    // The request log and the audit log need every request.
+    return audit !== undefined || this.logsRequests() ? undefined : shortcut(request);
+  }
+
+  private sendIfCurrent(request: IncomingMessage, response: ServerResponse, cached: CachedResponse): void {
+    const sent = chain(cached.confirm(), (isCurrent) => {
+      if (!isCurrent) return this.route(request, response);
+      cached.count();
+      cached.send(response);
+    });
+    if (sent instanceof Promise) sent.catch((error: unknown) => this.fail(request, response, error));
   }
 
   private logsRequests(): boolean {
@@ -385,7 +394,7 @@ function unknownPath(path: string): string {
 }
 
 /** Node uses the first one and ignores the others. */
-export function hostHeaders({ rawHeaders }: IncomingMessage): number {
+export function hostHeaders({ rawHeaders }: RequestHead): number {
   let count = 0;
   for (let i = 0; i < rawHeaders.length; i += 2) {
     const name = rawHeaders[i]!;

@@ -33,7 +33,8 @@ export class EncodedAnswer {
     response.end(this.body);
   }
 
-  private encoded(): Buffer {
+  /** Returns the whole response for a connection that stays open. */
+  encoded(): Buffer {
     const now = Date.now();
     const second = Math.trunc(now / 1000);
     if (!this.bytes || second !== this.second) {

@@ -22,5 +22,5 @@ test('reads about the state count for the limits of their client, and are refuse
   const read = { op: 'read', category: 'KV', token: 't', node: 'n', address: '10.0.0.1' };
   expect(asked).toEqual([read, read]);
   expect(() => ask('GET', '/v1/kv/c')).toThrow('rate limit exceeded, try again later or against a different server');
-  expect(limitedShortcut(() => true, limits)({} as never, {} as never, () => undefined)).toBe(false);
+  expect(limitedShortcut(() => ({}) as never, limits)({} as never)).toBeUndefined();
 });

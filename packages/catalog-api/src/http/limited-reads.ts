@@ -3,10 +3,10 @@ import type { ClientLimits } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
 import { DEFAULT_NAME, type Tenant } from '@tribune/model';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
+import type { Shortcut } from './cached-response';
 import type { Call } from './call';
 import type { Caller } from './caller';
 import { chain } from './chain';
-import type { Shortcut } from './dispatcher';
 import type { ServedRoute } from './route';
 import { Router } from './router';
 
@@ -20,8 +20,8 @@ export function withLimitedReads(router: Router, limits: ClientLimits): Router {
 /** Cached answers count, too. */
 export const limitedShortcut =
   (shortcut: Shortcut, limits: ClientLimits): Shortcut =>
-  (...given) =>
-    !limits.isOn && shortcut(...given);
+  (request) =>
+    limits.isOn ? undefined : shortcut(request);
 
 /** Only the cached answers that can count for the request rate of a namespace leave the shortcut. */
 export const hasRateIn =
