@@ -86,6 +86,20 @@ describe('a client agent with access control', () => {
     });
   });
 
+  it('gives a request that is repeated on one connection each new value, until its token is deleted', async () => {
+    const body = { Policies: [{ Name: 'keys' }] };
+    const { AccessorID, SecretID } = JSON.parse(await server.http.put(as(ROOT, '/v1/acl/token'), body));
+    const read = () => client.http.send('GET', '/v1/kv/app/often?raw', undefined, { 'X-Consul-Token': SecretID });
+    for (const text of ['first', 'second']) {
+      await server.http.put(as(ROOT, '/v1/kv/app/often'), text);
+      for (let i = 0; i < 30; i++) expect(await read()).toMatchObject({ status: 200, text });
+    }
+    expect(await client.http.send('GET', '/v1/kv/app/often?raw')).toMatchObject({ status: 403 });
+    for (let i = 0; i < 3; i++) await read();
+    await server.http.send('DELETE', as(ROOT, `/v1/acl/token/${AccessorID}`));
+    expect(await read()).toMatchObject({ status: 403, text: 'ACL not found' });
+  });
+
   it('is found by DNS as soon as there is a token for it, which survives a restart', async () => {
     const resolver = new Resolver({ timeout: 1_000, tries: 1 });
     resolver.setServers([`127.0.0.1:${client.ports.dns}`]);
