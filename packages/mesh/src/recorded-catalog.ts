@@ -131,12 +131,12 @@ const healthIndexIn = (tables: ReadTables, service: string, connect: boolean) =>
 
 const knownGateways = new WeakMap<ReadTables, { readonly index: number; readonly names: string }>();
 
-/** The function returns the names as JSON. It looks at every instance of the catalog, once after each change. */
+/** The function returns the names as JSON. They are collected once after each change. */
 const gatewayNamesIn = (tables: ReadTables) => (): string => {
   const index = maxIndex(tables, 'services');
   if (knownGateways.get(tables)?.index !== index) {
     const names = new Set<string>();
-    for (const { kind, service } of tables.services.byName()) if (kind === MESH_GATEWAY) names.add(service);
+    for (const { kind, service } of tables.services.gateways()) if (kind === MESH_GATEWAY) names.add(service);
     knownGateways.set(tables, { index, names: JSON.stringify([...names]) });
   }
   return knownGateways.get(tables)!.names;

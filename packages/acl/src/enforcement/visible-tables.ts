@@ -100,6 +100,7 @@ function visibleServices(all: Services, visibility: Visibility): Services {
     get: (node, id) => one(all.get(node, id)),
     onNode: (node) => all.onNode(node).filter(visibility.service),
     named: (service) => all.named(service).filter(visibility.service),
+    gateways: () => all.gateways().filter(visibility.service),
     connectFor: (service, gateways) =>
       visibility.mesh(service) ? all.connectFor(service, gateways).filter(visibility.service) : [],
     // Which gateways lead to a service is the same for all tokens.

@@ -15,6 +15,7 @@ const AFTER_SEPARATOR = '\x01';
  *     byNode     node \0 id                  → instance
  *     byService  service \0 node \0 id       → instance
  *     byConnect  destination \0 node \0 id   → instance    proxies by what they lead to, native services by own name
+ *     byGateway  service \0 node \0 id       → instance    gateways only
  */
 export interface ReadServices extends ReadTable<ServiceInstance> {
   /** The number of proxies and native instances. */
@@ -31,6 +32,8 @@ export interface ReadServices extends ReadTable<ServiceInstance> {
   /** Instances that accept Connect traffic for a service: its proxies and native instances, then those of these gateways to it. */
   connectFor(service: string, gateways?: readonly string[]): ServiceInstance[];
   hasConnectFor(service: string): boolean;
+  /** The instances of all kinds of gateways, ordered by service name. */
+  gateways(): ServiceInstance[];
   /** All instances ordered by service name, or those of the services behind the name `after`. */
   byName(after?: string): IterableIterator<ServiceInstance>;
   /** All instances by node and id, or those behind the instance `after`. */
@@ -42,6 +45,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     private readonly byNode = new RowTree<ServiceInstance>(),
     private readonly byService = new RowTree<ServiceInstance>(),
     private readonly byConnect = new RowTree<ServiceInstance>(),
+    private readonly byGateway = new RowTree<ServiceInstance>(),
     private readonly byTenant = new TenantIndex(byNode),
   ) {}
 
@@ -94,6 +98,10 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.byConnect.has(nameKey(service) + SEPARATOR);
   }
 
+  gateways(): ServiceInstance[] {
+    return [...this.byGateway.rows()];
+  }
+
   byName(after?: string): IterableIterator<ServiceInstance> {
     return this.byService.rows(after === undefined ? undefined : nameKey(after) + AFTER_SEPARATOR);
   }
@@ -121,10 +129,11 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     const key = nameKey(row.node) + SEPARATOR + nameKey(row.id);
     const before = this.byNode.get(key);
     // Most updates do not move the instance in any tree, and setting a key is cheaper than moving it.
-    if (before && (before.service !== row.service || connectTarget(before) !== connectTarget(row))) this.remove(before);
+    if (before && hasMoved(before, row)) this.remove(before);
     this.byTenant.set(qualifierOf(row), key, row);
     this.byNode.set(key, row);
     this.byService.set(nameKey(row.service) + SEPARATOR + key, row);
+    if (isGateway(row)) this.byGateway.set(nameKey(row.service) + SEPARATOR + key, row);
     const target = connectTarget(row);
     if (target !== undefined) this.byConnect.set(nameKey(target) + SEPARATOR + key, row);
     return before;
@@ -137,6 +146,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     this.byNode.delete(key);
     this.byTenant.delete(qualifierOf(before), key);
     this.byService.delete(nameKey(before.service) + SEPARATOR + key);
+    if (isGateway(before)) this.byGateway.delete(nameKey(before.service) + SEPARATOR + key);
     const target = connectTarget(before);
     if (target !== undefined) this.byConnect.delete(nameKey(target) + SEPARATOR + key);
     return before;
@@ -144,9 +154,20 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
 
   clone(): ServiceTable {
     const byNode = this.byNode.clone();
-    return new ServiceTable(byNode, this.byService.clone(), this.byConnect.clone(), this.byTenant.clone(byNode));
+    return new ServiceTable(
+      byNode,
+      this.byService.clone(),
+      this.byConnect.clone(),
+      this.byGateway.clone(),
+      this.byTenant.clone(byNode),
+    );
   }
 }
+
+const hasMoved = (before: ServiceInstance, row: ServiceInstance): boolean =>
+  before.service !== row.service || before.kind !== row.kind || connectTarget(before) !== connectTarget(row);
+
+const isGateway = ({ kind }: ServiceInstance): boolean => kind !== '' && kind !== 'connect-proxy';
 
 const qualifierOf = ({ node, id }: Pick<ServiceInstance, 'node' | 'id'>): string =>
   qualifyLike(id, '') || qualifyLike(node, '');

@@ -121,7 +121,7 @@ describe('the services table', () => {
       node: fc.constantFrom('n1', 'N1', 'n2', 'n-2'),
       id: fc.constantFrom('i', 'I', 'j'),
       service: fc.constantFrom('web', 'Web', 'web-x', 'api'),
-      kind: fc.constantFrom('', 'connect-proxy'),
+      kind: fc.constantFrom('', 'connect-proxy', 'mesh-gateway', 'api-gateway'),
       connectNative: fc.boolean(),
       proxy: fc.constantFrom({ DestinationServiceName: 'web' }, null),
     })
@@ -137,6 +137,7 @@ describe('the services table', () => {
         for (const [at, { node, id }] of rows.entries())
           expect([...table.rows({ node, serviceId: id })]).toEqual(rows.slice(at + 1));
         const byName = [...table.byName()];
+        expect(table.gateways()).toEqual(byName.filter(({ kind }) => kind.endsWith('-gateway')));
         for (const name of ['WEB', 'web-x', 'api', '']) {
           expect([...table.byName(name)]).toEqual(byName.filter((row) => nameKey(row.service) > nameKey(name)));
           const named = rows.filter((row) => nameKey(row.service) === nameKey(name));

@@ -100,6 +100,7 @@ const servicesIn = ({ services }: Tables, scope: Tenant): ReadTables['services']
   hasPlain: (service) => services.hasPlain(service),
   connectFor: (service, gateways) => services.connectFor(service, gateways),
   hasConnectFor: (service) => services.hasConnectFor(service),
+  gateways: () => services.gateways().filter(({ service }) => isInTenant(scope, service)),
   rows: (after) => services.rowsOf(scope, after),
   byName: (after) => services.byNameOf(scope, after),
   onNode: (node) =>

@@ -1,7 +1,7 @@
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
-import { FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
-import { maxIndex, serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
+import { FEDERATION_STATE, type CheckServiceNode, type FederationState, type ServiceInstance } from '@tribune/model';
+import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
 import { askForWhole } from '../../relay/whole-answer';
 import type { ServerWrites } from '../server-writes';
@@ -31,7 +31,6 @@ export class FederationTask implements SingleTask {
   private failures = 0;
   /** What a primary of Consul was told. Its copy comes back with other details, so it cannot be compared. */
   private toldConsul = '';
-  private names: { readonly index: number; readonly of: readonly string[] } = { index: -1, of: [] };
 
   constructor(
     private readonly options: FederationOptions,
@@ -59,7 +58,7 @@ export class FederationTask implements SingleTask {
     const { view, writes, clock } = this.collaborators;
     const { tables } = view;
     const known = tables.entries.get(FEDERATION_STATE, datacenter);
-    const gateways = this.gatewaysIn(tables);
+    const gateways = gatewaysIn(tables);
     if (known && JSON.stringify((JSON.parse(known.value) as FederationState).gateways) === JSON.stringify(gateways))
       return false;
     const isOfConsul = this.collaborators.datacenters.isOfConsul(primaryDatacenter) && primaryDatacenter !== datacenter;
@@ -95,14 +94,17 @@ export class FederationTask implements SingleTask {
     if (status !== 200) throw new Error(String(body));
     this.toldConsul = JSON.stringify(state.gateways);
   }
-
-  private gatewaysIn(tables: ReadTables): readonly CheckServiceNode[] {
-    const index = maxIndex(tables, 'services');
-    if (index !== this.names.index) {
-      const gateways = [...tables.services.byName()].filter(({ kind }) => kind === 'mesh-gateway');
-      this.names = { index, of: [...new Set(gateways.map(({ service }) => service))] };
-    }
-    const instances = this.names.of.flatMap((name) => serviceHealth(tables, name).value);
-    return instances.filter(({ service }) => service.kind === 'mesh-gateway');
-  }
 }
+
+function gatewaysIn(tables: ReadTables): readonly CheckServiceNode[] {
+  const names = new Set(
+    tables.services
+      .gateways()
+      .filter(isMeshGateway)
+      .map(({ service }) => service),
+  );
+  const instances = [...names].flatMap((name) => serviceHealth(tables, name).value);
+  return instances.filter(({ service }) => isMeshGateway(service));
+}
+
+const isMeshGateway = ({ kind }: ServiceInstance): boolean => kind === 'mesh-gateway';
