@@ -113,7 +113,7 @@ export type { ChangeListener, DeferredFence, Indexed, View, WatchKey } from './v
 export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';
-export { topicSnapshot } from './view/topic-snapshot';
+export { serviceEntries, topicSnapshot } from './view/topic-snapshot';
 export { isReadOnlyTxn, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';

@@ -70,11 +70,14 @@ function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {
   yield* puts('checks', tables.checks.onNode(name));
 }
 
+/** The configuration entries in the topic of a service. Its other rows are about nodes and services. */
+export const serviceEntries = (tables: ReadTables, service: string): Iterable<Delta> =>
+  puts('entries', [...possibleGateways(tables, service), ...tables.entries.spellings(SERVICE_DEFAULTS, service)]);
+
 /** A native instance is included twice. A replica stores it once. */
 function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
-  const gateways = possibleGateways(tables, service);
-  const names = gateways.map(({ name }) => name);
-  yield* puts('entries', [...gateways, ...tables.entries.spellings(SERVICE_DEFAULTS, service)]);
+  const names = possibleGateways(tables, service).map(({ name }) => name);
+  yield* serviceEntries(tables, service);
   yield* puts(
     'indexes',
     names.flatMap((name) => tables.indexes.find({ name: serviceIndexName(name), index: 0 }) ?? []),

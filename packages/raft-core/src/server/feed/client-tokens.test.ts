@@ -4,6 +4,7 @@ import { Metrics, seededRandom, silentLogger } from '@tribune/platform';
 import type { FeedEvent, FeedStream, Topic } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { decodeDeltas, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { aNode, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import { RequestAccess } from '../request-access';
 import { FeedHub } from './feed-hub';
@@ -105,6 +106,20 @@ test('a token gets a topic that it may read whole, and its changes', async () =>
   await put('other');
   expect(receivedKeys()).toEqual(['app/a', 'app/b']);
   expect(view.tables.kv.size).toBe(2);
+});
+
+test.each([
+  ['no other rule', '', true],
+  ['a denied node without an instance', 'node "other" { policy = "deny" }', true],
+  ['a denied node with an instance', 'node "n1" { policy = "deny" }', false],
+  ['a denied proxy of the service', 'service "web-proxy" { policy = "deny" }', false],
+])('a token for all nodes and services with %s', async (_, rule, getsTopic) => {
+  const { permit, apply, setPolicy } = await scene();
+  const proxy = { DestinationServiceName: 'web' };
+  const service = aService({ node: 'n1', id: 'web-proxy', service: 'web-proxy', kind: 'connect-proxy', proxy });
+  await apply({ type: 'register', node: aNode({ node: 'n1' }), skipNodeUpdate: false, service, checks: [] });
+  await setPolicy(`node_prefix "" { policy = "read" } service_prefix "" { policy = "read" } ${rule}`);
+  expect((await permit({ kind: 'service', service: 'web' })) !== undefined).toBe(getsTopic);
 });
 
 test('a token counts as used from its agent while it is followed', async () => {

@@ -1,6 +1,6 @@
 import { canReadRow, type Authorizer, type Grant } from '@tribune/acl';
 import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
-import { hasStaged, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
+import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 
 /** What a server with access control knows about the tokens of clients. */
 export interface TokenSource {
@@ -65,7 +65,7 @@ export class ClientTokens {
     const { tables } = this.source.view;
     if (!token || !this.isUnchanged(token) || this.withholds(topic) || !isCopied(tables, topic)) return false;
     const { authorizer } = token.grant;
-    return readsName(authorizer, topic) && readsAll(authorizer, topicSnapshot(tables, topic));
+    return readsName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
   }
 
   mayRead(id: number, deltas: readonly Delta[]): boolean {
@@ -96,6 +96,20 @@ function readsName(authorizer: Authorizer, topic: Topic): boolean {
   if (topic.kind === 'kvPrefix') return authorizer.allows('key', 'read', topic.prefix);
   if (topic.kind === 'service') return authorizer.allows('service', 'read', topic.service);
   return topic.kind !== 'node' || authorizer.allows('node', 'read', topic.node);
+}
+
+/** Many tokens may read all nodes and services. Listing a service's instances for them would slow down every reconnection. */
+function rowsToCheck(authorizer: Authorizer, tables: ReadTables, topic: Topic): Iterable<Delta> {
+  if (topic.kind === 'service' && readsCatalog(authorizer)) return serviceEntries(tables, topic.service);
+  return topicSnapshot(tables, topic);
+}
+
+const catalogReaders = new WeakMap<Authorizer, boolean>();
+
+function readsCatalog(authorizer: Authorizer): boolean {
+  if (!catalogReaders.has(authorizer))
+    catalogReaders.set(authorizer, authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read'));
+  return catalogReaders.get(authorizer)!;
 }
 
 function readsAll(authorizer: Authorizer, deltas: Iterable<Delta>): boolean {
