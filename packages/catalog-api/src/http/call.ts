@@ -9,6 +9,9 @@ import type { Caller } from './caller';
 import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
 import type { Route } from './route';
 
+/** Without a reason, each abort would create an exception with a stack trace. */
+const CLOSED = new DOMException('This operation was aborted', 'AbortError');
+
 /** A request for a route. */
 export class Call {
   private aborter: AbortController | undefined;
@@ -138,7 +141,7 @@ export class Call {
     if (!this.aborter) {
       const aborter = new AbortController();
       this.aborter = aborter;
-      this.onClose(() => aborter.abort());
+      this.onClose(() => aborter.abort(CLOSED));
     }
     return this.aborter.signal;
   }

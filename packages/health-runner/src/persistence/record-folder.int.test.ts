@@ -32,6 +32,15 @@ test('a removed record is not restored', async () => {
   expect(await open().load()).toEqual(new Map());
 });
 
+test('a deleted directory does not fail a removal, and is created again for a write', async () => {
+  const records = open();
+  await records.put('a', {});
+  await rm(folder, { recursive: true });
+  await records.remove('a');
+  await records.put('b', {});
+  expect([...(await open().load()).keys()]).toEqual(['b']);
+});
+
 test('after many writes the last one is stored, without other files', async () => {
   const records = open();
   for (let i = 0; i < 20; i++) void records.put('a', { i }, { durable: i % 2 === 0 });

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, rm, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeJson } from '@tribune/http-api';
 import { makeFolder, messageOf, type Logger } from '@tribune/platform';
@@ -9,6 +9,9 @@ import { FolderSync } from './folder-sync';
 /** First field of each file; a file of another version is reported and stays unchanged. */
 const FORMAT_VERSION = 1;
 const OWN_START = '{"version":';
+
+/** Registrations may contain tokens: only the owner can read the file. */
+const FILE_MODE = 0o600;
 
 /** This many files are open while a folder is updated. */
 const UPDATES_AT_ONCE = 32;
@@ -54,7 +57,7 @@ export class RecordFolder<T> {
   remove(id: string): Promise<void> {
     return this.inOrder(id, async () => {
       this.written.delete(id);
-      await rm(this.pathOf(id), { force: true });
+      await unlink(this.pathOf(id)).catch(unlessMissing);
     });
   }
 
@@ -132,9 +135,7 @@ export class RecordFolder<T> {
   }
 
   private async replace(path: string, text: string, durable: boolean): Promise<void> {
-    await mkdir(this.folder, { recursive: true });
-    // Registrations may contain tokens: only the owner can read the file.
-    const file = await open(`${path}.tmp`, 'w', 0o600);
+    const file = await this.create(`${path}.tmp`);
     try {
       await file.writeFile(text);
       if (durable) await file.sync();
@@ -144,6 +145,16 @@ export class RecordFolder<T> {
     await rename(`${path}.tmp`, path);
     // A rename is durable after a sync of its folder.
     if (durable) await this.folderSync.after();
+  }
+
+  private async create(path: string): Promise<FileHandle> {
+    try {
+      return await open(path, 'w', FILE_MODE);
+    } catch (thrown) {
+      unlessMissing(thrown);
+      await mkdir(this.folder, { recursive: true });
+      return open(path, 'w', FILE_MODE);
+    }
   }
 
   private pathOf(id: string): string {
@@ -156,6 +167,10 @@ function recordOf(content: unknown): RecordFile {
   if (file?.version !== FORMAT_VERSION) throw new Error(`unknown format version ${String(file?.version)}`);
   if (typeof file.id !== 'string' || typeof file.value !== 'object') throw new Error('id or value is missing');
   return file as RecordFile;
+}
+
+function unlessMissing(thrown: unknown): void {
+  if ((thrown as NodeJS.ErrnoException).code !== 'ENOENT') throw thrown;
 }
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
