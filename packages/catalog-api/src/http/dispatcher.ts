@@ -104,14 +104,14 @@ export class Dispatcher {
     this.writers = options.allowWriteFrom.length > 0 ? new Networks(options.allowWriteFrom) : undefined;
   }
 
-  /** `onHit` is called before a cached response is sent that does not depend on the client's address. */
+  /** `onHit` is called for a request whose cached response fits one buffer and does not depend on the client's address. */
   dispatch(request: IncomingMessage, response: ServerResponse, onHit?: RequestListener): void {
     this.guarded(request, response, () => {
       const refusal = this.browsers.refusal(request);
       if (refusal) return this.plain(request, response, refusal);
       const cached = request.method === 'GET' && this.cachedResponse(request);
       if (!cached) return this.route(request, response);
-      if (!isBrowser(request.headers)) onHit?.(request, response);
+      if (cached.encoded && !isBrowser(request.headers)) onHit?.(request, response);
       this.sendIfCurrent(request, response, cached);
     });
   }
