@@ -64,6 +64,11 @@ function textOf({ url, rawHeaders }: RequestHead): string {
   return `${text}\r\n`;
 }
 
+interface Found {
+  readonly cached: CachedResponse;
+  readonly confirmed: boolean | Promise<boolean>;
+}
+
 /** Sees the bytes of one connection before the parser does. */
 class Connection {
   private readonly parser: (bytes: Buffer) => void;
@@ -100,24 +105,24 @@ class Connection {
 
   private receive(bytes: Buffer): void {
     if (this.waiting) return this.parse(Buffer.concat([this.waiting, bytes]));
-    if (!this.isIdle) return this.parse(bytes);
-    try {
-      this.repeat(bytes);
-    } catch {
-      // The normal path reports the error.
-      this.parse(bytes);
-    }
-  }
-
-  private repeat(bytes: Buffer): void {
-    const cached = this.find(bytes);
-    if (!cached?.encoded) return this.parse(bytes);
-    const confirmed = cached.confirm();
+    const found = this.isIdle ? this.lookUp(bytes) : undefined;
+    if (!found) return this.parse(bytes);
+    const { cached, confirmed } = found;
     if (typeof confirmed === 'boolean') return this.respond(bytes, cached, confirmed);
     this.waiting = bytes;
     confirmed
       .then((isCurrent) => this.waiting === bytes && this.respond(bytes, cached, isCurrent))
       .catch(() => this.socket.destroy());
+  }
+
+  private lookUp(bytes: Buffer): Found | undefined {
+    try {
+      const cached = this.find(bytes);
+      return cached?.encoded && { cached, confirmed: cached.confirm() };
+    } catch {
+      // The normal path reports the error.
+      return undefined;
+    }
   }
 
   private respond(request: Buffer, cached: CachedResponse, isCurrent: boolean): void {
