@@ -31,7 +31,13 @@ export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export { visibleChange, visiblePerson } from './enforcement/history-access';
 export { enforceEnvoyCode } from './enforcement/envoy-code';
-export { canReadImports, canReadNamespace, canReadPartition, enforceNamespace } from './enforcement/tenant-access';
+export {
+  canReadCatalog,
+  canReadImports,
+  canReadNamespace,
+  canReadPartition,
+  enforceNamespace,
+} from './enforcement/tenant-access';
 export { read, sessionName, write } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';

@@ -18,6 +18,10 @@ export const canReadPartition = (
 ): boolean =>
   authorizer.allows('operator', 'read') || (accessor !== ANONYMOUS_ACCESSOR && tenant.partition === partition);
 
+/** Whether a token may read all services and nodes of a tenant. Without a tenant, the question is about all tenants. */
+export const canReadCatalog = (authorizer: Authorizer, tenant?: Tenant): boolean =>
+  authorizer.allowsAll('service', 'read', tenant) && authorizer.allowsAll('node', 'read', tenant);
+
 /** Whether a token may read the services that a partition imports from peers and from other partitions. */
 export function canReadImports(
   authorizer: Authorizer,
@@ -25,8 +29,7 @@ export function canReadImports(
   namespace = DEFAULT_TENANT.namespace,
 ): boolean {
   if (authorizer.allowsAny('service', 'write', { partition, namespace: ANY_NAMESPACE })) return true;
-  const own = { partition, namespace };
-  return authorizer.allowsAll('service', 'read', own) && authorizer.allowsAll('node', 'read', own);
+  return canReadCatalog(authorizer, { partition, namespace });
 }
 
 /** Throws an `AccessError` unless the token may replace `before` by `after`. An absent `after` deletes the namespace. */

@@ -1,4 +1,4 @@
-import { VisibleTables, type Authorizer } from '@tribune/acl';
+import { canReadCatalog, VisibleTables, type Authorizer } from '@tribune/acl';
 import { ANY_NAMESPACE } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
@@ -64,10 +64,7 @@ export class Followers {
     const { filtered, readsAll } = this.visible.get(authorizer)!;
     if (!readsAll.has(partition)) {
       const scope = partition === undefined ? undefined : { partition, namespace: ANY_NAMESPACE };
-      readsAll.set(
-        partition,
-        authorizer.allowsAll('service', 'read', scope) && authorizer.allowsAll('node', 'read', scope),
-      );
+      readsAll.set(partition, canReadCatalog(authorizer, scope));
     }
     return readsAll.get(partition) ? of : filtered;
   }

@@ -1,4 +1,4 @@
-import { canReadRow, type Authorizer, type Grant } from '@tribune/acl';
+import { canReadCatalog, canReadRow, type Authorizer, type Grant } from '@tribune/acl';
 import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 
@@ -107,8 +107,7 @@ function rowsToCheck(authorizer: Authorizer, tables: ReadTables, topic: Topic): 
 const catalogReaders = new WeakMap<Authorizer, boolean>();
 
 function readsCatalog(authorizer: Authorizer): boolean {
-  if (!catalogReaders.has(authorizer))
-    catalogReaders.set(authorizer, authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read'));
+  if (!catalogReaders.has(authorizer)) catalogReaders.set(authorizer, canReadCatalog(authorizer));
   return catalogReaders.get(authorizer)!;
 }
 

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { canReadCatalog } from '@tribune/acl';
 import { localName } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { allTenants, historyStart } from '@tribune/state-store';
@@ -37,7 +38,7 @@ export class InstancesController {
     return this.reads.answer(call, CATALOG, async (tables, { authorizer }) => {
       const { index: revision } = catalogVersion(tables);
       const present = { tables: allTenants(tables), revision, timeMs: this.clock.wallMs() };
-      const seesAll = authorizer.allowsAll('service', 'read') && authorizer.allowsAll('node', 'read');
+      const seesAll = canReadCatalog(authorizer);
       const own = { ...span, tenant, tenantStart: historyStart(tables, tenant) };
       return { members: troubleJson(await this.history.of(own, authorizer, present)), isFiltered: !seesAll };
     });
