@@ -14,5 +14,8 @@ export interface CachedResponse {
   send(response: ServerResponse): void;
 }
 
+/** Is told of a parsed request with a cached response. Returns `unconfirmed` if confirming it has just failed for this request. */
+export type HitListener = (request: IncomingMessage, response: ServerResponse) => 'unconfirmed' | undefined;
+
 /** Finds the cached response to a request without routing it. It finds none for a request with a body. */
 export type Shortcut = (request: RequestHead) => CachedResponse | undefined;

@@ -1,4 +1,4 @@
-import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
 import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
 import { messageOf, Networks, type Logger } from '@tribune/platform';
@@ -9,7 +9,7 @@ import type { RequestTokens } from './request-tokens';
 import { auditedRequest, type AuditLog } from './audit-log';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { BrowserRules, isBrowser } from './browser';
-import type { CachedResponse, RequestHead, Shortcut } from './cached-response';
+import type { CachedResponse, HitListener, RequestHead, Shortcut } from './cached-response';
 import { Call } from './call';
 import { chain } from './chain';
 import { closeAfterAnswer, drain } from './drain';
@@ -105,13 +105,14 @@ export class Dispatcher {
   }
 
   /** `onHit` is called for a request whose cached response fits one buffer and does not depend on the client's address. */
-  dispatch(request: IncomingMessage, response: ServerResponse, onHit?: RequestListener): void {
+  dispatch(request: IncomingMessage, response: ServerResponse, onHit?: HitListener): void {
     this.guarded(request, response, () => {
       const refusal = this.browsers.refusal(request);
       if (refusal) return this.plain(request, response, refusal);
       const cached = request.method === 'GET' && this.cachedResponse(request);
       if (!cached) return this.route(request, response);
-      if (cached.encoded && !isBrowser(request.headers)) onHit?.(request, response);
+      const isRepeatable = cached.encoded && !isBrowser(request.headers);
+      if (isRepeatable && onHit?.(request, response) === 'unconfirmed') return this.route(request, response);
       this.sendIfCurrent(request, response, cached);
     });
   }

@@ -8,7 +8,7 @@ import { HttpServer } from './http-server';
 import { HITS_MIN } from './repeated-requests';
 
 const GET = 'GET /cached HTTP/1.1\r\nHost: a\r\n\r\n';
-let server, socket, received, confirm, counted;
+let server, socket, received, confirm, counted, told;
 
 /** A response tells which way its request took. */
 const cached = {
@@ -18,7 +18,7 @@ const cached = {
 };
 
 async function dispatch(request, response, onHit) {
-  if (request.url === '/cached') onHit?.(request, response);
+  if (request.url === '/cached') told = onHit?.(request, response);
   const body = await request.toArray().catch(() => []);
   if (request.url === '/slow') await delay(50);
   response.end(`[${[request.url, ...body].join(' ')}]`);
@@ -100,6 +100,14 @@ describe('on a connection that has repeated a request', () => {
       expect(await ask(GET)).toBe(expected);
     }
     expect(counted).toBe(2);
+  });
+
+  test('the normal path is told of a failed fence, so that it does not wait for one twice', async () => {
+    confirm = () => Promise.resolve(false);
+    await ask(GET);
+    expect(told).toBe('unconfirmed');
+    await ask(GET.replace('Host: a', 'Host: b'));
+    expect(told).toBeUndefined();
   });
 
   test('a body that looks like that request stays a body', async () => {

@@ -1,6 +1,6 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import { Socket } from 'node:net';
-import type { CachedResponse, RequestHead, Shortcut } from './cached-response';
+import type { CachedResponse, HitListener, RequestHead, Shortcut } from './cached-response';
 import { HttpResponse } from './http-response';
 
 /** Reading a connection in JavaScript slows down its other requests, so that starts after this many cache hits. */
@@ -21,21 +21,27 @@ export class RepeatedRequests {
   constructor(private readonly shortcut: Shortcut) {}
 
   /** Takes note of a parsed request that has a cached response. It must be called while the parser runs. */
-  readonly hit = (request: IncomingMessage, response: ServerResponse): void => {
-    const { socket, url, headers, rawHeaders } = request;
-    if (!(socket instanceof Socket && response instanceof HttpResponse && response.takesEncoded)) return;
+  readonly hit: HitListener = (request, response) => {
+    const { socket } = request;
+    if (!(socket instanceof Socket && response instanceof HttpResponse && response.takesEncoded)) return undefined;
     const connection = this.connections.get(socket);
-    if (!connection) return this.count(socket);
-    const text = textOf(request);
-    if (text.length > REQUEST_BYTES_MAX || !connection.endsRequest(text)) return;
-    if (this.parsed.size >= REQUESTS_MAX) this.parsed.clear();
-    this.parsed.set(text, { url, headers, rawHeaders });
+    if (connection) this.remember(request, connection);
+    else this.count(socket);
+    return connection?.isUnconfirmed ? 'unconfirmed' : undefined;
   };
 
   /** Gives waiting requests to the parser. A stopping server's responses end their connections, so it gets no further hits. */
   stop(): void {
     this.parsed.clear();
     for (const connection of this.connections.values()) connection.release();
+  }
+
+  private remember({ url, headers, rawHeaders }: RequestHead, connection: Connection): void {
+    const head = { url, headers, rawHeaders };
+    const text = textOf(head);
+    if (text.length > REQUEST_BYTES_MAX || !connection.endsRequest(text)) return;
+    if (this.parsed.size >= REQUESTS_MAX) this.parsed.clear();
+    this.parsed.set(text, head);
   }
 
   private count(socket: Socket): void {
@@ -71,6 +77,8 @@ interface Found {
 
 /** Sees the bytes of one connection before the parser does. */
 class Connection {
+  /** The parser is reading a request whose cached response could not be confirmed. Another attempt would only delay it. */
+  isUnconfirmed = false;
   private readonly parser: (bytes: Buffer) => void;
   /** While this is false, the next bytes may belong to a body or to an unfinished request, whatever they look like. */
   private isBetweenRequests = false;
@@ -126,13 +134,14 @@ class Connection {
   }
 
   private respond(request: Buffer, cached: CachedResponse, isCurrent: boolean): void {
-    if (!isCurrent || !this.socket.writable) return this.parse(request);
+    if (!isCurrent || !this.socket.writable) return this.parse(request, !isCurrent);
     this.waiting = undefined;
     cached.count();
     this.socket.write(cached.encoded!.encoded());
   }
 
-  private parse(bytes: Buffer): void {
+  private parse(bytes: Buffer, isUnconfirmed = false): void {
+    this.isUnconfirmed = isUnconfirmed;
     this.waiting = undefined;
     this.isBetweenRequests = false;
     // Node gives the parser of a closed connection to another one.
