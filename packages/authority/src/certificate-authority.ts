@@ -107,10 +107,6 @@ export class CertificateAuthority implements ServerAuthority {
     return this.enabled().signer.signAgent(request);
   }
 
-  stop(): void {
-    this.parts?.signer.stop();
-  }
-
   private async allowed(token: string, requirement: Requirement) {
     const parts = this.enabled();
     const { access } = this.collaborators;

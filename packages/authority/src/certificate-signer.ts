@@ -1,4 +1,4 @@
-import { createPublicKey } from 'node:crypto';
+import { createPublicKey, type KeyObject } from 'node:crypto';
 import { formatTime, quoteGo } from '@tribune/http-api';
 import { TransportSecurity, type Clock, type Random, type Security } from '@tribune/platform';
 import type { CertificateContent } from '@tribune/platform/x509';
@@ -33,7 +33,6 @@ import { isRoot } from './root-id';
 import { requestedIdentity, type RequestedIdentity } from './requested-identity';
 import { coversServerName } from './server-name';
 import { SigningLimits } from './signing-limits';
-import { SigningThread } from './signing-thread';
 import { storedConfiguration } from './stored-configuration';
 
 export interface SignerOptions {
@@ -56,7 +55,6 @@ const NAMES_MAX = 100;
 export class CertificateSigner {
   private readonly chains: IssuingChains;
   private readonly limits: SigningLimits;
-  private readonly thread = new SigningThread();
 
   constructor(
     private readonly options: SignerOptions,
@@ -130,21 +128,14 @@ export class CertificateSigner {
     return { clusterId, certificate: isRoot(certificate) ? signed : signed + certificate };
   }
 
-  stop(): void {
-    this.thread.stop();
-  }
-
   private get settings(): AuthoritySettings {
     return authoritySettings(storedConfiguration(this.collaborators.view, this.options.initial).configuration.config);
   }
 
   private sign(content: CertificateContent, publicKey: string, { authority }: IssuingChain): Promise<string> {
-    try {
-      createPublicKey(publicKey);
-    } catch {
-      throw invalidArgument('public_key', 'must be a public key in PEM');
-    }
-    return this.limits.run(this.settings.rates, () => this.thread.issue(content, publicKey, authority));
+    const key = keyIn(publicKey);
+    const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    return this.limits.run(this.settings.rates, () => issue(content, key, authority));
   }
 
   private withChain(issued: string, chain: IssuingChain): string {
@@ -189,5 +180,13 @@ export class CertificateSigner {
         ? gatewayIdentity(domain, datacenter, partitionOfName(service))
         : serviceIdentity(domain, datacenter, service);
     return { uri, dnsNames, ipAddresses: [] };
+  }
+}
+
+function keyIn(publicKey: string): KeyObject {
+  try {
+    return createPublicKey(publicKey);
+  } catch {
+    throw invalidArgument('public_key', 'must be a public key in PEM');
   }
 }

@@ -4,7 +4,7 @@ import { ApiError } from '@tribune/protocol';
 
 /** A request waits this long for its turn, so that small batches succeed, and is refused otherwise. Milliseconds. */
 const WAIT_MAX_MS = 500;
-/** Without limits: what the thread signs in some seconds. */
+/** This applies where the configuration sets no limit. */
 const CONCURRENT_MAX = 1_000;
 
 /** Consul's `csr_max_per_second` and `csr_max_concurrent`: after a new root, all services ask for new certificates. */

@@ -1,56 +1,61 @@
-import * as asn1 from 'asn1js';
+/**
+ * Writes the elements of certificates (X.690). `asn1js`, which parses them, takes milliseconds to write one certificate, and a server
+ * signs thousands in a row.
+ */
 
-export type Element = asn1.AsnType;
+/** These are the bytes of one element: its tag, its length and its content. */
+export type Der = Uint8Array;
 
-export const sequence = (...value: readonly Element[]): asn1.Sequence => new asn1.Sequence({ value: [...value] });
-export const set = (...value: readonly Element[]): asn1.Set => new asn1.Set({ value: [...value] });
-export const oid = (value: string): asn1.ObjectIdentifier => new asn1.ObjectIdentifier({ value });
-export const octets = (bytes: Uint8Array): asn1.OctetString => new asn1.OctetString({ valueHex: exact(bytes) });
-export const bits = (bytes: Uint8Array, unusedBits = 0): asn1.BitString =>
-  new asn1.BitString({ valueHex: exact(bytes), unusedBits });
-export const yes = (): asn1.Boolean => new asn1.Boolean({ value: true });
-export const nothing = (): asn1.Null => new asn1.Null();
+const CONTEXT = 0x80;
+const CONSTRUCTED = 0x20;
 
-/** As Go chooses: the simpler type, if it has all characters. */
-export const text = (value: string): Element =>
-  /^[A-Za-z0-9 '()+,\-./:=?]*$/.test(value) ? new asn1.PrintableString({ value }) : new asn1.Utf8String({ value });
-
-/** UTCTime ends with the year 2049. */
-export const time = (valueDate: Date): Element =>
-  valueDate.getUTCFullYear() < 2050 ? new asn1.UTCTime({ valueDate }) : new asn1.GeneralizedTime({ valueDate });
-
-/** A positive number of any length. */
-export function integer(hex: string): asn1.Integer {
-  const digits = hex.replace(/^0+(?=.)/, '');
-  const bytes = Buffer.from(digits.length % 2 === 0 ? digits : `0${digits}`, 'hex');
-  return new asn1.Integer({ valueHex: exact(bytes[0]! < 0x80 ? bytes : Buffer.concat([Buffer.of(0), bytes])) });
+function element(tag: number, ...content: readonly Uint8Array[]): Der {
+  const length = content.reduce((sum, part) => sum + part.length, 0);
+  const digits = length < 0x80 ? [] : digitsOf(length, 256);
+  return Buffer.concat([Buffer.of(tag, digits.length === 0 ? length : 0x80 | digits.length, ...digits), ...content]);
 }
 
-/** Context-specific tags: around an element, or in the place of its own. */
-export const tagged = (tagNumber: number, ...value: readonly Element[]): asn1.Constructed =>
-  new asn1.Constructed({ idBlock: { tagClass: 3, tagNumber }, value: [...value] });
-export const implicit = (tagNumber: number, bytes: Uint8Array): asn1.Primitive =>
-  new asn1.Primitive({ idBlock: { tagClass: 3, tagNumber }, valueHex: exact(bytes) });
+/** The most significant digit comes first. */
+const digitsOf = (number: number, base: number): number[] =>
+  number < base ? [number] : [...digitsOf(Math.floor(number / base), base), number % base];
 
-export const parse = (der: Uint8Array): Element => asn1.fromBER(exact(der)).result;
-export const bytesOf = (element: Element): Uint8Array => new Uint8Array(element.toBER());
+export const yes = (): Der => element(0x01, Buffer.of(0xff));
+export const bits = (bytes: Uint8Array, unusedBits = 0): Der => element(0x03, Buffer.of(unusedBits), bytes);
+export const octets = (bytes: Uint8Array): Der => element(0x04, bytes);
+export const nothing = (): Der => element(0x05);
+export const sequence = (...members: readonly Der[]): Der => element(CONSTRUCTED | 0x10, ...members);
+/** DER sorts the members of a set, so this takes only one. */
+export const set = (member: Der): Der => element(CONSTRUCTED | 0x11, member);
 
-export const childrenOf = (element: Element | undefined): readonly Element[] =>
-  element instanceof asn1.Constructed ? element.valueBlock.value : [];
-export const octetsOf = (element: Element | undefined): Uint8Array =>
-  element instanceof asn1.OctetString ? element.valueBlock.valueHexView : new Uint8Array();
-export const isOid = (element: Element | undefined, value: string): boolean =>
-  element instanceof asn1.ObjectIdentifier && element.getValue() === value;
+/** Context-specific tags stand around elements, or in the place of an element's own tag. */
+export const tagged = (tag: number, ...members: readonly Der[]): Der =>
+  element(CONTEXT | CONSTRUCTED | tag, ...members);
+export const implicit = (tag: number, bytes: Uint8Array): Der => element(CONTEXT | tag, bytes);
 
-/** The bytes of an element whose type only its tag tells. */
-export const contentOf = (element: Element): Uint8Array =>
-  element instanceof asn1.Primitive ? element.valueBlock.valueHexView : new Uint8Array();
-/** The number of a context-specific tag. */
-export const tagOf = ({ idBlock }: Element): number | undefined =>
-  idBlock.tagClass === 3 ? idBlock.tagNumber : undefined;
+/** Writes a positive number of any length. */
+export function integer(hex: string): Der {
+  const digits = hex.replace(/^0+(?=.)/, '');
+  const bytes = Buffer.from(digits.length % 2 === 0 ? digits : `0${digits}`, 'hex');
+  return bytes[0]! < 0x80 ? element(0x02, bytes) : element(0x02, Buffer.of(0), bytes);
+}
 
-/** The library uses the whole underlying buffer, and Node's buffers are often views of larger ones. */
-const exact = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
+/** The first two arcs share a number. Each number has digits to the base 128, of which all but the last are marked. */
+export function oid(dotted: string): Der {
+  const [first, second, ...others] = dotted.split('.').map(Number);
+  const digits = [first! * 40 + second!, ...others].flatMap((arc) =>
+    digitsOf(arc, 128).map((digit, place, all) => (place < all.length - 1 ? digit | 0x80 : digit)),
+  );
+  return element(0x06, Buffer.from(digits));
+}
 
-export const numberOf = (element: Element | undefined): number | undefined =>
-  element instanceof asn1.Integer ? element.valueBlock.valueDec : undefined;
+/** As in Go, this is a PrintableString if that has all characters, and a UTF8String otherwise. */
+export const text = (value: string): Der =>
+  element(/^[A-Za-z0-9 '()+,\-./:=?]*$/.test(value) ? 0x13 : 0x0c, Buffer.from(value));
+
+/** UTCTime ends with the year 2049, and GeneralizedTime follows. Neither has fractions of a second (RFC 5280, 4.1.2.5). */
+export function time(date: Date): Der {
+  const digits = `${date.toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
+  return date.getUTCFullYear() < 2050
+    ? element(0x17, Buffer.from(digits.slice(2)))
+    : element(0x18, Buffer.from(digits));
+}

@@ -1,8 +1,8 @@
-import { createHash, type KeyObject } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { isIP } from 'node:net';
 import { addressBytes } from './address-bytes';
 import type { CertificateContent } from './content';
-import { bits, bytesOf, implicit, integer, octets, oid, sequence, tagged, yes, type Element } from './der';
+import { bits, implicit, integer, octets, oid, sequence, tagged, yes, type Der } from './der';
 
 export const SUBJECT_KEY_ID = '2.5.29.14';
 export const AUTHORITY_KEY_ID = '2.5.29.35';
@@ -32,7 +32,7 @@ const OF_AUTHORITY: readonly KeyUsage[] = ['digitalSignature', 'certificateSigni
 const OF_TRANSPORT: readonly KeyUsage[] = ['digitalSignature', 'keyEncipherment'];
 
 /** `authorityKey`: identifies the key that signs. */
-export function extensionsOf(content: CertificateContent, publicKey: KeyObject, authorityKey: Uint8Array): Element[] {
+export function extensionsOf(content: CertificateContent, publicKey: Der, authorityKey: Uint8Array): Der[] {
   const { isAuthority = false, usages = [], permittedDomains = [] } = content;
   const names = namesOf(content);
   return [
@@ -50,43 +50,39 @@ export function extensionsOf(content: CertificateContent, publicKey: KeyObject, 
 }
 
 /** What a request asks to have in the certificate. Undefined without names. */
-export function namesExtension(content: RequestedNames): Element | undefined {
+export function namesExtension(content: RequestedNames): Der | undefined {
   const names = namesOf(content);
   return names.length > 0 ? extension(SUBJECT_ALT_NAME, sequence(...names)) : undefined;
 }
 
-export const authorityKeyExtension = (id: Uint8Array): Element =>
-  extension(AUTHORITY_KEY_ID, sequence(implicit(0, id)));
+export const authorityKeyExtension = (id: Uint8Array): Der => extension(AUTHORITY_KEY_ID, sequence(implicit(0, id)));
 
 /** As Consul does: SHA-256 of the public key with its algorithm. */
-export const keyId = (key: KeyObject): Uint8Array =>
-  createHash('sha256')
-    .update(key.export({ type: 'spki', format: 'der' }))
-    .digest();
+export const keyId = (publicKey: Der): Uint8Array => createHash('sha256').update(publicKey).digest();
 
-function extension(id: string, value: Element, isCritical = false): Element {
-  return sequence(oid(id), ...(isCritical ? [yes()] : []), octets(bytesOf(value)));
+function extension(id: string, value: Der, isCritical = false): Der {
+  return sequence(oid(id), ...(isCritical ? [yes()] : []), octets(value));
 }
 
-function keyUsage(usages: readonly KeyUsage[]): Element {
+function keyUsage(usages: readonly KeyUsage[]): Der {
   const flags = usages.reduce<number>((all, usage) => all | KEY_USAGES[usage], 0);
   // DER: without the zeros at the end.
   return bits(Uint8Array.of(flags), Math.min(7, 31 - Math.clz32(flags & -flags)));
 }
 
-function basicConstraints({ isAuthority = false, pathLength }: CertificateContent): Element {
+function basicConstraints({ isAuthority = false, pathLength }: CertificateContent): Der {
   if (!isAuthority) return sequence();
   return sequence(yes(), ...(pathLength === undefined ? [] : [integer(pathLength.toString(16))]));
 }
 
 export type RequestedNames = Pick<CertificateContent, 'dnsNames' | 'ipAddresses' | 'uris'>;
 
-const namesOf = ({ dnsNames = [], ipAddresses = [], uris = [] }: RequestedNames): readonly Element[] => [
+const namesOf = ({ dnsNames = [], ipAddresses = [], uris = [] }: RequestedNames): readonly Der[] => [
   ...dnsNames.map((name) => implicit(2, Buffer.from(name))),
   ...ipAddresses.filter((address) => isIP(address)).map((address) => implicit(7, addressBytes(address))),
   ...uris.map((uri) => implicit(6, Buffer.from(uri))),
 ];
 
 /** RFC 5280, 4.2.1.10. */
-const nameConstraints = (domains: readonly string[]): Element =>
+const nameConstraints = (domains: readonly string[]): Der =>
   sequence(tagged(0, ...domains.map((domain) => sequence(implicit(2, Buffer.from(domain))))));

@@ -1,25 +1,8 @@
 import { createPrivateKey, createPublicKey, sign, X509Certificate, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
+import { bytesOf, childrenOf, isOid, numberOf, octetsOf, parse, tagOf } from './ber';
 import type { CertificateContent, Issuer } from './content';
-import {
-  bits,
-  bytesOf,
-  childrenOf,
-  integer,
-  isOid,
-  nothing,
-  numberOf,
-  octetsOf,
-  oid,
-  parse,
-  sequence,
-  set,
-  tagged,
-  tagOf,
-  text,
-  time,
-  type Element,
-} from './der';
+import { bits, integer, nothing, oid, sequence, set, tagged, text, time, type Der } from './der';
 import {
   AUTHORITY_KEY_ID,
   BASIC_CONSTRAINTS,
@@ -38,7 +21,7 @@ const VERSION_3 = '2';
 /** A certificate that is signed with its own key. PEM. */
 export function selfSign(content: CertificateContent, privateKey: string): Promise<string> {
   const key = createPrivateKey(privateKey);
-  const publicKey = createPublicKey(key);
+  const publicKey = infoOf(createPublicKey(key));
   const subject = subjectOf(content);
   return signed(
     { ...content, issuer: subject, subject, publicKey, extensions: extensionsOf(content, publicKey, keyId(publicKey)) },
@@ -47,9 +30,9 @@ export function selfSign(content: CertificateContent, privateKey: string): Promi
 }
 
 /** A certificate for `publicKey` (PEM; a private key stands for its public one), signed by `issuer`. PEM. */
-export function issue(content: CertificateContent, publicKey: string, issuer: Issuer): Promise<string> {
+export function issue(content: CertificateContent, publicKey: string | KeyObject, issuer: Issuer): Promise<string> {
   const authority = authorityOf(issuer);
-  const key = createPublicKey(publicKey);
+  const key = infoOf(typeof publicKey === 'string' ? createPublicKey(publicKey) : publicKey);
   const extensions = extensionsOf(content, key, authority.subjectKeyId);
   const parts = { ...content, issuer: authority.subject, subject: subjectOf(content), publicKey: key, extensions };
   return signed(parts, authority.key);
@@ -75,9 +58,9 @@ export function crossSign(
 ): Promise<string> {
   const { subject, extensions } = partsOf(certificate);
   const authority = partsOf(issuer.certificate);
-  const { publicKey } = new X509Certificate(certificate);
+  const publicKey = infoOf(new X509Certificate(certificate).publicKey);
   const kept = extensions.filter((one) => !isOid(childrenOf(one)[0], AUTHORITY_KEY_ID));
-  const all = [...kept, authorityKeyExtension(authority.subjectKeyId)];
+  const all = [...kept.map(bytesOf), authorityKeyExtension(authority.subjectKeyId)];
   const parts = { ...validity, issuer: authority.subject, subject, publicKey, extensions: all };
   return signed(parts, createPrivateKey(issuer.privateKey));
 }
@@ -101,19 +84,19 @@ export async function requestFor(
 ): Promise<string> {
   const key = createPrivateKey(privateKey);
   const { hash, identifier } = signatureAlgorithm(key);
-  const publicKey = parse(createPublicKey(key).export({ type: 'spki', format: 'der' }));
+  const publicKey = infoOf(createPublicKey(key));
   const wanted = namesExtension(names);
   const attributes = wanted ? [sequence(oid(REQUESTED_EXTENSIONS), set(sequence(wanted)))] : [];
   const content = sequence(integer('0'), subjectOf({ commonName }), publicKey, tagged(0, ...attributes));
-  const signature = await promisify(sign)(hash, bytesOf(content), key);
-  return pem(bytesOf(sequence(content, identifier, bits(signature))), 'CERTIFICATE REQUEST');
+  const signature = await promisify(sign)(hash, content, key);
+  return pem(sequence(content, identifier, bits(signature)), 'CERTIFICATE REQUEST');
 }
 
 interface Parts extends Pick<CertificateContent, 'serialNumber' | 'notBefore' | 'notAfter'> {
-  readonly issuer: Element;
-  readonly subject: Element;
-  readonly publicKey: KeyObject;
-  readonly extensions: readonly Element[];
+  readonly issuer: Der;
+  readonly subject: Der;
+  readonly publicKey: Der;
+  readonly extensions: readonly Der[];
 }
 
 async function signed(parts: Parts, key: KeyObject): Promise<string> {
@@ -125,15 +108,18 @@ async function signed(parts: Parts, key: KeyObject): Promise<string> {
     parts.issuer,
     sequence(time(parts.notBefore), time(parts.notAfter)),
     parts.subject,
-    parse(parts.publicKey.export({ type: 'spki', format: 'der' })),
+    parts.publicKey,
     tagged(3, sequence(...parts.extensions)),
   );
   // In a thread of Node.
-  const signature = await promisify(sign)(hash, bytesOf(content), key);
-  return pem(bytesOf(sequence(content, identifier, bits(signature))));
+  const signature = await promisify(sign)(hash, content, key);
+  return pem(sequence(content, identifier, bits(signature)));
 }
 
-const subjectOf = ({ commonName }: Pick<CertificateContent, 'commonName'>): Element =>
+/** Returns the SubjectPublicKeyInfo. */
+const infoOf = (publicKey: KeyObject): Der => publicKey.export({ type: 'spki', format: 'der' });
+
+const subjectOf = ({ commonName }: Pick<CertificateContent, 'commonName'>): Der =>
   commonName === undefined ? sequence() : sequence(set(sequence(oid(COMMON_NAME), text(commonName))));
 
 /** What other certificates repeat. */
@@ -143,7 +129,7 @@ function partsOf(certificate: string) {
   const extensions = childrenOf(childrenOf(elements.find((one) => tagOf(one) === 3))[0]);
   const id = extensions.find((one) => isOid(childrenOf(one)[0], SUBJECT_KEY_ID));
   return {
-    subject: elements[5]!,
+    subject: bytesOf(elements[5]!),
     extensions,
     subjectKeyId: id ? octetsOf(parse(octetsOf(childrenOf(id).at(-1)))) : new Uint8Array(),
   };

@@ -1,6 +1,6 @@
 import { createPublicKey } from 'node:crypto';
 import { addressText } from './address-bytes';
-import { bytesOf, childrenOf, contentOf, isOid, octetsOf, parse, tagOf, type Element } from './der';
+import { bytesOf, childrenOf, contentOf, isOid, octetsOf, parse, tagOf, type Element } from './ber';
 import { REQUESTED_EXTENSIONS, SUBJECT_ALT_NAME } from './extensions';
 
 /** What somebody asks to have in a certificate. */

@@ -311,7 +311,6 @@ class Server implements RaftServer {
     // It asks the node for the voters.
     this.replicated.audit.stop();
     await this.core?.stop();
-    this.authority.stop();
     this.limits.stop();
     this.partitions.stop();
     await this.changes.stop();
