@@ -24,6 +24,15 @@ it('a calm agent collects when its heap has grown by a quarter', () => {
   expect([collects(0.1, 29), collects(0.1, 31), collects(0.9, 31)]).toEqual([false, true, false]);
 });
 
+it('a heap that V8 has just shrunk is not collected again, unless it is small', () => {
+  const collects = (before: number, after: number): boolean => {
+    const policy = new HeapPolicy();
+    calm(policy, before);
+    return policy.next(0, after * MIB, MIB).collects;
+  };
+  expect([collects(110, 50), collects(55, 50), collects(50, 25)]).toEqual([false, true, true]);
+});
+
 it('a large heap is left to V8, as a collection would delay heartbeats', () => {
   const policy = new HeapPolicy();
   calm(policy, 200);

@@ -6,6 +6,8 @@ const IDLE_CHECKS = 10;
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
 const COLLECTED_BYTES_MAX = 96 << 20;
+/** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
+const SMALL_BYTES = 32 << 20;
 /** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. Node 24 would take 128 MiB. */
 const YOUNG_BYTES = 32 << 20;
 const YOUNG_SHARE = 1 / 5;
@@ -14,6 +16,7 @@ const YOUNG_SHARE = 1 / 5;
 export class HeapPolicy {
   private idleChecks = 0;
   private collectedBytes = 0;
+  private lastBytes = 0;
 
   /** @param utilization of the event loop since the last call */
   next(
@@ -21,6 +24,9 @@ export class HeapPolicy {
     heapBytes: number,
     youngBytes: number,
   ): { readonly growsYoungGeneration: boolean; readonly collects: boolean } {
+    // V8 has shrunk the heap by itself, so another collection would gain little.
+    if (heapBytes > SMALL_BYTES && GROWTH * heapBytes < this.lastBytes) this.collected(heapBytes);
+    this.lastBytes = heapBytes;
     this.idleChecks = utilization > BUSY ? 0 : this.idleChecks + 1;
     const isIdle = this.idleChecks >= IDLE_CHECKS;
     return {
