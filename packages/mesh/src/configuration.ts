@@ -17,7 +17,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { Recorder, SharedResults, type ReadSources, type ResultKey } from './results';
+import { Recorder, SharedResults, type Condition, type ReadSources, type ResultKey } from './results';
 
 /** Reads everything that is not about single instances: configuration entries, trusted certificates and virtual addresses. */
 export class Configuration {
@@ -63,6 +63,11 @@ export class Configuration {
   /** See {@link Recorder.once}. */
   once<T>(key: ResultKey, make: () => T): T {
     return this.recorder.once(key, make);
+  }
+
+  /** See {@link Recorder.require}. */
+  require(condition: Condition): void {
+    this.recorder.require(condition);
   }
 
   /** Returns the same object for equal values, so that all proxies with this value share what is computed from it. */
@@ -123,7 +128,7 @@ interface Known {
   readonly byPartition: Map<string, SharedResults>;
 }
 
-const known = new WeakMap<ReadTables, Known>();
+const KNOWN = { live: new WeakMap<ReadTables, Known>(), fixed: new WeakMap<ReadTables, Known>() };
 const FOUNDATIONS = [CERTIFICATE_ROOT, TENANCY.kind];
 
 /** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change, and with the switch for tenants. */
@@ -135,6 +140,7 @@ export function readingOf(
   readonly configuration: Configuration;
 } {
   const { tables } = sources;
+  const known = sources.isLive ? KNOWN.live : KNOWN.fixed;
   const index = latestEntryIndex(tables, FOUNDATIONS);
   if (known.get(tables)?.index !== index)
     known.set(tables, { index, isOn: hasTenants(tables), byPartition: new Map() });

@@ -3,13 +3,14 @@
  * @packageDocumentation
  */
 export { proxyState, type ProxyResult, type ProxyState } from './proxy-state';
+export { refreshLiveValues } from './live-value';
 export type { Message } from './registration/message-text';
 export { identityOf, type AccessLogs } from './registration/registration';
 export type { ProxySettings, UpstreamSettings } from './registration/settings';
 export type { HostSecret } from './api-gateway/route-services';
 export type { ApiGatewayListener, ApiGatewayState, HostUpstream } from './api-gateway/api-gateway';
 export type { ListenerCertificate } from './api-gateway/certificates';
-export { endpointOf, type Endpoint } from './endpoint/endpoint';
+export { endpointOf, isNamed, type Endpoint } from './endpoint/endpoint';
 export type { InstanceSubset } from './endpoint/subsets';
 export type { GatewayBinding } from './gateway/bindings';
 export type { GatewayState } from './gateway/gateway-state';

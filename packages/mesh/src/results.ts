@@ -1,6 +1,9 @@
 import type { ReadTables, WatchKey } from '@tribune/state-store';
 import type { RemoteDatacenters, RemoteQuestion, Sources } from './sources';
 
+/** This stands for one state of the tables. */
+export type Revision = number | object;
+
 /** Something that was read from the tables. */
 interface TableRead {
   readonly watch: WatchKey;
@@ -15,6 +18,18 @@ interface RemoteRead {
   readonly version: unknown;
 }
 
+/** A result can depend on this instead of rows. It can cease to hold only when one of its watch keys changes. */
+export interface Condition {
+  readonly watch: readonly WatchKey[];
+  holds(revision: Revision): boolean;
+}
+
+/** This is what a result and its parts depend on in the tables. */
+interface Inputs {
+  readonly keys: readonly WatchKey[];
+  readonly conditions: readonly Condition[];
+}
+
 const GROUP_KEYS_MIN = 4;
 
 /** A computed value, with everything that it follows from. */
@@ -24,32 +39,57 @@ export class Result<T = unknown> {
   readonly parts: Result[] = [];
   /** This list includes the remote reads of its parts. */
   readonly remote: RemoteRead[] = [];
+  condition: Condition | undefined;
   /** The revision of the tables at which it was last found to be current. */
-  checkedAt: unknown;
+  checkedAt: Revision | undefined;
   isOutdated = false;
-  private keys: readonly WatchKey[] | undefined;
+  private known: Inputs | undefined;
 
-  /** The watch keys of all reads, also those of its parts. It is the same array each time. */
+  /** The watch keys of all reads and conditions, also those of its parts. */
   get watch(): readonly WatchKey[] {
-    return (this.keys ??= [...this.collect(new Set(), new Set())]);
+    const { keys, conditions } = this.inputs;
+    return [...new Set([...keys, ...conditions.flatMap(({ watch }) => watch)])];
   }
 
-  /** The same keys in groups. A part with many keys is a group of its own, which all users of that part share. */
+  /** The same keys in groups. A condition, and a part with many keys, is a group of its own, which all its users share. */
   get watchGroups(): readonly (readonly WatchKey[])[] {
     const own = new Set(this.reads.map(({ watch }) => watch));
-    const groups = new Set<readonly WatchKey[]>();
-    for (const { watch } of this.parts)
-      if (watch.length >= GROUP_KEYS_MIN) groups.add(watch);
-      else for (const key of watch) own.add(key);
+    const groups = new Set<readonly WatchKey[]>(this.condition && [this.condition.watch]);
+    for (const part of this.parts) {
+      const { keys, conditions } = part.inputs;
+      if (keys.length >= GROUP_KEYS_MIN) groups.add(keys);
+      else for (const key of keys) own.add(key);
+      for (const { watch } of conditions) groups.add(watch);
+    }
     return [[...own], ...groups];
   }
 
-  private collect(keys: Set<WatchKey>, seen: Set<Result>): Set<WatchKey> {
-    seen.add(this);
-    for (const { watch } of this.reads) keys.add(watch);
-    for (const part of this.parts) if (!seen.has(part)) part.collect(keys, seen);
-    return keys;
+  private get inputs(): Inputs {
+    if (this.known) return this.known;
+    const keys = new Set<WatchKey>();
+    const conditions: Condition[] = [];
+    const all = new Set<Result>([this]);
+    for (const { reads, parts, condition } of all) {
+      for (const { watch } of reads) keys.add(watch);
+      for (const part of parts) all.add(part);
+      if (condition) conditions.push(condition);
+    }
+    return (this.known = { keys: [...keys], conditions });
   }
+}
+
+/** Returns whether all that a result has read from the tables is unchanged. Each result is checked once for a revision. */
+export function isCurrent(result: Result, revision: Revision): boolean {
+  if (result.isOutdated || result.checkedAt === revision) return !result.isOutdated;
+  result.checkedAt = revision;
+  result.isOutdated = hasChanged(result, revision);
+  return !result.isOutdated;
+}
+
+function hasChanged({ reads, parts, condition }: Result, revision: Revision): boolean {
+  for (const { version, current } of reads) if (current() !== version) return true;
+  for (const part of parts) if (!isCurrent(part, revision)) return true;
+  return condition?.holds(revision) === false;
 }
 
 /** A text names a result, or an object together with an aspect of it. */
@@ -104,20 +144,21 @@ export class SharedResults {
   }
 }
 
-export type ReadSources = Pick<Sources, 'tables' | 'remote' | 'revision'>;
+export type ReadSources = Pick<Sources, 'tables' | 'remote' | 'revision' | 'isLive'>;
 
 /** Records what one computation reads, and reuses the results of earlier ones whose reads have not changed. */
 export class Recorder {
   /** What has been read outside of any `once`, and the results that were used there. */
   readonly whole = new Result();
   private open = this.whole;
-  private readonly revision: unknown;
+  private readonly revision: Revision;
 
   constructor(
     private readonly sources: ReadSources,
     private readonly results: SharedResults,
   ) {
     this.revision = sources.revision ?? {};
+    this.whole.checkedAt = this.revision;
   }
 
   /** Returns what `current` returns, which must change whenever the rows behind the watch key do. */
@@ -125,6 +166,11 @@ export class Recorder {
     const version = current();
     this.open.reads.push({ watch, version, current });
     return version;
+  }
+
+  /** Sets the one condition of the result that is being computed. */
+  require(condition: Condition): void {
+    this.open.condition = condition;
   }
 
   ask(question: RemoteQuestion): ReturnType<RemoteDatacenters['answer']> {
@@ -163,23 +209,14 @@ export class Recorder {
   private known(key: ResultKey): Result | undefined {
     const { remote } = this.sources;
     const common = this.results.common.get(key);
-    if (common && this.isCurrent(common)) return common;
+    if (common && isCurrent(common, this.revision)) return common;
     const own = remote && this.results.of(remote, false)?.get(key);
-    if (!own || !this.isCurrent(own)) return undefined;
+    if (!own || !isCurrent(own, this.revision)) return undefined;
     return own.remote.every(({ question, version }) => remote.answer(question) === version) ? own : undefined;
   }
 
   private storeFor(result: Result): ResultStore | undefined {
     const { remote } = this.sources;
     return result.remote.length === 0 ? this.results.common : remote && this.results.of(remote, true);
-  }
-
-  private isCurrent(result: Result): boolean {
-    if (result.isOutdated || result.checkedAt === this.revision) return !result.isOutdated;
-    result.checkedAt = this.revision;
-    result.isOutdated =
-      result.reads.some(({ version, current }) => current() !== version) ||
-      result.parts.some((part) => !this.isCurrent(part));
-    return !result.isOutdated;
   }
 }

@@ -6,8 +6,13 @@ export interface Sources {
   readonly tables: ReadTables;
   /** A proxy reads the exported services and the gateways of other partitions here, whatever its token may read. @default `tables` */
   readonly allTables?: ReadTables;
-  /** A number that changes with every change of the tables. With it, shared results are checked once for all proxies. */
-  readonly revision?: number;
+  /** A value that changes with every change of the tables. With it, shared results are checked once for all proxies. */
+  readonly revision?: number | object | undefined;
+  /**
+   * Lists of endpoints are replaced in states that were returned earlier, which saves computing these again. See
+   * `refreshLiveValues`. @default false
+   */
+  readonly isLive?: boolean;
   /** Of the tables. */
   readonly datacenter: string;
   /** Whether a service may connect to another when no intention says anything. */
@@ -19,7 +24,7 @@ export interface Sources {
   /** `address:port` of the DNS servers for all other names. @default none */
   readonly dnsRecursors?: readonly string[];
   /** Without it, there is only this datacenter. */
-  readonly remote?: RemoteDatacenters;
+  readonly remote?: RemoteDatacenters | undefined;
 }
 
 /** What the other datacenters have answered, and prepared queries. */

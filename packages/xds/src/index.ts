@@ -19,3 +19,4 @@ export { discoveryService } from './server/discovery-service';
 export type { XdsCollaborators, XdsOptions } from './server/proxy-configuration';
 export { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './server/envoy-stream';
 export { SigningQueue } from './server/signing-queue';
+export { responseBytes } from './server/wire';

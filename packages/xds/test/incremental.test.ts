@@ -1,43 +1,58 @@
-import { proxyState, type ProxyResult, type Sources } from '@tribune/mesh';
+import { proxyState, refreshLiveValues, type ProxyResult, type ProxyState, type Sources } from '@tribune/mesh';
 import { TestMesh } from '@tribune/mesh/testing';
 import { seededRandom } from '@tribune/platform';
 import { frozenTables } from '@tribune/state-store';
 import { ResourceEncoder } from '../src/codec/resource-encoder';
 import { KINDS } from '../src/delta/messages';
 import { certificatesNeeded } from '../src/resources/certificates';
-import { resourcesOf } from '../src/resources/resources';
+import { NO_RESOURCES } from '../src/resources/resource-lists';
+import { listsOf, named, namedEndpoints, resourcesOf } from '../src/resources/resources';
 import { SharedWatches, type WatchGroup } from '../src/server/shared-watches';
 import { PROXIES, RandomChanges } from './random-mesh';
 
 const LEAF = { certificate: '<certificate>', privateKey: '<key>' };
 const SEEDS = Number(process.env['SEEDS'] ?? 2);
 
-/** The versions, which are hashes of the bytes that Envoy gets. */
-function versions({ state }: ProxyResult, encoder: ResourceEncoder): unknown {
-  if (!state) return undefined;
-  const certificates = new Map(certificatesNeeded(state).map(({ service }) => [service, LEAF]));
-  const { resources, problems } = encoder.encode(resourcesOf(state, certificates, '1.35.3'));
-  const all = KINDS.flatMap((kind) => [...resources[kind]].map(([name, { version }]) => `${kind} ${name} ${version}`));
-  return [...all.sort(), ...state.problems, ...problems];
-}
+const certificatesOf = (state: ProxyState) => new Map(certificatesNeeded(state).map(({ service }) => [service, LEAF]));
 
-/** A proxy that is computed again only when one of its watch keys has changed, as in a server. */
+/** The versions, which are hashes of the bytes that Envoy gets. */
+const versionsIn = ({ resources }: ReturnType<ResourceEncoder['encode']>, state: ProxyState): string[] => [
+  ...KINDS.flatMap((kind) => [...resources[kind]].map(([name, { version }]) => `${kind} ${name} ${version}`)).sort(),
+  ...state.problems,
+];
+
+const versions = ({ state }: ProxyResult): unknown =>
+  state && versionsIn(new ResourceEncoder().encode(resourcesOf(state, certificatesOf(state), '1.35.3')), state);
+
+/** A proxy that is computed again only when one of its watch keys has changed, and in full only if it must, as in a server. */
 function followed(mesh: TestMesh, watches: SharedWatches, sources: Sources, { node, id }: (typeof PROXIES)[number]) {
   const encoder = new ResourceEncoder();
-  let groups: readonly WatchGroup[] = [];
+  let result: ProxyResult | undefined;
+  let lists = NO_RESOURCES;
   let last: unknown;
+  const woken: WatchGroup[] = [];
   const proxy = {
     isWoken: true,
+    fullComputations: 0,
     current(): unknown {
       if (!proxy.isWoken) return last;
-      const result = proxyState({ ...sources, revision: mesh.store.revision }, node, id);
-      watches.replace(wake, groups, result.watchGroups);
-      groups = result.watchGroups;
+      const { revision } = mesh.store;
+      const before = result;
+      if (!refreshLiveValues(woken.splice(0), revision) || !result) {
+        proxy.fullComputations++;
+        result = proxyState({ ...sources, revision, isLive: true }, node, id);
+        lists = result.state ? listsOf(result.state, certificatesOf(result.state), '1.35.3') : NO_RESOURCES;
+      }
+      const encoded = encoder.encode(result === before ? { endpoints: namedEndpoints(lists.endpoints) } : named(lists));
+      watches.replace(wake, before?.watchGroups ?? [], result.watchGroups);
       proxy.isWoken = false;
-      return (last = versions(result, encoder));
+      return (last = result.state && versionsIn(encoded, result.state));
     },
   };
-  const wake = (): void => void (proxy.isWoken = true);
+  const wake = (group: WatchGroup): void => {
+    woken.push(group);
+    proxy.isWoken = true;
+  };
   return proxy;
 }
 
@@ -65,7 +80,7 @@ test.each(Array.from({ length: SEEDS }, (_, seed) => seed + 1))(
         if (proxies[place]!.isWoken && random.integer(4) === 0) continue;
         const fresh = proxyState({ ...sources, tables: frozenTables(mesh.store.tables) }, node, id);
         const where = { step, change, node, id };
-        expect([where, proxies[place]!.current()]).toEqual([where, versions(fresh, new ResourceEncoder())]);
+        expect([where, proxies[place]!.current()]).toEqual([where, versions(fresh)]);
       }
     }
   },
@@ -93,6 +108,22 @@ describe('a sidecar in a mesh that denies by default', () => {
     expect(web.isWoken).toBe(false);
     mesh.sidecar('api', {}, 'critical');
     expect(web.isWoken).toBe(true);
+  });
+
+  test.each([bound, { Mode: 'transparent' }])('gets new instances without a full computation: %j', (proxy) => {
+    const { mesh, web } = follow(proxy);
+    const register = (id: string, address: string) => {
+      const taggedAddresses = { virtual: { address: '10.96.0.7', port: 0 } };
+      const proxy = { DestinationServiceName: 'api' };
+      mesh.register({ id, service: 'api-sidecar-proxy', kind: 'connect-proxy', address, taggedAddresses, proxy });
+      return web.current();
+    };
+    const before = register('one', '10.1.0.1');
+    web.fullComputations = 0;
+    expect(register('two', '10.1.0.2')).not.toEqual(before);
+    expect(web.fullComputations).toBe(0);
+    register('three', 'host.example');
+    expect(web.fullComputations).toBe(1);
   });
 
   test('is not woken by the intentions of other services, nor by other instances of its own', () => {

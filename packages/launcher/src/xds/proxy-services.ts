@@ -16,6 +16,7 @@ import {
   EnvoyStream,
   loginService,
   meshAuthority,
+  responseBytes,
   serverDiscovery,
   SigningQueue,
 } from '@tribune/xds';
@@ -84,7 +85,7 @@ export function addProxyServices(
       {
         token: call.token,
         agentNode: call.agentNode,
-        write: (response) => call.write(method.responseSerialize(response)),
+        write: (response) => call.write(responseBytes(response)),
         refuse: (code, details) => call.end({ code, details }),
       },
       xdsOptions,

@@ -20,7 +20,7 @@ import { upstreamSettings, type UpstreamSettings } from '../registration/setting
 import type { Surroundings } from '../surroundings';
 import { resolveUpstream } from '../upstream/resolve-upstream';
 import { upstreamOf } from '../upstream/targets';
-import type { Upstream, UpstreamLimits } from '../upstream/upstream';
+import type { Upstream, UpstreamLimits, UpstreamTarget } from '../upstream/upstream';
 import { hostSecrets, routedServices, serviceLimits, type HostSecret } from './route-services';
 import { listenerCertificates, type ListenerCertificate } from './certificates';
 
@@ -140,10 +140,18 @@ const hasParameters = ({ TLSMinVersion, TLSMaxVersion, CipherSuites }: ListenerT
 function limited(upstream: HostUpstream, limitsOf: (service: string) => UpstreamLimits | undefined): HostUpstream {
   const targets = [...upstream.targets].map(([id, target]) => {
     const limits = limitsOf(upstream.chain.targets.get(id)?.service ?? '');
-    return [id, limits ? { ...target, limits } : target] as const;
+    return [id, limits ? withLimits(target, limits) : target] as const;
   });
   return targets.some(([, { limits }]) => limits) ? { ...upstream, targets: new Map(targets) } : upstream;
 }
+
+const withLimits = (target: UpstreamTarget, limits: UpstreamLimits): UpstreamTarget => ({
+  ...target,
+  limits,
+  get endpoints() {
+    return target.endpoints;
+  },
+});
 
 /** The feature gate with which routes obey the `service-router` of a service. */
 const ROUTING = 'api-gateway-upstream-routing';

@@ -1,4 +1,5 @@
 import { isAnswered, localityOf, type CheckServiceNode, type Locality } from '@tribune/model';
+import { ipVersion } from '@tribune/platform';
 
 /** Where an instance, or a gateway in front of it, accepts connections. */
 export interface Endpoint {
@@ -10,6 +11,9 @@ export interface Endpoint {
   /** Where it is, if that is known. */
   readonly locality?: Locality;
 }
+
+/** Returns whether the address is a host name. */
+export const isNamed = ({ address }: Endpoint): boolean => ipVersion(address) === 0;
 
 const WEIGHT_MAX = 128;
 

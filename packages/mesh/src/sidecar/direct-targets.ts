@@ -1,7 +1,8 @@
 import type { Target } from '@tribune/config-entry';
 import { endpointOf } from '../endpoint/endpoint';
+import { liveValue, type Derivation } from '../live-value';
 import type { Surroundings } from '../surroundings';
-import { acceptingFor } from '../upstream/targets';
+import { acceptingFor, isLocal } from '../upstream/targets';
 import type { Upstream, UpstreamTarget } from '../upstream/upstream';
 
 /** Instances of a service that may be dialed by their own address, such as the members of a database cluster. */
@@ -31,11 +32,17 @@ export function directTargets(upstreams: readonly Upstream[], surroundings: Surr
   return byTarget(owners);
 }
 
-const dialedDirectly = (
-  target: Target,
-  surroundings: Surroundings,
-): readonly { address: string; modifyIndex: number }[] =>
-  surroundings.configuration.once([target, 'dialed directly'], () =>
+interface Dialed {
+  readonly address: string;
+  readonly modifyIndex: number;
+}
+
+const dialedDirectly = (target: Target, surroundings: Surroundings): readonly Dialed[] =>
+  liveValue([target, 'dialed directly'], DIALED, target, surroundings).value;
+
+const DIALED: Derivation<Target, readonly Dialed[]> = {
+  isLocal,
+  compute: (target, surroundings) =>
     (acceptingFor(target, surroundings).instances ?? []).flatMap((instance) => {
       const { proxy, modifyIndex } = instance.service;
       const settings = proxy?.TransparentProxy as { readonly DialedDirectly?: boolean } | undefined;
@@ -43,7 +50,8 @@ const dialedDirectly = (
         ? { address: endpointOf(instance).address, modifyIndex }
         : [];
     }),
-  );
+  shapeOf: (dialed) => dialed,
+};
 
 function byTarget(owners: ReadonlyMap<string, Owner>): readonly DirectTarget[] {
   const targets = new Map<Target, DirectTarget & { readonly addresses: string[] }>();

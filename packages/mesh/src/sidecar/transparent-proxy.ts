@@ -3,6 +3,7 @@ import { isWildcard, qualifyLike, resourceName, VIRTUAL_ADDRESS } from '@tribune
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { terminatingGateways } from '../endpoint/gateways';
 import { entriesWithSource, groupsIn } from '../intentions';
+import { liveValue, type Derivation } from '../live-value';
 import { isService, type RegisteredUpstream, type Registration } from '../registration/registration';
 import { upstreamSettings } from '../registration/settings';
 import type { Surroundings } from '../surroundings';
@@ -123,10 +124,18 @@ const isOnlyVirtual = (one: RegisteredUpstream): boolean =>
   `${one.LocalBindSocketPath}${one.DestinationPeer}${one.Datacenter}` === '';
 
 /** Instances can be registered with an address that the platform has given to their service, such as that of Kubernetes. */
-const registeredAddresses = (service: string, { catalog, configuration }: Surroundings): readonly string[] =>
-  configuration.isOwn(service)
-    ? catalog.meshInstances(service).flatMap((instance) => instance.service.taggedAddresses?.virtual?.address || [])
+const registeredAddresses = (service: string, surroundings: Surroundings): readonly string[] =>
+  surroundings.configuration.isOwn(service)
+    ? liveValue(`registered addresses ${service}`, REGISTERED_ADDRESSES, service, surroundings).value
     : [];
+
+const REGISTERED_ADDRESSES: Derivation<string, readonly string[]> = {
+  isLocal: () => true,
+  compute: (service, { catalog }) => [
+    ...new Set(catalog.meshInstances(service).flatMap((one) => one.service.taggedAddresses?.virtual?.address || [])),
+  ],
+  shapeOf: (addresses) => addresses,
+};
 
 const destinationOf = (service: string, entries: Entries): ServiceDefaults['Destination'] | undefined =>
   entries.get(serviceDefaults, service)?.Destination ?? undefined;

@@ -6,9 +6,10 @@ import {
   serviceServerName,
   type CheckServiceNode,
 } from '@tribune/model';
-import { endpointOf, type Endpoint } from '../endpoint/endpoint';
+import { endpointOf, isNamed, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingThere } from '../endpoint/gateways';
 import type { Accepting } from '../endpoint/named-port';
+import { liveValue, type Derivation } from '../live-value';
 import { peerTarget } from '../peering/peer-target';
 import type { Sources } from '../sources';
 import type { Surroundings } from '../surroundings';
@@ -39,8 +40,8 @@ export function upstreamOf(
 function upstreamTarget(target: Target, surroundings: Surroundings): UpstreamTarget {
   if (target.peer !== '') return peerTarget(target, surroundings);
   const { trustDomain, roots } = surroundings.trust;
-  const accepting = acceptingFor(target, surroundings);
-  const { service, port } = accepting;
+  const found = liveValue([target, 'instances'], INSTANCES, target, surroundings);
+  const { service, port, regions } = found.value;
   return {
     name: target.name,
     // Gateways know services. Which port is meant, proxies read from another part of the handshake.
@@ -48,10 +49,28 @@ function upstreamTarget(target: Target, surroundings: Surroundings): UpstreamTar
     spiffeIds: [serviceIdentity(trustDomain, target.datacenter, service)],
     ...(port !== '' && { port }),
     ...{ trustDomain, roots },
-    ...endpointsOf(target, accepting, surroundings),
+    ...(regions && { regions }),
     isNearestFirst: isNearestFirst(target.prioritizeByLocality),
+    get endpoints() {
+      return found.value.endpoints;
+    },
   };
 }
+
+type Instances = Pick<Accepting, 'service' | 'port'> & Pick<UpstreamTarget, 'endpoints' | 'regions'>;
+
+export const isLocal = ({ datacenter }: Target, { sources }: Surroundings): boolean =>
+  datacenter === sources.datacenter;
+
+const INSTANCES: Derivation<Target, Instances> = {
+  isLocal,
+  compute(target, surroundings) {
+    const accepting = acceptingFor(target, surroundings);
+    return { service: accepting.service, port: accepting.port, ...endpointsOf(target, accepting, surroundings) };
+  },
+  // Envoy gets host names as a part of the cluster.
+  shapeOf: ({ endpoints, ...rest }) => [rest, endpoints?.some(isNamed) ? endpoints : Boolean(endpoints)],
+};
 
 function endpointsOf(
   target: Target,

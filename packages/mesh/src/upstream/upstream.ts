@@ -26,7 +26,10 @@ export interface UpstreamTarget extends Trust {
   readonly spiffeIds: readonly string[];
   /** In the place of those of the whole upstream. */
   readonly limits?: UpstreamLimits | undefined;
-  /** Undefined while another datacenter has not answered. */
+  /**
+   * Undefined while another datacenter has not answered. In a live state, one list of IP addresses can replace another, so
+   * nothing that is kept may contain such a list or a copy of this member.
+   */
   readonly endpoints: readonly Endpoint[] | undefined;
   /** Callers use the endpoints near them first. */
   readonly isNearestFirst?: boolean | undefined;

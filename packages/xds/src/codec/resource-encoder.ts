@@ -29,14 +29,19 @@ const known = new WeakMap<Message, Encoded | string>();
 export class ResourceEncoder {
   private last = NOTHING;
 
-  /** `problems`: what users have written themselves and Envoy does not know. These resources are left out. */
-  encode(resources: Resources): { readonly resources: ResourceSet; readonly problems: readonly string[] } {
+  /**
+   * A kind that is not given stays as it was. `problems`: what users have written themselves and Envoy does not know. These
+   * resources are left out.
+   */
+  encode(resources: Partial<Resources>): { readonly resources: ResourceSet; readonly problems: readonly string[] } {
     const problems: string[] = [];
     const encoded = (kind: Kind): ReadonlyMap<string, Encoded> => {
       const before = this.last[kind];
+      const messages = resources[kind];
+      if (!messages) return before;
       const found = new Map<string, Encoded>();
       let isSame = true;
-      for (const [name, message] of resources[kind]) {
+      for (const [name, message] of messages) {
         const earlier = before.get(name);
         const result = encodedOnce(kind, message, earlier);
         if (typeof result === 'string') problems.push(`${kind} ${name}: ${result}`);

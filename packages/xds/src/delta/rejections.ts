@@ -21,6 +21,7 @@ export class Rejections {
 
   /** Envoy has answered a response, with an error if it has rejected something in it. */
   answered(kind: Kind, { changed, removed }: Changes, error: string | undefined): void {
+    if (error === undefined && this.known.size === 0) return;
     for (const name of [...changed.keys(), ...removed]) this.known.delete(`${kind}/${name}`);
     if (error === undefined) return;
     const reason = error.slice(0, REASON_LENGTH_MAX);

@@ -1,10 +1,15 @@
 import type { Message } from './message';
 
+/** The endpoints of an upstream change while its other resources are kept, so they are listed as a function that returns the current ones. */
+export type Endpoints = Message | (() => Message);
+
+export const currentEndpoints = (listed: Endpoints): Message => (typeof listed === 'function' ? listed() : listed);
+
 export interface ResourceLists {
   /** Certificates, and whom to trust. */
   readonly secrets: readonly Message[];
   readonly clusters: readonly Message[];
-  readonly endpoints: readonly Message[];
+  readonly endpoints: readonly Endpoints[];
   readonly listeners: readonly Message[];
   readonly routes: readonly Message[];
 }
@@ -20,8 +25,8 @@ export const together = (parts: readonly ResourceLists[]): ResourceLists => ({
 });
 
 /** This runs for each proxy and change, and `flatMap` takes several times as long. */
-function joined(parts: readonly ResourceLists[], kind: keyof ResourceLists): readonly Message[] {
-  const all: Message[] = [];
+function joined<K extends keyof ResourceLists>(parts: readonly ResourceLists[], kind: K): ResourceLists[K][number][] {
+  const all: ResourceLists[K][number][] = [];
   for (const part of parts) for (const message of part[kind]) all.push(message);
   return all;
 }

@@ -7,7 +7,7 @@ import { meshGatewayResources } from './mesh-gateway/mesh-gateway-resources';
 import type { Message } from './message';
 import { forVersion } from './older-envoy';
 import { leafSecrets } from './secrets';
-import type { ResourceLists } from './resource-lists';
+import { currentEndpoints, type Endpoints, type ResourceLists } from './resource-lists';
 import { sidecarResources } from './sidecar/sidecar-resources';
 import { terminatingResources } from './terminating/terminating-resources';
 
@@ -15,18 +15,26 @@ import { terminatingResources } from './terminating/terminating-resources';
 export type Resources = { readonly [kind in keyof ResourceLists]: ReadonlyMap<string, Message> };
 
 /** The configuration of one Envoy. The same input gives the same output. It fits the version of Envoy. */
-export function resourcesOf(state: ProxyState, certificates: Certificates, envoyVersion?: string): Resources {
+export const resourcesOf = (state: ProxyState, certificates: Certificates, envoyVersion?: string): Resources =>
+  named(listsOf(state, certificates, envoyVersion));
+
+/** Returns the same before the resources are named. The lists stay valid while only endpoints change in the state. */
+export function listsOf(state: ProxyState, certificates: Certificates, envoyVersion?: string): ResourceLists {
   const usual = resourceLists(withCertificates(state, certificates));
-  const extended = extendedResources(usual, state, envoyVersion);
-  const { secrets, clusters, endpoints, listeners, routes } = forVersion(extended, envoyVersion);
-  return {
-    secrets: byName([...secrets, ...leafSecrets(certificates)]),
-    clusters: byName(clusters),
-    endpoints: byName(endpoints, 'clusterName'),
-    listeners: byName(listeners),
-    routes: byName(routes),
-  };
+  const lists = forVersion(extendedResources(usual, state, envoyVersion), envoyVersion);
+  return { ...lists, secrets: [...lists.secrets, ...leafSecrets(certificates)] };
 }
+
+export const named = ({ secrets, clusters, endpoints, listeners, routes }: ResourceLists): Resources => ({
+  secrets: byName(secrets),
+  clusters: byName(clusters),
+  endpoints: namedEndpoints(endpoints),
+  listeners: byName(listeners),
+  routes: byName(routes),
+});
+
+export const namedEndpoints = (listed: readonly Endpoints[]): Resources['endpoints'] =>
+  byName(listed.map(currentEndpoints), 'clusterName');
 
 function resourceLists(state: ProxyState): ResourceLists {
   switch (state.kind) {
@@ -44,7 +52,7 @@ function resourceLists(state: ProxyState): ResourceLists {
 }
 
 function byName(messages: readonly Message[], key = 'name'): ReadonlyMap<string, Message> {
-  const named = new Map<string, Message>();
-  for (const message of messages) named.set(String(message[key]), message);
-  return named;
+  const found = new Map<string, Message>();
+  for (const message of messages) found.set(String(message[key]), message);
+  return found;
 }

@@ -4,6 +4,7 @@ import { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './envoy-st
 import { GrpcClientStream } from './grpc-client-stream';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import type { ReportCollaborators } from './rejection-report';
+import { responseToWire } from './wire';
 
 export interface DiscoveryCollaborators extends XdsCollaborators, ReportCollaborators {
   /** Called with each new stream, and with its end. @default nothing */
@@ -21,7 +22,7 @@ export function discoveryService(
       const envoy: EnvoyConnection = {
         token: tokenOf(call),
         agentNode: senderOf(call).relayed?.node ?? '',
-        write: (response) => void call.write(response),
+        write: (response) => void call.write(responseToWire(response)),
         refuse: (code, details) => void call.emit('error', { code, details }),
       };
       const stream = new EnvoyStream(envoy, options, collaborators);

@@ -1,13 +1,14 @@
 import { status } from '@grpc/grpc-js';
 import { localName, partitionOfName, readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
-import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
+import type { DiscoveryProto, Received } from '@tribune/protocol';
 import { DeltaStream } from '../delta/delta-stream';
+import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';
 import { ProxyConfiguration, type ProxyKey, type XdsCollaborators, type XdsOptions } from './proxy-configuration';
 import { RejectionReport, type ReportCollaborators } from './rejection-report';
 import { statusOf } from './status';
-import { envoyVersionOf, nodeNameOf, requestFromWire, responseToWire, tenantInNode } from './wire';
+import { envoyVersionOf, nodeNameOf, requestFromWire, tenantInNode } from './wire';
 
 export type EnvoyRequest = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
 
@@ -16,7 +17,7 @@ export interface EnvoyConnection {
   readonly token: string;
   /** The node of the agent that Envoy is connected to. */
   readonly agentNode: string;
-  write(response: Sent<DiscoveryProto['DeltaDiscoveryResponse']>): void;
+  write(response: DeltaResponse): void;
   refuse(code: status, details: string): void;
 }
 
@@ -81,8 +82,7 @@ export class EnvoyStream {
   }
 
   private send(): void {
-    for (let response = this.delta.next(); response; response = this.delta.next())
-      this.envoy.write(responseToWire(response));
+    for (let response = this.delta.next(); response; response = this.delta.next()) this.envoy.write(response);
   }
 
   private fail(code: status, details: string): void {

@@ -13,8 +13,16 @@ export interface StateCollaborators {
   readonly admit?: () => void;
 }
 
-/** Makes a result and uses it. Returns what it has read. `revision` changes whenever the tables do. */
-export type Make = (tables: ReadTables, grant: Grant, revision: number) => readonly WatchGroup[];
+/**
+ * Makes a result and uses it. Returns what it has read. `revision` changes whenever the tables do, and `changed` are those groups of
+ * the last result in which something has changed.
+ */
+export type Make = (
+  tables: ReadTables,
+  grant: Grant,
+  revision: number,
+  changed: readonly WatchGroup[],
+) => readonly WatchGroup[];
 
 /** A client gets a change at once. Those that follow within this time are used together. */
 const PAUSE_MS = 200;
@@ -27,6 +35,7 @@ export class FollowedState implements Follower {
   private following: { readonly make: Make; readonly end: (error?: unknown) => void } | undefined;
   private grant: Grant | undefined;
   private groups: readonly WatchGroup[] = [];
+  private woken: WatchGroup[] = [];
   private pause: Timer | undefined;
   private madeMs = -Infinity;
 
@@ -62,7 +71,7 @@ export class FollowedState implements Follower {
     this.following = undefined;
     this.pause?.cancel();
     followers.queue.remove(this.run);
-    followers.watches.replace(this.changed, this.groups, []);
+    followers.watches.replace(this.wake, this.groups, []);
     followers.delete(this);
     following?.end(error);
   };
@@ -87,18 +96,25 @@ export class FollowedState implements Follower {
     if (this.grant?.isCurrent === false) this.changed();
   }
 
+  private readonly wake = (group: WatchGroup): void => {
+    this.woken.push(group);
+    this.changed();
+  };
+
   private readonly run = (): void => {
     const { access, clock, admit } = this.collaborators;
-    const { followers } = this;
+    const { followers, woken } = this;
+    this.woken = [];
     try {
       admit?.();
       this.grant = access.resolve(this.token);
       this.madeMs = clock.monotonicMs();
       // Only a cluster with tenants gives its tokens one.
       const tables = followers.catalogFor(this.grant.authorizer, this.grant.tenant && this.partition);
-      const groups = this.following!.make(tables, this.grant, followers.revision);
+      const groups = this.following!.make(tables, this.grant, followers.revision, woken);
       if (!this.following) return;
-      followers.watches.replace(this.changed, this.groups, groups);
+      if (groups === this.groups) followers.watches.add(this.wake, woken);
+      else followers.watches.replace(this.wake, this.groups, groups);
       this.groups = groups;
     } catch (error) {
       this.end(error);

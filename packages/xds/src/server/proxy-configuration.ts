@@ -1,12 +1,21 @@
-import { enforce, write, type Grant } from '@tribune/acl';
+import { enforce, write, type Authorizer, type Grant } from '@tribune/acl';
 import type { Logger, Random } from '@tribune/platform';
-import { identityOf, proxyState, type ProxyState, type Sources } from '@tribune/mesh';
+import {
+  identityOf,
+  proxyState,
+  refreshLiveValues,
+  type ProxyResult,
+  type ProxyState,
+  type Sources,
+} from '@tribune/mesh';
 import { displayName, localName, partitionOfName, readable } from '@tribune/model';
 import type { CatalogApi } from '@tribune/protocol';
+import type { ReadTables } from '@tribune/state-store';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { certificatesNeeded, type CertificateOwner } from '../resources/certificates';
-import { resourcesOf } from '../resources/resources';
+import type { ResourceLists } from '../resources/resource-lists';
+import { listsOf, named, namedEndpoints } from '../resources/resources';
 import { FollowedState, type StateCollaborators } from './followed-state';
 import { HeldCertificates, type LeafSource } from './held-certificates';
 import { RemoteInstances } from './remote-instances';
@@ -19,7 +28,7 @@ export interface XdsCollaborators extends StateCollaborators {
   readonly logger: Logger;
 }
 
-export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'remote' | 'revision'>;
+export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'remote' | 'revision' | 'isLive'>;
 
 /** A proxy, and the token that it shows. */
 export interface ProxyKey {
@@ -29,6 +38,17 @@ export interface ProxyKey {
   readonly envoyVersion: string | undefined;
 }
 
+interface Update extends Pick<ProxyResult, 'watchGroups'> {
+  /** This is undefined while the proxy is not registered or a certificate is missing. */
+  readonly resources: ResourceSet | undefined;
+}
+
+/** This is kept of the last full computation. */
+interface Configured extends Pick<ProxyResult, 'watchGroups'>, Pick<ResourceLists, 'endpoints'> {
+  readonly tables: ReadTables;
+  readonly authorizer: Authorizer;
+}
+
 /** What one proxy has to be configured with, for as long as it is connected. */
 export class ProxyConfiguration {
   private readonly encoder = new ResourceEncoder();
@@ -36,6 +56,7 @@ export class ProxyConfiguration {
   private readonly certificates: HeldCertificates;
   private readonly remote: RemoteInstances;
   private problems = '';
+  private last: Configured | undefined;
 
   constructor(
     private readonly proxy: ProxyKey,
@@ -44,34 +65,50 @@ export class ProxyConfiguration {
     signal: AbortSignal,
   ) {
     const { token } = proxy;
-    this.state = new FollowedState(token, collaborators, signal, partitionOfName(proxy.node));
-    const { changed } = this.state;
-    this.certificates = new HeldCertificates(collaborators, token, signal, this.state);
+    const state = (this.state = new FollowedState(token, collaborators, signal, partitionOfName(proxy.node)));
+    const inFull = (next: () => void) => (): void => {
+      this.last = undefined;
+      next();
+    };
+    const holder = { changed: inFull(state.changed), resume: inFull(state.resume), end: state.end };
+    this.certificates = new HeldCertificates(collaborators, token, signal, holder);
     this.remote = new RemoteInstances(
       collaborators.catalogFor(() => token),
       collaborators,
       signal,
-      changed,
+      holder.changed,
     );
   }
 
   /** Calls `use` with every new configuration. Rejects when the token may not, or no longer, act for the proxy. */
   follow(use: (resources: ResourceSet) => void): Promise<void> {
-    return this.state.follow((tables, grant, revision) => {
-      this.authorize(grant);
-      const sources = {
-        ...this.options,
-        tables,
-        allTables: this.collaborators.view.tables,
-        revision,
-        remote: this.remote,
-      };
-      const { state, watchGroups, asked } = proxyState(sources, this.proxy.node, this.proxy.id);
-      this.remote.follow(asked);
-      const resources = state && this.resources(state, grant);
+    return this.state.follow((tables, grant, revision, changed) => {
+      const { last } = this;
+      const isKept =
+        last?.tables === tables && last.authorizer === grant.authorizer && refreshLiveValues(changed, revision);
+      const { resources, watchGroups } =
+        (isKept && this.withNewEndpoints(last)) || this.inFull(tables, grant, revision);
       if (resources) use(resources);
       return watchGroups;
     });
+  }
+
+  /** Most changes concern only the instances of upstreams. Problems are left to a full computation, which reports them. */
+  private withNewEndpoints(last: Configured): Update | undefined {
+    const { resources, problems } = this.encoder.encode({ endpoints: namedEndpoints(last.endpoints) });
+    return problems.length === 0 ? { resources, watchGroups: last.watchGroups } : undefined;
+  }
+
+  private inFull(tables: ReadTables, grant: Grant, revision: number): Update {
+    const { options, remote, proxy } = this;
+    this.last = undefined;
+    this.authorize(grant);
+    const sources = { ...options, tables, allTables: this.collaborators.view.tables, revision, remote, isLive: true };
+    const { state, watchGroups, asked } = proxyState(sources, proxy.node, proxy.id);
+    remote.follow(asked);
+    const made = state && this.resources(state, grant);
+    if (made) this.last = { tables, authorizer: grant.authorizer, watchGroups, endpoints: made.endpoints };
+    return { resources: made?.resources, watchGroups };
   }
 
   /** Throws unless the token may present itself as the service of the proxy. */
@@ -82,7 +119,10 @@ export class ProxyConfiguration {
   }
 
   /** Returns undefined while a certificate is missing. */
-  private resources(state: ProxyState, { authorizer }: Grant): ResourceSet | undefined {
+  private resources(
+    state: ProxyState,
+    { authorizer }: Grant,
+  ): (Pick<Update, 'resources'> & Pick<Configured, 'endpoints'>) | undefined {
     // All proxies share the certificates, so their source does not ask who may have them.
     const mayPresent = ({ service }: CertificateOwner): boolean =>
       authorizer.allows(localName(service) === '' ? 'mesh' : 'service', 'write', service);
@@ -90,9 +130,10 @@ export class ProxyConfiguration {
     const certificates = this.certificates.of(needed.filter(mayPresent));
     if (!certificates) return undefined;
     const refused = needed.filter((owner) => !mayPresent(owner)).map(refusal);
-    const { resources, problems } = this.encoder.encode(resourcesOf(state, certificates, this.proxy.envoyVersion));
+    const lists = listsOf(state, certificates, this.proxy.envoyVersion);
+    const { resources, problems } = this.encoder.encode(named(lists));
     this.report([...state.problems, ...refused, ...problems].join('; '));
-    return resources;
+    return { resources, endpoints: lists.endpoints };
   }
 
   private report(problems: string): void {

@@ -1,5 +1,4 @@
-import { hasIpv6, type CommonState, type Endpoint } from '@tribune/mesh';
-import { ipVersion } from '@tribune/platform';
+import { hasIpv6, isNamed, type CommonState, type Endpoint } from '@tribune/mesh';
 import { lbEndpoint } from '../endpoint/load-assignment';
 import type { Message } from '../message';
 import { Variants } from '../remembered';
@@ -9,8 +8,6 @@ const checked = new Variants<boolean>();
 /** Endpoints that Envoy asks for have IP addresses only, so clusters with names contain them. */
 export const hasNames = (endpoints: readonly Endpoint[]): boolean =>
   checked.of(endpoints, '', () => endpoints.some(isNamed));
-
-const isNamed = ({ address }: Endpoint): boolean => ipVersion(address) === 0;
 
 export const byName = ({ hosts }: CommonState): Message => ({
   dnsLookupFamily: hasIpv6(hosts) ? 'ALL' : 'V4_ONLY',

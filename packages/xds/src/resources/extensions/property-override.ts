@@ -3,7 +3,7 @@ import type { ProxyState, Upstream } from '@tribune/mesh';
 import { resolverClusters } from '../cluster/chain-clusters';
 import { LOCAL_APP } from '../cluster/local-cluster';
 import type { Message } from '../message';
-import type { ResourceLists } from '../resource-lists';
+import { currentEndpoints, type ResourceLists } from '../resource-lists';
 import { listenerDirection } from './filters';
 import { patchedMessage } from './patched-message';
 import { serviceNamed, upstreamsOf } from './target';
@@ -34,7 +34,10 @@ export function withPatches(
       const { loadAssignment, ...rest } = patched('cluster', cluster, clusterPurpose(cluster.name, upstreams));
       return loadAssignment ? { ...rest, loadAssignment: assignment(loadAssignment as Message, cluster.name) } : rest;
     }),
-    endpoints: resources.endpoints.map((message) => assignment(message, message.clusterName)),
+    endpoints: resources.endpoints.map((listed) => () => {
+      const message = currentEndpoints(listed);
+      return assignment(message, message.clusterName);
+    }),
     listeners: resources.listeners.map((one) => patched('listener', one, listenerPurpose(one, upstreams))),
     routes: resources.routes.map((one) => patched('route', one, outbound(one.name, upstreams))),
   };
