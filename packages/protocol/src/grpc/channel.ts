@@ -41,6 +41,7 @@ const CHANNEL_OPTIONS: ChannelOptions = {
   'grpc.max_receive_message_length': -1,
   'grpc.max_send_message_length': -1,
   'grpc.use_local_subchannel_pool': 1,
+  'grpc.enable_channelz': 0,
 };
 
 /** A client stub of one service; the only place where grpc-js channels are configured. Close it with `client.close()`. */
