@@ -5,6 +5,11 @@ import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
 
 const CHECK_MS = 1_000;
+/** These flags switch V8's optimising compilers on and off. Before Node 24, Maglev is off by default and stays so. */
+const OPTIMISERS: readonly [on: string, off: string] =
+  Number.parseInt(process.versions.node) >= 24
+    ? ['--turbofan --maglev', '--no-turbofan --no-maglev']
+    : ['--turbofan', '--no-turbofan'];
 
 /**
  * V8 doubles its young generation whenever much of it survives, and while modules are loaded nearly
@@ -14,7 +19,7 @@ const CHECK_MS = 1_000;
 export function keepHeapSmall(): () => void {
   if (!v8Tuning.isOn) return () => undefined;
   const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
-  const optimise = flag('--turbofan', '--no-turbofan');
+  const optimise = flag(...OPTIMISERS);
   growYoungGeneration(false);
   return () => {
     const [heap, optimiser] = [new HeapPolicy(), new OptimiserPolicy()];
