@@ -117,7 +117,7 @@ export const dnsBoundsDefaults: DnsBounds = {
   snapshotWaitMs: 3000,
   datacenterWaitMs: 2000,
   waitingMax: 4096,
-  watchesMax: 2048,
+  watchesMax: 8192,
   watchIdleMs: 10 * 60_000,
   cachedAnswersMax: 16_384,
   cachedRecordsMax: 100_000,

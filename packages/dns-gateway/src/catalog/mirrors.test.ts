@@ -144,6 +144,46 @@ describe('names that are not there', () => {
     await mirror.stop();
   });
 
+  const onDemand = async (catalog: MemoryCatalog, watchesMax: number, changes: string[] = []) => {
+    const collaborators = { catalog, clock: new ManualClock(), random: seededRandom(1), logger: silentLogger };
+    const mirror = new OnDemandMirror({ watchesMax, watchIdleMs: IDLE_MS }, collaborators, (name) =>
+      changes.push(name),
+    );
+    await mirror.start();
+    return mirror;
+  };
+
+  it.each([10, 8192])(
+    'get their answers in a burst, and so do others, with room for %d watches',
+    async (watchesMax) => {
+      const catalog = new MemoryCatalog();
+      const names = Array.from({ length: 600 }, (_, i) => `name-${i}`);
+      for (const name of names.slice(300)) await catalog.register(registration(name));
+      const mirror = await onDemand(catalog, watchesMax);
+      const answers = Promise.all(names.map((name) => known(() => mirror.instances(name))));
+      expect(mirror.watchCount).toBe(Math.min(watchesMax, 256));
+      expect((await answers).map(({ value }) => value !== undefined)).toEqual(names.map((_, i) => i >= 300));
+      await mirror.stop();
+    },
+  );
+
+  it('share one watch when there are many, which tells of a registration', async () => {
+    const catalog = new MemoryCatalog();
+    await catalog.register(registration('Web'));
+    const changes: string[] = [];
+    const mirror = await onDemand(catalog, 8192, changes);
+    for (let i = 0; i < 1000; i++) await known(() => mirror.instances(`random-${i}`));
+    expect(catalog.opened.length).toBeLessThan(100);
+    expect((await known(() => mirror.instances('wEB'))).value).toHaveLength(1);
+    const { value, sources } = await known(() => mirror.instances('late'));
+    expect(value).toBeUndefined();
+    changes.length = 0;
+    await catalog.register(registration('late'));
+    await eventually('the cached answer is dropped', () => changes.includes(sources[0]!.dependency));
+    expect((await known(() => mirror.instances('late'))).value).toHaveLength(1);
+    await mirror.stop();
+  });
+
   it('are found as soon as they are registered, while they are watched', async () => {
     const catalog = new MemoryCatalog();
     const collaborators = { catalog, clock: new ManualClock(), random: seededRandom(1), logger: silentLogger };

@@ -1,13 +1,20 @@
-import { tenant, type CheckServiceNode, type Node } from '@tribune/model';
+import { isQualified, tenant, type CheckServiceNode, type Node } from '@tribune/model';
 import type { CatalogApi, ItemsDescription, WatchCollaborators } from '@tribune/protocol';
 import { Fetched } from '../cache/fetched';
 import { addressBytes, addressKey } from '../wire/ip-address';
 import type { CatalogMirror, Lookup } from './catalog-reader';
 import { namesAbove } from './nodes';
-import { serviceItems, WatchPool, type PoolOptions } from './watch-pool';
+import { serviceItems, serviceNameItems, WatchPool, type PoolOptions } from './watch-pool';
 
 /** The list of the own partition's nodes, which reverse lookups and unknown names need, is cached for this time. */
 const NODE_LIST_KEEP_MS = 2000;
+
+const lowerCase = new WeakMap<readonly string[], ReadonlySet<string>>();
+
+function inLowerCase(names: readonly string[]): ReadonlySet<string> {
+  if (!lowerCase.has(names)) lowerCase.set(names, new Set(names.map((name) => name.toLowerCase())));
+  return lowerCase.get(names)!;
+}
 
 interface NodeList {
   readonly byAddress: ReadonlyMap<string, Node>;
@@ -27,7 +34,8 @@ export class OnDemandMirror implements CatalogMirror {
   constructor(
     private readonly options: PoolOptions & { readonly partition?: string },
     private readonly collaborators: WatchCollaborators & {
-      readonly catalog: Pick<CatalogApi, 'watch' | 'watchNodes' | 'listNodes'>;
+      readonly catalog: Pick<CatalogApi, 'watch' | 'watchNodes' | 'listNodes'> &
+        Partial<Pick<CatalogApi, 'watchServices'>>;
     },
     changed: (dependency: string) => void,
   ) {
@@ -61,12 +69,27 @@ export class OnDemandMirror implements CatalogMirror {
   }
 
   instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
-    const found = this.pool.lookup(serviceItems(this.collaborators.catalog, name, false));
+    const items = serviceItems(this.collaborators.catalog, name, false);
+    const found = (this.pool.has(items.name) ? undefined : this.absence(name)) ?? this.pool.lookup(items);
     return found.kind === 'known' && found.value.length === 0 ? { ...found, value: undefined } : found;
   }
 
   connectInstances(name: string): Lookup<readonly CheckServiceNode[]> {
     return this.pool.lookup(serviceItems(this.collaborators.catalog, name, true));
+  }
+
+  /**
+   * When clients ask for many names that do not exist, one watch of all names replaces a watch for each of them. Returns undefined
+   * unless that watch shows that the service does not exist.
+   */
+  private absence(service: string): Lookup<readonly never[]> | undefined {
+    const { catalog } = this.collaborators;
+    if (!catalog.watchServices || isQualified(service)) return undefined;
+    const names = serviceNameItems((from, signal) => catalog.watchServices!(from, signal));
+    if (!this.pool.isFlooded && !this.pool.has(names.name)) return undefined;
+    const found = this.pool.lookup(names);
+    if (found.kind !== 'known' || inLowerCase(found.value).has(service.toLowerCase())) return undefined;
+    return { ...found, value: [] };
   }
 
   private inNodeList<T>(find: (list: NodeList) => T): Lookup<T> {

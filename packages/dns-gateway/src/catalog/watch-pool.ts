@@ -1,6 +1,7 @@
 import type { Timer } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import {
+  FirstSnapshot,
   INSTANCE_IDS,
   WatchedItems,
   type CatalogApi,
@@ -21,13 +22,25 @@ type AnyItems = WatchedItems<unknown, unknown>;
 const EMPTY_WATCH_MS = 5000;
 /** Watches without a result. Clients choose the names, so these must not displace watches that have one. */
 const EMPTY_WATCHES_MAX = 64;
+/** While so many watches wait for their first snapshot, queries for other names wait without one. */
+const OPENING_MAX = 256;
+
+const SERVICE_NAMES = 'services';
+
+/** The watch of all names only stands in for watches without a result, and lasts no longer than they do. */
+const isShortLived = ({ isEmpty, name }: Pick<AnyItems, 'isEmpty' | 'name'>): boolean =>
+  isEmpty || name === SERVICE_NAMES;
 
 /** Watches that are opened by a query and closed when they are no longer used. */
 export class WatchPool {
   /** In order of first use or last sweep: at the limit, the first is closed. */
   private readonly watches = new Map<string, AnyItems>();
   private readonly empty = new Map<string, Timer>();
+  /** These watches wait for their first snapshot, and are closed if it does not come. */
+  private readonly opening = new Map<string, Timer>();
   private readonly running = new Set<Promise<void>>();
+  /** This completes when half of the watches that were opening have their snapshot. */
+  private room: FirstSnapshot | undefined;
   private sweep: Timer | undefined;
 
   constructor(
@@ -41,6 +54,15 @@ export class WatchPool {
     return this.watches.size;
   }
 
+  /** Returns whether as many watches have no result as may be open at a time. */
+  get isFlooded(): boolean {
+    return this.empty.size >= EMPTY_WATCHES_MAX;
+  }
+
+  has(name: string): boolean {
+    return this.watches.has(name);
+  }
+
   start(): void {
     this.sweep ??= this.scheduleSweep();
   }
@@ -48,8 +70,9 @@ export class WatchPool {
   async stop(): Promise<void> {
     this.sweep?.cancel();
     this.sweep = undefined;
-    for (const timer of this.empty.values()) timer.cancel();
+    for (const timer of [...this.empty.values(), ...this.opening.values()]) timer.cancel();
     this.empty.clear();
+    this.opening.clear();
     for (const items of this.watches.values()) items.stop();
     this.watches.clear();
     await Promise.all(this.running);
@@ -58,10 +81,12 @@ export class WatchPool {
   /** The items, if they have arrived; otherwise opens the watch. */
   lookup<Item, Key>(description: ItemsDescription<Item, Key>): Lookup<readonly Item[]> {
     const known = this.watches.get(description.name) as WatchedItems<Item, Key> | undefined;
+    if (!known && this.opening.size >= this.openingMax)
+      return { kind: 'awaited', until: (this.room ??= new FirstSnapshot()).wait() };
     const items = known ?? this.open(description);
     items.used = true;
-    if (items.isEmpty) this.limitEmpty(items.name);
     if (!items.first.arrived) return { kind: 'awaited', until: items.first.wait() };
+    if (isShortLived(items)) this.limitEmpty(items.name);
     return { kind: 'known', value: items.current(), sources: [{ dependency: items.name, touch: items }] };
   }
 
@@ -69,33 +94,53 @@ export class WatchPool {
     const { name } = description;
     if (this.watches.size >= this.options.watchesMax) this.makeRoom();
     const items: WatchedItems<Item, Key> = new WatchedItems(description, () => {
+      this.opened(name);
       this.changed(name);
       // Short-lived services would otherwise fill the pool, and each watch holds a subscription at a server.
-      if (items.isEmpty) this.limitEmpty(name);
+      if (isShortLived(items)) this.limitEmpty(name);
     });
     this.watches.set(name, items as unknown as AnyItems);
+    this.opening.set(
+      name,
+      this.collaborators.clock.setTimer(EMPTY_WATCH_MS, () => this.close(name)),
+    );
     const task = items.start(this.collaborators);
     this.running.add(task);
     void task.finally(() => this.running.delete(task));
     return items;
   }
 
+  private opened(name: string): void {
+    this.opening.get(name)?.cancel();
+    this.opening.delete(name);
+    if (this.opening.size > this.openingMax / 2) return;
+    this.room?.complete();
+    this.room = undefined;
+  }
+
+  private get openingMax(): number {
+    return Math.min(OPENING_MAX, this.options.watchesMax);
+  }
+
   private close(name: string): void {
     const items = this.watches.get(name);
     if (!items) return;
     this.watches.delete(name);
+    this.opened(name);
     items.stop();
     this.changed(name);
   }
 
   private makeRoom(): void {
     this.closeEmpty();
-    if (this.watches.size >= this.options.watchesMax) this.close(this.watches.keys().next().value!);
+    if (this.watches.size < this.options.watchesMax) return;
+    // A watch that is still opening stays, because queries wait for it.
+    for (const name of this.watches.keys()) if (!this.opening.has(name)) return this.close(name);
   }
 
   private limitEmpty(name: string): void {
     if (this.empty.has(name)) return;
-    if (this.empty.size >= EMPTY_WATCHES_MAX) this.closeEmpty();
+    if (this.isFlooded) this.closeEmpty();
     this.empty.set(
       name,
       this.collaborators.clock.setTimer(EMPTY_WATCH_MS, () => this.settle(name)),
@@ -104,16 +149,17 @@ export class WatchPool {
 
   /** Closes the oldest watch that still has no result. */
   private closeEmpty(): void {
-    for (const name of this.empty.keys()) if (this.settle(name)) return;
+    for (const name of this.empty.keys()) if (name !== SERVICE_NAMES && this.settle(name)) return;
   }
 
   /** True if the watch still had no result and was closed. */
   private settle(name: string): boolean {
     this.empty.get(name)?.cancel();
     this.empty.delete(name);
-    const isEmpty = this.watches.get(name)?.isEmpty ?? false;
-    if (isEmpty) this.close(name);
-    return isEmpty;
+    const items = this.watches.get(name);
+    const isOver = items !== undefined && isShortLived(items);
+    if (isOver) this.close(name);
+    return isOver;
   }
 
   /** Moves used watches to the end, and closes those that were not used for a whole interval. */
@@ -146,3 +192,11 @@ export function serviceItems(
     ...INSTANCE_IDS,
   };
 }
+
+/** The names of all services of the default tenant. */
+export const serviceNameItems = (watch: CatalogApi['watchServices']): ItemsDescription<string, string> => ({
+  name: SERVICE_NAMES,
+  open: watch,
+  idOf: (name) => name,
+  idOfKey: (name) => name,
+});

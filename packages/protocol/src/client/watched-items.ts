@@ -17,6 +17,9 @@ export interface WatchHandler<Item, Key> {
   disconnected?(): void;
 }
 
+/** Without a reason, each abort would create an exception with a stack trace. */
+const STOPPED = new Error('the watch was stopped');
+
 const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 1000;
 
@@ -121,7 +124,7 @@ export class WatchedItems<Item, Key> implements WatchHandler<Item, Key> {
   }
 
   stop(): void {
-    this.aborter.abort();
+    this.aborter.abort(STOPPED);
   }
 
   current(): readonly Item[] {

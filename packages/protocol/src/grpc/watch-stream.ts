@@ -13,6 +13,8 @@ const STALLED_MS = 60_000;
 /** Limit of unread messages of all clients; above it a slow watch is closed at once. */
 const UNREAD_MESSAGES_MAX = 1_024;
 let unread = 0;
+/** Without a reason, each abort would create an exception with a stack trace. */
+const ENDED = new Error('the watch has ended');
 
 /** Serves one watch. The next message is created after the client has read the last, so a slow client costs one message. */
 export async function serveWatch<Request, Item, Key, Wire>(
@@ -22,7 +24,7 @@ export async function serveWatch<Request, Item, Key, Wire>(
   toWire: (part: WatchPart<Item, Key>) => NoInfer<Wire>,
 ): Promise<void> {
   const aborter = new AbortController();
-  const abort = (): void => aborter.abort();
+  const abort = (): void => aborter.abort(ENDED);
   for (const event of ['cancelled', 'close', 'error'] as const) call.on(event, abort);
   try {
     for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call))) {
