@@ -2,6 +2,7 @@ import type { Duplex } from 'node:stream';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import { CallConnection } from '../grpc/call-connection';
 import type { Keepalive } from '../grpc/channel';
+import { callDirectly } from '../grpc/direct-stream';
 import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
 import { ServerChoice, type ChosenServer } from './server-choice';
@@ -126,6 +127,7 @@ function connect(
   return new Promise((resolve, reject) => {
     choice.hold(server);
     const call = server.stub.connect(server.metadata);
+    callDirectly(call);
     const connection = new CallConnection(call, () => call.cancel(), false);
     // Comes before that of the connection, and tells why the server was not reached.
     call.once('error', reject);

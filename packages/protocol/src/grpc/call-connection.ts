@@ -48,6 +48,11 @@ export class CallConnection extends Duplex {
     this.send(bytes, written);
   }
 
+  /** `node:http` writes the head and the body of a message together, and they then share one gRPC message. */
+  override _writev(parts: { readonly chunk: Buffer }[], written: (error?: Error | null) => void): void {
+    this.send(Buffer.concat(parts.map(({ chunk }) => chunk)), written);
+  }
+
   override _final(ended: () => void): void {
     this.call.end();
     ended();

@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { Metadata } from '@grpc/grpc-js';
 import { CallConnection } from './call-connection';
+import { serveDirectly } from './direct-stream';
 import type { Implementation, TunnelProto } from './messages';
 import { toServiceError } from './server';
 
@@ -11,6 +12,7 @@ export function tunnelService(
   return {
     async connect(call) {
       try {
+        serveDirectly(call);
         await accept(new CallConnection(call, () => call.end(), true));
         call.sendMetadata(new Metadata());
       } catch (thrown) {
