@@ -42,6 +42,19 @@ test('a recent status needs no round trip for 100 ms, unless the connection is l
   expect(await second).toEqual(status(8));
 });
 
+test('stale reads wait a second at most for a silent server, unless they have a bound', async () => {
+  jest.useFakeTimers();
+  const { shared, answers, time } = remote();
+  const [first, bounded] = [shared.recent(), shared.get()];
+  jest.advanceTimersByTime((time.ms = 1_000));
+  jest.useRealTimers();
+  expect(await first).toEqual({ leaderAddress: '', lastContactMs: 1_000 });
+  time.ms = 4_000;
+  expect(shared.recent()).toEqual({ leaderAddress: '', lastContactMs: 4_000 });
+  answers[0]!(status(7));
+  expect([await bounded, shared.recent()]).toEqual([status(7), status(7)]);
+});
+
 test('a read with a bound on staleness gets a new status', async () => {
   const { shared, answers } = remote();
   const first = shared.get();

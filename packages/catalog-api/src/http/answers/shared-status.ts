@@ -9,11 +9,16 @@ type Contact = Pick<LeaderStatus, 'leaderAddress' | 'lastContactMs'>;
 
 /** A status from another process serves this long, so that stale reads do not wait for a round trip each. */
 const REUSE_MS = 100;
+/** A stale read waits this long for the status. It has its rows already, and a silent server is given up only after many seconds. */
+const WAIT_MS = 1_000;
 
 /** How current the view is, as every stale read reports it. In a separate process that needs a round trip, which reads share. */
 @Injectable()
 export class SharedStatus {
   private pending: Promise<Contact> | undefined;
+  private limited: Promise<Contact> | undefined;
+  /** When the pending request began, once it is overdue. */
+  private overdueSinceMs: number | undefined;
   private received: { readonly contact: Contact; readonly untilMs: number } | undefined;
 
   constructor(
@@ -22,11 +27,16 @@ export class SharedStatus {
     @Inject(CLOCK) private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
-  /** Returns a status that arrived at most {@link REUSE_MS} ago. */
+  /** Returns a status that arrived at most {@link REUSE_MS} ago. Without one, it soon reports that no leader is known. */
   recent(): Contact | Promise<Contact> {
     const { received } = this;
     const isUsable = received && this.view.disconnectedMs === 0 && this.clock.monotonicMs() < received.untilMs;
-    return isUsable ? received.contact : this.get();
+    if (isUsable) return received.contact;
+    const status = this.get();
+    if (!(status instanceof Promise)) return status;
+    return this.overdueSinceMs === undefined
+      ? (this.limited ??= this.limit(status))
+      : this.silence(this.overdueSinceMs);
   }
 
   /** Returns a status that is at most one round trip old. */
@@ -48,6 +58,23 @@ export class SharedStatus {
     if (status instanceof Promise) return false;
     const now = freshnessOf(status);
     return now.knownLeader === knownLeader && now.lastContactMs === lastContactMs;
+  }
+
+  private limit(status: Promise<Contact>): Promise<Contact> {
+    const sinceMs = this.clock.monotonicMs();
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => resolve(this.silence((this.overdueSinceMs = sinceMs))), WAIT_MS).unref();
+      const end = (): void => {
+        clearTimeout(timer);
+        this.limited = this.overdueSinceMs = undefined;
+      };
+      status.then(end, end);
+      status.then(resolve, reject);
+    });
+  }
+
+  private silence(sinceMs: number): Contact {
+    return { leaderAddress: '', lastContactMs: this.clock.monotonicMs() - sinceMs };
   }
 
   private keep(contact: Contact): Contact {
