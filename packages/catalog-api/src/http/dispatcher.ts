@@ -1,41 +1,36 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/federation';
-import { encodeJson, formatGoDuration, type JsonLayout } from '@tribune/http-api';
-import { messageOf, Networks, type Logger } from '@tribune/platform';
-import { announcesBody, percentDecode, Query, STALLED_READER_MS } from '@tribune/platform/http';
+import { encodeJson } from '@tribune/http-api';
+import { Networks, type Logger } from '@tribune/platform';
+import { percentDecode, Query } from '@tribune/platform/http';
 import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
 import type { TenancySwitch } from '@tribune/replica';
 import type { RequestTokens } from './request-tokens';
 import { auditedRequest, type AuditLog } from './audit-log';
-import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { BrowserRules, isBrowser } from './browser';
 import type { CachedResponse, HitListener, RequestHead, Shortcut } from './cached-response';
 import { Call } from './call';
 import { chain } from './chain';
-import { closeAfterAnswer, drain } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import type { Caller } from './caller';
 import { errorReply } from './error-reply';
-import { acceptsGzip } from './gzip';
 import type { OutageCache } from './outage-cache';
 import { cleanPath, isPrintable } from './path';
 import { empty, ParkedReply, text, type Answering, type Reply } from './reply';
 import type { RequestMetrics } from './request-metrics';
 import { redirect, splitTarget } from './request-target';
+import { Responder, type Exchange, type ResponderOptions } from './responder';
 import type { Endpoint, Match, Router } from './router';
 import type { StandIn } from './stand-in';
 import { needsConfirmation } from './tenancy';
-import { writeReply, type WriteStyle } from './writer';
 
-export interface DispatcherOptions extends RelayOptions {
+export interface DispatcherOptions extends RelayOptions, ResponderOptions {
   readonly dev: boolean;
   readonly disableHttpUnprintableCharFilter: boolean;
   readonly blockEndpoints: readonly string[];
   readonly allowWriteFrom: readonly string[];
-  readonly responseHeaders: Readonly<Record<string, string>>;
   readonly dnsDomains: readonly string[];
   readonly allowedHosts: readonly string[];
-  readonly limits: { readonly stalledReaderMs?: number };
 }
 
 export interface DispatcherCollaborators extends Relays {
@@ -61,27 +56,13 @@ interface Site {
   answer(request: IncomingMessage, path: string): Reply | Promise<Reply> | undefined;
 }
 
-/** A request to an endpoint, until it is answered. */
-interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  readonly endpoint: Endpoint;
-  readonly layout: JsonLayout;
-  readonly isBlocking: boolean;
-  readonly startedMs: number;
-  /** Tells the audit log the status. */
-  readonly end: ((result: string) => void) | undefined;
-}
-
 const NO_REASON: ReadMessage = { message: '' };
 const isRead = (method: string): boolean => method === 'GET' || method === 'HEAD';
 
 /** Handles requests like Go's ServeMux and the handler that Consul puts around each endpoint; answers errors. */
 export class Dispatcher {
   private readonly withoutTenants: Router;
-  private readonly plainHeaders: readonly string[];
-  private readonly endpointHeaders: readonly string[];
-  private readonly stalledMs: number;
+  private readonly responses: Responder;
   private readonly writers: Networks | undefined;
   private readonly browsers: BrowserRules;
   private readonly relays: RelayChoice;
@@ -96,9 +77,7 @@ export class Dispatcher {
     this.withoutTenants = router.only(({ needsTenants }) => !needsTenants);
     this.metrics = collaborators.metrics;
     this.logger = collaborators.logger;
-    this.plainHeaders = configuredHeaders(options);
-    this.endpointHeaders = endpointHeaders(options, collaborators.tokens);
-    this.stalledMs = options.limits.stalledReaderMs ?? STALLED_READER_MS;
+    this.responses = new Responder(options, collaborators);
     this.browsers = new BrowserRules([...options.dnsDomains, ...options.allowedHosts], options.responseHeaders);
     this.relays = new RelayChoice(options, collaborators);
     this.writers = options.allowWriteFrom.length > 0 ? new Networks(options.allowWriteFrom) : undefined;
@@ -106,9 +85,9 @@ export class Dispatcher {
 
   /** `onHit` is called for a request whose cached response fits one buffer and does not depend on the client's address. */
   dispatch(request: IncomingMessage, response: ServerResponse, onHit?: HitListener): void {
-    this.guarded(request, response, () => {
+    this.responses.guarded(request, response, () => {
       const refusal = this.browsers.refusal(request);
-      if (refusal) return this.plain(request, response, refusal);
+      if (refusal) return this.responses.plain(request, response, refusal);
       const cached = request.method === 'GET' && this.cachedResponse(request);
       if (!cached) return this.route(request, response);
       const isRepeatable = cached.encoded && !isBrowser(request.headers);
@@ -120,7 +99,7 @@ export class Dispatcher {
   cachedResponse(request: RequestHead): CachedResponse | undefined {
     const { audit, shortcut } = this.collaborators;
     // The request log and the audit log need every request.
-    return audit !== undefined || this.logsRequests() ? undefined : shortcut(request);
+    return audit !== undefined || this.responses.logsRequests() ? undefined : shortcut(request);
   }
 
   private sendIfCurrent(request: IncomingMessage, response: ServerResponse, cached: CachedResponse): void {
@@ -129,20 +108,7 @@ export class Dispatcher {
       cached.count();
       cached.send(response);
     });
-    if (sent instanceof Promise) sent.catch((error: unknown) => this.fail(request, response, error));
-  }
-
-  private logsRequests(): boolean {
-    return this.logger.reaches?.('debug') ?? false;
-  }
-
-  /** Catches all errors, also of the answer: an unhandled one would end the process. */
-  private guarded(request: IncomingMessage, response: ServerResponse, run: () => void): void {
-    try {
-      run();
-    } catch (error) {
-      this.fail(request, response, error);
-    }
+    if (sent instanceof Promise) sent.catch((error: unknown) => this.responses.fail(request, response, error));
   }
 
   /** The `Allow` header of a request target, for methods that Node's parser does not support. */
@@ -159,37 +125,40 @@ export class Dispatcher {
     const { tenancy, tokens } = this.collaborators;
     if (tenancy.isEnabled || !needsConfirmation(request, tenancy, tokens.access.isEnabled))
       return this.find(request, response);
-    void tenancy.confirm().then(() => this.guarded(request, response, () => this.find(request, response)));
+    void tenancy.confirm().then(() => this.responses.guarded(request, response, () => this.find(request, response)));
   }
 
   private find(request: IncomingMessage, response: ServerResponse): void {
     const hosts = hostHeaders(request);
-    if (hosts > 1) return this.close(response, text(400, '400 Bad Request: too many Host headers'));
+    if (hosts > 1) return this.responses.close(response, text(400, '400 Bad Request: too many Host headers'));
     if (hosts === 0 && request.httpVersion === '1.1') {
-      return this.close(response, text(400, '400 Bad Request: missing required Host header'));
+      return this.responses.close(response, text(400, '400 Bad Request: missing required Host header'));
     }
-    if (request.url === '*') return this.plain(request, response, empty(request.method === 'OPTIONS' ? 200 : 400));
+    if (request.url === '*')
+      return this.responses.plain(request, response, empty(request.method === 'OPTIONS' ? 200 : 400));
     const { path: escapedPath, query: rawQuery } = splitTarget(request.url ?? '/');
     const decoded = percentDecode(escapedPath);
-    if (!decoded) return this.close(response, text(400, '400 Bad Request'));
-    if (!decoded.valid) return this.plain(request, response, text(400, 'Request path is not valid UTF-8'));
+    if (!decoded) return this.responses.close(response, text(400, '400 Bad Request'));
+    if (!decoded.valid) return this.responses.plain(request, response, text(400, 'Request path is not valid UTF-8'));
     const path = decoded.text;
     const isRefused = !this.options.disableHttpUnprintableCharFilter && !isPrintable(path);
-    if (isRefused) return this.plain(request, response, empty(400));
+    if (isRefused) return this.responses.plain(request, response, empty(400));
     // Only unencoded slashes and dots are normalized: an id may contain encoded ones.
     const cleaned = cleanPath(escapedPath);
     const match = this.routes.find(cleaned);
     const target = match.kind === 'slash' ? `${cleaned}/` : cleaned;
-    if (target !== escapedPath) return this.plain(request, response, redirect(request, target, rawQuery));
+    if (target !== escapedPath) return this.responses.plain(request, response, redirect(request, target, rawQuery));
     const page = match.kind === 'found' ? undefined : this.collaborators.site?.answer(request, path);
     if (page instanceof Promise) {
-      page.then((reply) => this.plain(request, response, reply)).catch((error) => this.fail(request, response, error));
+      page
+        .then((reply) => this.responses.plain(request, response, reply))
+        .catch((error) => this.responses.fail(request, response, error));
       return;
     }
-    if (page) return this.plain(request, response, page);
+    if (page) return this.responses.plain(request, response, page);
     // As Consul without its web UI, for any method; probes and load balancers request it.
-    if (path === '/') return this.plain(request, response, text(200, 'Consul Agent'));
-    if (match.kind !== 'found') return this.plain(request, response, text(404, unknownPath(path)));
+    if (path === '/') return this.responses.plain(request, response, text(200, 'Consul Agent'));
+    if (match.kind !== 'found') return this.responses.plain(request, response, text(404, unknownPath(path)));
     this.enter(request, response, match, path, rawQuery);
   }
 
@@ -223,7 +192,7 @@ export class Dispatcher {
         (tenancy.isEnabled ? undefined : enterpriseRefusal(route.reach, request.headers, query)) ??
         ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined))
       : text(500, '');
-    if (refusal) return this.answer(exchange, refusal);
+    if (refusal) return this.responses.answer(exchange, refusal);
     const call = new Call(
       request,
       response,
@@ -239,7 +208,7 @@ export class Dispatcher {
     const lookup = findToken?.(caller);
     if (!lookup) return this.handle(exchange, call);
     void lookup.then(() =>
-      this.guarded(request, response, () => {
+      this.responses.guarded(request, response, () => {
         caller.renew();
         this.handle(exchange, call);
       }),
@@ -270,16 +239,17 @@ export class Dispatcher {
   }
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {
-    this.guarded(exchange.request, exchange.response, () =>
-      this.answer(exchange, errorReply(error, call, this.logger)),
+    this.responses.guarded(exchange.request, exchange.response, () =>
+      this.responses.answer(exchange, errorReply(error, call, this.logger)),
     );
   }
 
-  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
+  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing, body?: Buffer): void {
     const { request, response, endpoint, layout, end } = exchange;
     to.pass({
       request,
       response,
+      body,
       origin: call.caller.origin,
       token: tokenOf(call.caller),
       hasWatchers: call.reach.hasWatchers,
@@ -296,11 +266,13 @@ export class Dispatcher {
   private settle(exchange: Exchange, call: Call, reply: Answering): void {
     const { request, response } = exchange;
     if (reply instanceof ParkedReply)
-      return reply.subscribe((final) => this.guarded(request, response, () => this.settle(exchange, call, final)));
-    if (reply.serverTarget === undefined || call.isOver) return this.answer(exchange, reply);
+      return reply.subscribe((final) =>
+        this.responses.guarded(request, response, () => this.settle(exchange, call, final)),
+      );
+    if (reply.serverTarget === undefined || call.isOver) return this.responses.answer(exchange, reply);
     request.url = reply.serverTarget;
     try {
-      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!);
+      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!, reply.serverBody);
     } catch (error) {
       this.refuse(exchange, call, error);
     }
@@ -320,71 +292,6 @@ export class Dispatcher {
   /** A client on a Unix socket has no address, and is in no network. */
   private mayUse(method: string, { socket }: IncomingMessage): boolean {
     return !this.writers || isRead(method) || this.writers.has(socket.remoteAddress ?? '');
-  }
-
-  private answer(exchange: Exchange, reply: Reply): void {
-    const { request, response, endpoint, layout, isBlocking, startedMs, end } = exchange;
-    const elapsedMs = performance.now() - startedMs;
-    this.metrics.answered(endpoint.pattern, request.method ?? 'GET', reply.status, isBlocking ? undefined : elapsedMs);
-    end?.(String(reply.status));
-    if (this.logsRequests()) this.tell(request, elapsedMs);
-    if (response.headersSent || response.destroyed) return;
-    const gzip = reply.body.kind !== 'none' && acceptsGzip(request.headers['accept-encoding'] as string | undefined);
-    this.write(response, reply, {
-      layout,
-      gzip,
-      headers: this.discardingBody(request, response, reply, this.endpointHeaders),
-    });
-  }
-
-  /** For an answer before the end of the body: the rest is dropped, and after a 413 the connection is closed. */
-  private discardingBody(
-    request: IncomingMessage,
-    response: ServerResponse,
-    reply: Reply,
-    headers: readonly string[],
-  ): readonly string[] {
-    if (request.complete || !announcesBody(request)) return headers;
-    drain(request, response);
-    if (reply.status !== 413) return headers;
-    closeAfterAnswer(request);
-    response.shouldKeepAlive = false;
-    return [...headers, 'Connection', 'close'];
-  }
-
-  private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {
-    const latency = formatGoDuration(Math.round(elapsedMs * 1e6));
-    const from = `${socket.remoteAddress}:${socket.remotePort}`;
-    const shown = url?.replace(/([?&]token=)[^&]*/g, '$1<hidden>');
-    this.logger.debug('Request finished', { method, url: shown, from, latency });
-  }
-
-  /** Throws, or fails later, if the answer cannot be sent. */
-  private write(response: ServerResponse, reply: Reply, style: Omit<WriteStyle, 'stalledMs'>): void {
-    const { layout, gzip, headers } = style;
-    const written = writeReply(response, reply, { layout, gzip, headers, stalledMs: this.stalledMs });
-    if (written instanceof Promise) written.catch((error: unknown) => this.fail(response.req, response, error));
-  }
-
-  private fail(request: IncomingMessage, response: ServerResponse, error: unknown): void {
-    this.logger.error('request failed', { url: request.url, error: messageOf(error), stack: (error as Error)?.stack });
-    if (response.headersSent) return void response.destroy();
-    try {
-      this.plain(request, response, text(500, messageOf(error)));
-    } catch {
-      response.destroy();
-    }
-  }
-
-  /** Answers without an endpoint: no `Vary`, no gzip. */
-  private plain(request: IncomingMessage, response: ServerResponse, reply: Reply): void {
-    const headers = this.discardingBody(request, response, reply, this.plainHeaders);
-    this.write(response, reply, { layout: 'compact', gzip: false, headers });
-  }
-
-  private close(response: ServerResponse, reply: Reply): void {
-    response.shouldKeepAlive = false;
-    this.write(response, reply, { layout: 'compact', gzip: false, headers: ['Connection', 'close'] });
   }
 }
 

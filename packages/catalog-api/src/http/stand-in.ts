@@ -19,6 +19,13 @@ const READS: ReadonlySet<string> = new Set([
   '/v1/catalog/services',
 ]);
 
+const isKeyWrite = ({ route, method }: Call): boolean =>
+  route === '/v1/kv/' && (method === 'PUT' || method === 'DELETE');
+
+/** A transaction that turns out to only read is handed over with its body, which is too late for `Expect`. */
+const isTransaction = ({ route, hasTenants, headers }: Call): boolean =>
+  route === '/v1/txn' && !hasTenants && headers.expect === undefined;
+
 /** Chooses the requests that a client agent with access control tries to answer in the place of its servers. */
 export class StandIn {
   constructor(
@@ -33,7 +40,7 @@ export class StandIn {
 
   /** The leader checks the token of a proposal. Servers may accept larger values than this agent is configured for. */
   private acceptsWrite(call: Call): boolean {
-    if (call.route !== '/v1/kv/' || (call.method !== 'PUT' && call.method !== 'DELETE')) return false;
+    if (!isKeyWrite(call) && !isTransaction(call)) return false;
     const { 'content-length': length = 0, 'transfer-encoding': encoding } = call.headers;
     return this.permits.areServed && encoding === undefined && Number(length) <= this.options.limits.kvMaxValueSize;
   }

@@ -9,7 +9,7 @@ export interface Question {
   /** Names and values alternate. */
   readonly headers: readonly string[];
   /** Undefined if there is none. */
-  readonly body?: IncomingMessage;
+  readonly body?: IncomingMessage | Buffer;
 }
 
 export interface Listener {
@@ -44,8 +44,8 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
       isOver = true;
       listener.failed(unreachable ?? serverError('rpc error making call: EOF'));
     });
-    if (body) body.pipe(sent);
-    else sent.end();
+    if (!body || Buffer.isBuffer(body)) sent.end(body);
+    else body.pipe(sent);
   };
   attempt(1);
   return () => {

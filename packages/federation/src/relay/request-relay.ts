@@ -12,6 +12,8 @@ import { bodyOf, SharedQuestions } from './shared-questions';
 export interface RelayedRequest {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
+  /** The body of the request, if it has been read already. @default it is passed on as it arrives */
+  readonly body?: Buffer | undefined;
   readonly origin: Sender;
   /** The access token; '' for the anonymous one. */
   readonly token: string;
@@ -121,7 +123,7 @@ export class RequestRelay {
     return true;
   }
 
-  private questionOf({ request, origin, token, rewrite }: RelayedRequest): Question {
+  private questionOf({ request, body, origin, token, rewrite }: RelayedRequest): Question {
     const { datacenter } = this.options;
     const hasBody = announcesBody(request);
     return {
@@ -134,7 +136,7 @@ export class RequestRelay {
         ...(request.headers['transfer-encoding'] === undefined ? [] : ['Transfer-Encoding', 'chunked']),
         ...[FROM_DATACENTER, [...passedBy(request, datacenter), datacenter].join()],
       ],
-      ...(hasBody && { body: request }),
+      ...(hasBody && { body: body ?? request }),
     };
   }
 
@@ -246,6 +248,10 @@ const pathFor = (url: string, node: string, locality: Locality | undefined): str
     );
 
 function passedOn(raw: readonly string[], except?: string): readonly string[] {
-  const isPassedOn = (name: string): boolean => !NOT_PASSED_ON.has(name) && name !== except;
-  return raw.filter((_, place) => isPassedOn(raw[place - (place % 2)]!.toLowerCase()));
+  const kept: string[] = [];
+  for (let place = 0; place < raw.length; place += 2) {
+    const name = raw[place]!.toLowerCase();
+    if (!NOT_PASSED_ON.has(name) && name !== except) kept.push(raw[place]!, raw[place + 1]!);
+  }
+  return kept;
 }

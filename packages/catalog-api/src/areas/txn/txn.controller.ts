@@ -2,19 +2,19 @@ import { Controller, Inject } from '@nestjs/common';
 import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
-import { Fence } from '@tribune/replica';
+import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, FRESH, queryMetaJson } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { bytes, json, type Reply } from '../../http/reply';
+import { askServers, bytes, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import { countInNamespace, countRead } from '../../http/limited-reads';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { CLIENT_LIMITS, OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
+import { CLIENT_LIMITS, OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
 import { storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
@@ -34,18 +34,22 @@ export class TxnController {
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
     @Inject(CLIENT_LIMITS) private readonly limits: ClientLimits | null,
+    @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
   @Serves('PUT /v1/txn')
   async run(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
-    const request = await this.request(call);
+    const body = await this.bodyOf(call);
+    const request = this.requestIn(body);
+    const isReadOnly = !request.some(writes);
+    // With access control, a client agent lacks the rows. It only proposes transactions that write.
+    if (isReadOnly && this.permits) return { ...askServers(call.url), serverBody: body };
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given;
-    const isReadOnly = !request.some(writes);
     if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
     if (isReadOnly && this.limits?.hasNamespaceRates) await countInNamespace(call, this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
@@ -65,13 +69,16 @@ export class TxnController {
     return isReadOnly ? this.txn.read(operations, isStale, run, caller) : this.txn.write(operations, caller);
   }
 
-  private async request(call: Call): Promise<TxnRequest> {
+  private bodyOf(call: Call): Promise<Buffer> {
     const { kvMaxValueSize, txnMaxReqLen } = this.options.limits;
     const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen);
-    const body = await call.body(
+    return call.body(
       bytesMax,
       (size) => `Request body(${size} bytes) too large, max size: ${bytesMax} bytes. ${SIZE_HELP}`,
     );
+  }
+
+  private requestIn(body: Buffer): TxnRequest {
     const request = decodeBytes(body, txnRequest, true, 'Failed to parse body: ') ?? [];
     if (request.length > OPERATIONS_MAX) {
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);

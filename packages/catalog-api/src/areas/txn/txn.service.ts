@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { transactionErrors, visibleResults } from '@tribune/acl';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
-import { Fence, Writes } from '@tribune/replica';
+import { Fence, Writes, type Permits } from '@tribune/replica';
 import {
   frozenTables,
   readTxn,
@@ -14,7 +14,7 @@ import {
 } from '@tribune/state-store';
 import type { Caller } from '../../http/caller';
 import type { QueryRun } from '../../http/queries/query-run';
-import { VIEW } from '../../http/tokens';
+import { PERMITS, VIEW } from '../../http/tokens';
 
 type TxnOutcome = Extract<Outcome, { kind: 'txn' }>;
 
@@ -28,6 +28,7 @@ export class TxnService {
     @Inject(VIEW) private readonly view: View,
     private readonly fence: Fence,
     private readonly writes: Writes,
+    @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
   async read(
@@ -69,6 +70,8 @@ export class TxnService {
   async write(operations: readonly TxnOperation[], caller: Caller): Promise<TxnOutcome> {
     const outcome = asTxn(await this.writes.propose({ type: 'txn', operations }, caller));
     if (outcome.isOversized) throw oversized('Its writes were applied; read the keys in separate requests.');
+    // The leader has filtered the results. A client agent's copy of the token can be out of date, and would hide too much.
+    if (this.permits) return outcome;
     const { authorizer } = await caller.grant();
     return { ...outcome, results: visibleResults(authorizer, outcome.results) };
   }
