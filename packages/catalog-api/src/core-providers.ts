@@ -3,7 +3,7 @@ import type { Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PeerReads, Peers, PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
 import { messageOf, Telemetry, type Clock, type Logger } from '@tribune/platform';
-import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
+import { EntryWrites, Fence, KeyReads, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { RequestTokens } from './http/request-tokens';
 import { constructed } from './http/constructed';
@@ -107,6 +107,7 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(PrimaryDatacenter, OPTIONS, RemoteWrites, REPLICATION_TOKEN),
   constructed(LeaderHold, CLOCK, RANDOM, OPTIONS),
   constructed(Fence, STATE, VIEW, LeaderHold),
+  constructed(KeyReads, STATE, VIEW, LeaderHold),
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),

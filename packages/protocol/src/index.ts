@@ -18,6 +18,8 @@ export {
   type FeedRequest,
   type FeedStream,
   type FenceResult,
+  type KeyRead,
+  type KeyResult,
   type LeaderStatus,
   type OperatorResult,
   type ProposeResult,

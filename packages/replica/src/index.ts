@@ -15,6 +15,7 @@ export type { Permits } from './tokens/token-topics';
 export { Fence } from './state/fence';
 export { askedState, serverRequests } from './state/asked-state';
 export { EntryWrites, type EntryWrite } from './state/entry-writes';
+export { KeyReads } from './state/key-reads';
 export { LeaderHold } from './state/leader-hold';
 export { LeaderWatch } from './state/leader-watch';
 export { Writes, type AppliedOutcome, type Requester, succeeded, type Committed } from './state/writes';

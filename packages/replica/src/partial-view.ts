@@ -68,6 +68,10 @@ export class PartialView extends BaseView {
     return reached;
   }
 
+  isCrowdedFor(token: string, topic: Topic): boolean {
+    return this.permits ? this.permits.isCrowdedFor(token, topic) : this.leases.isCrowdedFor(topic);
+  }
+
   deferFence(): DeferredFence | undefined {
     return this.isUnconfirmed ? undefined : this.fences.defer();
   }
@@ -109,6 +113,7 @@ export class PartialView extends BaseView {
     super.receive(event);
     if (event.kind !== 'progress') return;
     this.permits?.shown();
+    this.countTopics();
     this.fences.progress(event, this.revision);
   }
 

@@ -34,6 +34,11 @@ export class TopicLeases {
     return [...this.byKey.values()];
   }
 
+  /** Returns whether the topic is missing while half of the room is taken. */
+  isCrowdedFor(topic: Topic): boolean {
+    return this.size >= this.limits.topicsMax / 2 && !this.byKey.has(topicKey(topic));
+  }
+
   /** Marks the topic as used now; subscribes to a new one. */
   use(topic: Topic): Lease {
     const key = topicKey(topic);

@@ -31,6 +31,23 @@ export type ProposeResult =
 /** `confirmed`: every write acknowledged before the call has a revision at or below this one. */
 export type FenceResult = { readonly kind: 'confirmed'; readonly revision: number } | { readonly kind: 'noLeader' };
 
+export const KEY_READS_PER_BATCH_MAX = 256;
+
+/** The client of an agent reads one key with its token. */
+export interface KeyRead extends Sender {
+  readonly key: string;
+  readonly token: string;
+  /** Otherwise the read is linearizable. */
+  readonly stale: boolean;
+}
+
+export type KeyResult =
+  /** `rows` has the key's row, or none, in the encoding of the feed. */
+  | { readonly kind: 'read'; readonly index: number; readonly rows: Uint8Array }
+  /** The key must be read in another way, which also tells why a token may not read it. */
+  | { readonly kind: 'declined' }
+  | { readonly kind: 'noLeader' };
+
 export type Topic =
   | { readonly kind: 'all' }
   | { readonly kind: 'catalog' }
@@ -189,6 +206,8 @@ export interface StateApi {
   propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult>;
   /** A linearizable read index (R7). Synchronous where no message is needed (a single server that leads). */
   readFence(): FenceResult | Promise<FenceResult>;
+  /** Reads a key without a subscription. @default all such reads are declined */
+  readKey?(read: KeyRead): Promise<KeyResult>;
   /**
    * Opens the feed. It ends (iterator returns) when `signal` aborts and throws when the server goes away. It has only the rows that
    * the token may read; a snapshot follows when that changes.

@@ -21,7 +21,7 @@ export const CLIENT_KEEPALIVE: Keepalive = { timeMs: 3_000, timeoutMs: 3_000 };
 const SERVER_KEEPALIVE: Keepalive = { timeMs: 1_000, timeoutMs: 2_000 };
 
 /** The servers of a large datacenter pause for longer, and it takes them longer to accept all agents again. */
-const patienceAmong = (agents: number): number => Math.min(2 * agents, 10_000);
+export const patienceAmong = (agents: number): number => Math.min(2 * agents, 10_000);
 
 const patientKeepalive = ({ timeMs, timeoutMs }: Keepalive, patienceMs: number): Keepalive => ({
   timeMs: timeMs + Math.round(patienceMs / 2),

@@ -8,8 +8,9 @@ import { RpcError } from '../grpc/server';
 import * as wire from '../grpc/state-wire';
 import { Coalesced } from './coalesced';
 import { FenceLane } from './fence-lane';
+import { KeyReadLane } from './key-read-lane';
 import { ProposeLane } from './propose-lane';
-import { ServerChoice, type ChosenServer } from './server-choice';
+import { patienceAmong, ServerChoice, type ChosenServer } from './server-choice';
 import { GrpcFeedStream } from './state-feed';
 
 export interface StateClientOptions {
@@ -27,7 +28,7 @@ export interface StateClientOptions {
   readonly agentCount?: () => number;
 }
 
-export type StateClient = StateApi & {
+export type StateClient = Required<StateApi> & {
   /** Commands waiting or in flight. */
   readonly depth: number;
   close(): void;
@@ -44,11 +45,18 @@ export function connectState(options: StateClientOptions): StateClient {
   const answerMs = 7_000 + ANSWER_MARGIN_MS;
   const caller = new Caller(choice, { holdMs, answerMs }, { clock, random, logger });
   const fenceLane = new FenceLane(answerMs, clock);
+  const keyLane = (): KeyReadLane =>
+    new KeyReadLane((ask) => caller.call('readKeys', 'repeatable', ask).catch(noServer), answerMs, clock);
+  // Stale reads must not wait for a batch that waits for a leader.
+  const keyLanes = { stale: keyLane(), fenced: keyLane() };
 
-  const fences = new Coalesced(async (): Promise<FenceResult> => {
+  const askForFence = async (): Promise<FenceResult> => {
     const response = await caller.call('readFence', 'repeatable', (server) => fenceLane.ask(server)).catch(noServer);
     return response ? wire.fenceFromWire(response) : { kind: 'noLeader' };
-  });
+  };
+  // Silent servers are tried one after the other, which takes longer than a reader should wait.
+  const waitMs = (): number => Math.max(answerMs, holdMs + ANSWER_MARGIN_MS) + patienceAmong(agentCount?.() ?? 0);
+  const fences = new Coalesced(askForFence, { clock, waitMs, late: { kind: 'noLeader' } });
   const operator = async (answer: Promise<Received<StateProto['OperatorResponse']>>): Promise<OperatorResult> => {
     try {
       return wire.operatorResultFromWire(await answer);
@@ -61,6 +69,7 @@ export function connectState(options: StateClientOptions): StateClient {
   return {
     propose: (command, token, origin) => lane.propose(command, token, origin),
     readFence: () => fences.get(),
+    readKey: (read) => keyLanes[read.stale ? 'stale' : 'fenced'].read(read),
     feed(signal, token) {
       const server = choice.get();
       if (!server) throw noServers();
@@ -89,6 +98,7 @@ export function connectState(options: StateClientOptions): StateClient {
     close() {
       lane.close();
       fenceLane.close();
+      for (const one of Object.values(keyLanes)) one.close();
       choice.close();
     },
   };

@@ -1,7 +1,20 @@
-import { Metadata, status, type ServerUnaryCall, type UntypedServiceImplementation } from '@grpc/grpc-js';
+import {
+  Metadata,
+  status,
+  type ServerDuplexStream,
+  type ServerUnaryCall,
+  type UntypedServiceImplementation,
+} from '@grpc/grpc-js';
 import type { Logger } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
-import { LEASES_PER_RENEWAL_MAX, type FeedStream, type ProposeResult, type StateApi } from '../api/state';
+import {
+  KEY_READS_PER_BATCH_MAX,
+  LEASES_PER_RENEWAL_MAX,
+  type FeedStream,
+  type KeyRead,
+  type ProposeResult,
+  type StateApi,
+} from '../api/state';
 import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
 import { tokenOf } from './permission';
@@ -22,7 +35,7 @@ const FEED_ENDED = new Error('the feed has ended');
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type ProposeCall = Parameters<Service['propose']>[0];
 type FeedCall = Parameters<Service['feed']>[0];
-type FencesCall = Parameters<Service['readFences']>[0];
+type QuestionCall = Parameters<Service['readFences' | 'readKeys']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -52,7 +65,9 @@ export class StateService {
       propose: (call) => this.serve(call, (api) => this.propose(call, api)),
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
-      readFences: (call) => this.serve(call, () => this.fences(call)),
+      readFences: (call) =>
+        this.serve(call, () => this.inTurn(call, async () => wire.fenceToWire(await this.apiFor(call).readFence()))),
+      readKeys: (call) => this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), reads))),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
       raftConfiguration: unary(async (_, call) =>
         wire.configurationToWire(await this.apiFor(call).raftConfiguration()),
@@ -107,7 +122,7 @@ export class StateService {
     return isForwarded(call) ? this.collaborators.leaderOnly() : this.collaborators.api();
   }
 
-  private serve(call: ProposeCall | FeedCall | FencesCall, handle: (api: StateApi) => void): void {
+  private serve(call: ProposeCall | FeedCall | QuestionCall, handle: (api: StateApi) => void): void {
     try {
       serveDirectly<unknown, never>(call);
       handle(this.apiFor(call));
@@ -135,18 +150,21 @@ export class StateService {
   }
 
   /** One request at a time, so a client that does not wait for its answers queues nothing here. */
-  private fences(call: FencesCall): void {
+  private inTurn<Request, Response>(
+    call: ServerDuplexStream<Request, Response>,
+    respond: (request: Request) => Promise<Response>,
+  ): void {
     const fail = (thrown: unknown): void => void call.emit('error', toServiceError(thrown));
     const ending = { end: () => fail(unavailable('the server is stopping')) };
-    const answer = async (): Promise<void> => {
-      const fence = wire.fenceToWire(await this.apiFor(call).readFence());
-      if (!call.writableEnded) call.write(fence, () => call.resume());
+    const answer = async (request: Request): Promise<void> => {
+      const response = await respond(request);
+      if (!call.writableEnded) call.write(response, () => call.resume());
     };
     let answered = Promise.resolve();
     this.open.add(ending);
-    call.on('data', () => {
+    call.on('data', (request: Request) => {
       call.pause();
-      answered = answer().catch(fail);
+      answered = answer(request).catch(fail);
     });
     call.on('end', () => void answered.then(() => call.end()));
     call.on('close', () => this.open.delete(ending));
@@ -196,6 +214,14 @@ export class StateService {
       release();
     }
   }
+}
+
+async function readKeys(api: StateApi, reads: readonly KeyRead[]): Promise<Sent<StateProto['KeyResults']>> {
+  if (!api.readKey) throw new RpcError(status.UNIMPLEMENTED, 'this server does not read single keys');
+  if (reads.length > KEY_READS_PER_BATCH_MAX)
+    throw new RpcError(status.INVALID_ARGUMENT, `reads has more than ${KEY_READS_PER_BATCH_MAX} entries`);
+  const results = await Promise.all(reads.map((read) => api.readKey!(read)));
+  return { results: results.map(wire.keyResultToWire) };
 }
 
 /** Batches the results of one event loop iteration into one message. */

@@ -5,6 +5,8 @@ import { permissionDenied, rateLimited, RETRY_ELSEWHERE } from '@tribune/protoco
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
   FenceResult,
+  KeyRead,
+  KeyResult,
   LeaderStatus,
   OperatorResult,
   Origin,
@@ -22,6 +24,7 @@ import { mergedTerms, type TermRecord } from '../node/term-log';
 import { Write } from './admission/write';
 import { DeferredFences } from './feed/deferred-fences';
 import type { FeedHub } from './feed/feed-hub';
+import { readKey } from './key-reads';
 import type { LeaderGate } from './leader-gate';
 import type { LeaderRouter } from './leader-router';
 import type { Proposer } from './proposer';
@@ -96,6 +99,10 @@ export class StateBinding implements StateApi {
   readFence(): FenceResult | Promise<FenceResult> {
     if (this.parts.limits.refusesRead()) return Promise.reject(rateLimited(RETRY_ELSEWHERE));
     return this.parts.fence.get();
+  }
+
+  readKey(read: KeyRead): Promise<KeyResult> {
+    return readKey(read, this.parts);
   }
 
   feed(signal: AbortSignal, token = ''): ReturnType<StateApi['feed']> {
@@ -305,6 +312,11 @@ export class RemoteStateBinding extends StateBinding {
   override readFence(): FenceResult | Promise<FenceResult> {
     this.parts.requests.count++;
     return super.readFence();
+  }
+
+  override readKey(read: KeyRead): Promise<KeyResult> {
+    this.parts.requests.count++;
+    return super.readKey(read);
   }
 }
 

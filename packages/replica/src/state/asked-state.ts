@@ -57,6 +57,7 @@ export function askedState(
   return {
     propose: (command, token, origin) => ask(() => state.propose(command, token, origin)),
     readFence: () => ask(() => state.readFence()),
+    ...(state.readKey && { readKey: (read) => ask(() => state.readKey!(read)) }),
     feed: (signal, token) => state.feed(signal, token),
     status: () => state.status(),
     raftConfiguration: () => ask(() => state.raftConfiguration()),

@@ -87,6 +87,11 @@ export class TokenTopics implements Permits {
     return lease.stage === 'asked' ? lease.decided.then(current) : current();
   }
 
+  /** Returns whether the token lacks the topic while half of the room is taken. */
+  isCrowdedFor(secret: string, topic: Topic): boolean {
+    return this.areServed && this.size >= LEASES_MAX / 2 && !this.tokens.get(secret)?.topics.has(topicKey(topic));
+  }
+
   /** Must be called before the replica gets the event. */
   receive(event: FeedEvent): void {
     if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event.defaultPolicy);

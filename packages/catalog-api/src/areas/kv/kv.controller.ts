@@ -4,7 +4,7 @@ import { localName } from '@tribune/http-api/tenant';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
-import { spansNamespaces, type KvOperation } from '@tribune/state-store';
+import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
 import { chain } from '../../http/chain';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
@@ -18,10 +18,11 @@ import { OPTIONS } from '../../http/tokens';
 import { checkConflicts } from './conflicts';
 import { PastReads, type KeyRead } from './history/past-reads';
 import { kvKey } from './kv-key';
-import { KvService } from './kv.service';
+import { asEntry, asRaw, KvService } from './kv.service';
 import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
+import { UnreplicatedKeys, type ShowKey } from './unreplicated-keys';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
 import { countWatcher } from './watchers/watching-clients';
 
@@ -35,6 +36,7 @@ export class KvController {
   constructor(
     private readonly kv: KvService,
     private readonly reads: Reads,
+    private readonly unreplicated: UnreplicatedKeys,
     private readonly past: PastReads,
     private readonly restores: RestoreRequests,
     private readonly watchers: WatcherReads,
@@ -59,14 +61,8 @@ export class KvController {
       checkDatacenter(query.get('dc'), this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
-    const topics = [...keyTopics(key), ...this.staged];
-    const { access, evaluate } = read;
-    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
-    return chain(reply, (answering) => {
-      if (answering instanceof ParkedReply)
-        void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });
-      return answering;
-    });
+    if (read.isPrefix || !this.unreplicated.accepts(call, key)) return this.serve(call, key, read);
+    return this.unreplicated.answer(call, key, formOf(query)).then((reply) => reply ?? this.serve(call, key, read));
   }
 
   @Serves('PUT /v1/kv/{key}')
@@ -101,6 +97,17 @@ export class KvController {
     return json(await this.kv.write(operation, call.caller));
   }
 
+  private serve(call: Call, key: string, read: KeyRead): Answering | Promise<Answering> {
+    const topics = [...keyTopics(key), ...this.staged];
+    const { access, evaluate } = read;
+    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
+    return chain(reply, (answering) => {
+      if (answering instanceof ParkedReply)
+        void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });
+      return answering;
+    });
+  }
+
   private readOf(query: Query, key: string): KeyRead {
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
@@ -108,14 +115,16 @@ export class KvController {
     }
     if (query.has('recurse')) return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer));
     requireKey(key);
-    const form = query.has('raw') ? 'raw' : 'entry';
-    return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => this.kv[form](tables, key) };
+    const show = formOf(query);
+    return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
   }
 
   private keyOf(call: Call): string {
     return call.qualify(kvKey(call.tail, !this.options.disableKvKeyValidation));
   }
 }
+
+const formOf = (query: Query): ShowKey => (query.has('raw') ? asRaw : asEntry);
 
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
 function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {

@@ -4,7 +4,7 @@ import { encodeString, showsTenants } from '@tribune/http-api';
 import { localName, qualifyLike } from '@tribune/http-api/tenant';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
-import { kvGet, kvKeys, kvList, spansNamespaces, type KvOperation, type ReadTables } from '@tribune/state-store';
+import { kvKeys, kvList, spansNamespaces, type Indexed, type KvOperation, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import { encodeKvEntry, kvEntryJson } from './kv.json';
 
@@ -18,24 +18,22 @@ const RAW_HEADERS: readonly string[] = [
   'sandbox',
 ];
 
+export const asEntry = ({ index, watch, value }: Indexed<KvEntry | undefined>): Evaluated => ({
+  index,
+  watch,
+  content: value ? { kind: 'json', value: [kvEntryJson(value)] } : NOT_FOUND,
+});
+
+export const asRaw = ({ index, watch, value }: Indexed<KvEntry | undefined>): Evaluated => ({
+  index,
+  watch,
+  content: value ? { kind: 'raw', bytes: bytesOf(value), headers: RAW_HEADERS } : NOT_FOUND,
+});
+
 /** Queries and writes of the key-value store. */
 @Injectable()
 export class KvService {
   constructor(private readonly writes: Writes) {}
-
-  entry(tables: ReadTables, key: string): Evaluated {
-    const { index, watch, value } = kvGet(tables, key);
-    return { index, watch, content: value ? { kind: 'json', value: [kvEntryJson(value)] } : { kind: 'notFound' } };
-  }
-
-  raw(tables: ReadTables, key: string): Evaluated {
-    const { index, watch, value } = kvGet(tables, key);
-    return {
-      index,
-      watch,
-      content: value ? { kind: 'raw', bytes: bytesOf(value), headers: RAW_HEADERS } : { kind: 'notFound' },
-    };
-  }
 
   list(tables: ReadTables, prefix: string, rules: Authorizer): Evaluated {
     const { index, watch, value: all } = kvList(tables, prefix);

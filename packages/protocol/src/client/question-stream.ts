@@ -1,36 +1,57 @@
-import { status } from '@grpc/grpc-js';
+import { status, type ClientDuplexStream } from '@grpc/grpc-js';
 import type { Clock, Timer } from '@tribune/platform';
 import { callDirectly } from '../grpc/direct-stream';
-import type { Received, StateProto } from '../grpc/messages';
 import { RpcError } from '../grpc/server';
 import type { ChosenServer } from './server-choice';
 
-type Fence = Received<StateProto['ReadFenceResponse']>;
+type Open<Request, Response> = (server: ChosenServer) => ClientDuplexStream<Request, Response>;
 
-interface Question {
-  readonly resolve: (fence: Fence) => void;
+interface Question<Response> {
+  readonly resolve: (response: Response) => void;
   readonly reject: (error: unknown) => void;
 }
 
 /** An open stream makes the channel send pings, which wake an agent at rest. */
 const IDLE_MS = 5_000;
 
-/** A ReadFences stream to one server, for one question at a time. It ends with its first failure, and when nobody asks. */
-export class FenceStream {
-  private readonly call: ReturnType<ChosenServer['stub']['readFences']>;
-  private question: Question | undefined;
+/** Asks one question at a time on a stream, which it opens again after a failure and for another server. */
+export class QuestionLine<Request, Response> {
+  private stream: QuestionStream<Request, Response> | undefined;
+
+  constructor(
+    private readonly open: Open<Request, Response>,
+    private readonly answerMs: number,
+    private readonly clock: Clock,
+  ) {}
+
+  ask(server: ChosenServer, request: Request): Promise<Response> {
+    if (!this.stream?.isOpen || this.stream.server !== server) {
+      this.close();
+      this.stream = new QuestionStream(server, this.open(server), this.answerMs + server.patienceMs, this.clock);
+    }
+    return this.stream.ask(request);
+  }
+
+  close(): void {
+    this.stream?.close();
+  }
+}
+
+/** A stream to one server, for one question at a time. It ends with its first failure, and when nobody asks. */
+class QuestionStream<Request, Response> {
+  private question: Question<Response> | undefined;
   private askedMs: number;
   private timer: Timer;
   private takesQuestions = true;
 
   constructor(
     readonly server: ChosenServer,
+    private readonly call: ClientDuplexStream<Request, Response>,
     private readonly answerMs: number,
     private readonly clock: Clock,
   ) {
-    this.call = server.stub.readFences(server.metadata);
     callDirectly(this.call);
-    this.call.on('data', (fence: Fence) => this.takeQuestion()?.resolve(fence));
+    this.call.on('data', (response: Response) => this.takeQuestion()?.resolve(response));
     this.call.on('error', (error) => this.fail(error));
     // After an error, grpc-js emits `end` too.
     this.call.on('end', () => this.fail(new RpcError(status.UNAVAILABLE, 'the server ended the stream')));
@@ -42,11 +63,11 @@ export class FenceStream {
     return this.takesQuestions;
   }
 
-  ask(): Promise<Fence> {
+  ask(request: Request): Promise<Response> {
     return new Promise((resolve, reject) => {
       this.question = { resolve, reject };
       this.askedMs = this.clock.monotonicMs();
-      this.call.write({});
+      this.call.write(request);
     });
   }
 
@@ -70,7 +91,7 @@ export class FenceStream {
     this.close();
   }
 
-  private takeQuestion(): Question | undefined {
+  private takeQuestion(): Question<Response> | undefined {
     const { question } = this;
     this.question = undefined;
     return question;

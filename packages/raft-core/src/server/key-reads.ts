@@ -1,0 +1,35 @@
+import type { FenceResult, KeyRead, KeyResult } from '@tribune/protocol';
+import { encodeDeltas, hasStaged, hasTenants, kvGet, type View } from '@tribune/state-store';
+import type { RequestAccess } from './request-access';
+import type { ServerLimits } from './server-limits';
+
+export interface KeyReadParts {
+  readonly view: Pick<View, 'tables' | 'revision' | 'atLeast'>;
+  readonly fence: { get(): FenceResult | Promise<FenceResult> };
+  readonly access: Pick<RequestAccess, 'grantOf'>;
+  readonly limits: Pick<ServerLimits, 'countsReads'>;
+}
+
+const DECLINED: KeyResult = { kind: 'declined' };
+/** A batch with larger values would hold up the others. */
+const VALUE_BYTES_MAX = 16 << 10;
+
+/** Reads one key for the client of an agent. Only the HTTP API knows the other responses, such as a denial. */
+export async function readKey({ key, token, stale, node, address }: KeyRead, parts: KeyReadParts): Promise<KeyResult> {
+  const { view, access, limits } = parts;
+  if (limits.countsReads({ kind: 'kvPrefix', prefix: key })) return DECLINED;
+  if (!stale) {
+    const fence = await parts.fence.get();
+    if (fence.kind !== 'confirmed') return fence;
+    await view.atLeast(fence.revision);
+  }
+  const { tables, revision } = view;
+  if (revision === 0) return DECLINED;
+  // The token is resolved after the fence, so that a deleted one reads nothing.
+  const grant = access.grantOf(token);
+  if (!grant?.authorizer.allows('key', 'read', key) || hasTenants(tables) || hasStaged(tables, key)) return DECLINED;
+  const { index, value: row } = kvGet(tables, key);
+  if (row && row.value.length > VALUE_BYTES_MAX) return DECLINED;
+  grant.usedFrom?.({ node, address });
+  return { kind: 'read', index, rows: encodeDeltas(row ? [{ table: 'kv', op: 'put', row }] : []) };
+}
