@@ -5,6 +5,7 @@ import { hash64 } from './hash';
 import { isSameName } from './name';
 import { KIND_NAMES, kindNamed } from './kinds';
 import { serviceDefaults } from './kinds/service-defaults';
+import { serviceIntentions } from './kinds/service-intentions';
 import type { Change } from './consistency';
 import type { Entries } from './entries';
 import { isUsableIn } from './exports';
@@ -85,6 +86,11 @@ export const isExportedTo = (tables: ReadTables, service: string, partition: str
 export const EXPORT_KINDS: readonly string[] = [exportedServices.kind, samenessGroup.kind];
 
 export const ENTRY_TOPICS = KIND_NAMES.map((of) => ({ kind: 'entries', of }) as const);
+
+/** Without tenants, entries of these kinds decide whether one service may connect to another. */
+export const INTENTION_TOPICS = [serviceIntentions, serviceDefaults, samenessGroup].map(
+  ({ kind }) => ({ kind: 'entries', of: kind }) as const,
+);
 
 /** All entries change at the index of the last one, as in Consul. */
 export const entriesIndex = (tables: ReadTables): number => latestEntryIndex(tables, KIND_NAMES);

@@ -10,6 +10,7 @@ export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
 export { ReplicaError } from './topic-leases';
+export { jointPermit } from './tokens/joint-permit';
 export type { Permit } from './tokens/permit';
 export type { Permits } from './tokens/token-topics';
 export { Fence } from './state/fence';

@@ -14,6 +14,8 @@ const CLOSED = new DOMException('This operation was aborted', 'AbortError');
 
 /** A request for a route. */
 export class Call {
+  /** A server gets this body if the request is handed over after it has been read. */
+  bodyRead: Buffer | undefined;
   private aborter: AbortController | undefined;
   private tokenTenant: () => Tenant = defaultTenant;
   private ownTenant: Tenant | undefined;
@@ -118,8 +120,8 @@ export class Call {
   }
 
   /** The whole body; answers 413 as soon as more than `bytesMax` bytes are announced or have arrived. */
-  body(bytesMax: number, tooLarge?: (bytes: number) => string): Promise<Buffer> {
-    return readBody(this.request, this.response, bytesMax, tooLarge);
+  async body(bytesMax: number, tooLarge?: (bytes: number) => string): Promise<Buffer> {
+    return (this.bodyRead = await readBody(this.request, this.response, bytesMax, tooLarge));
   }
 
   /**

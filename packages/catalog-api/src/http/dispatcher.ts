@@ -244,12 +244,12 @@ export class Dispatcher {
     );
   }
 
-  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing, body?: Buffer): void {
+  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
     const { request, response, endpoint, layout, end } = exchange;
     to.pass({
       request,
       response,
-      body,
+      body: call.bodyRead,
       origin: call.caller.origin,
       token: tokenOf(call.caller),
       hasWatchers: call.reach.hasWatchers,
@@ -272,7 +272,7 @@ export class Dispatcher {
     if (reply.serverTarget === undefined || call.isOver) return this.responses.answer(exchange, reply);
     request.url = reply.serverTarget;
     try {
-      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!, reply.serverBody);
+      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!);
     } catch (error) {
       this.refuse(exchange, call, error);
     }

@@ -9,8 +9,6 @@ export interface Reply {
   readonly body: ReplyBody;
   /** A server must answer instead, and gets this request target. See {@link askServers}. */
   readonly serverTarget?: string;
-  /** The server gets this body, because that of the request has been read already. */
-  readonly serverBody?: Buffer;
 }
 
 /**

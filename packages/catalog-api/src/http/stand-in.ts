@@ -17,14 +17,15 @@ const READS: ReadonlySet<string> = new Set([
   '/v1/catalog/node-services/',
   '/v1/catalog/nodes',
   '/v1/catalog/services',
+  '/v1/connect/ca/roots',
+  '/v1/agent/connect/ca/roots',
 ]);
 
 const isKeyWrite = ({ route, method }: Call): boolean =>
   route === '/v1/kv/' && (method === 'PUT' || method === 'DELETE');
 
-/** A transaction that turns out to only read is handed over with its body, which is too late for `Expect`. */
-const isTransaction = ({ route, hasTenants, headers }: Call): boolean =>
-  route === '/v1/txn' && !hasTenants && headers.expect === undefined;
+/** Such a request can be handed over after its body has been read, which is too late for `Expect`. */
+const mayHandOverLate = ({ hasTenants, headers }: Call): boolean => !hasTenants && headers.expect === undefined;
 
 /** Chooses the requests that a client agent with access control tries to answer in the place of its servers. */
 export class StandIn {
@@ -35,12 +36,13 @@ export class StandIn {
 
   accepts(call: Call): boolean {
     if (call.query.size > 0 && this.needsServers(call)) return false;
+    if (call.route === '/v1/agent/connect/authorize') return mayHandOverLate(call);
     return call.method === 'GET' ? READS.has(call.route) : this.acceptsWrite(call);
   }
 
   /** The leader checks the token of a proposal. Servers may accept larger values than this agent is configured for. */
   private acceptsWrite(call: Call): boolean {
-    if (!isKeyWrite(call) && !isTransaction(call)) return false;
+    if (!isKeyWrite(call) && !(call.route === '/v1/txn' && mayHandOverLate(call))) return false;
     const { 'content-length': length = 0, 'transfer-encoding': encoding } = call.headers;
     return this.permits.areServed && encoding === undefined && Number(length) <= this.options.limits.kvMaxValueSize;
   }

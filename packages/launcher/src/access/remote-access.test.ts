@@ -90,3 +90,18 @@ test('async-cache answers at once with what is known', async () => {
   await world.clock.elapse(0);
   expect([await world.reads('a'), await world.reads('b')]).toEqual([false, true]);
 });
+
+test('an agent that is cut off uses an outdated token without a wait, and asks first once it is not', async () => {
+  const clock = new SimClock();
+  let isCutOff = false;
+  let ask = async (): Promise<KnownToken> => World.token('');
+  const ports = { ask: () => ask(), isCutOff: () => isCutOff, clock, logger: silentLogger };
+  const access = new RemoteAccess(configOf('extend-cache'), ports);
+  const known = await access.resolve('secret');
+  clock.advance(60_000);
+  ask = () => new Promise(() => undefined);
+  isCutOff = true;
+  expect(access.resolve('secret')).toBe(known);
+  isCutOff = false;
+  expect(access.resolve('secret')).toBeInstanceOf(Promise);
+});

@@ -28,6 +28,8 @@ export const NOT_CONTROLLED = 'not controlled';
 export interface RemoteAccessCollaborators {
   /** Asks a server. Rejects with an `AccessError` for an unknown token, and with anything else if no server answers. */
   readonly ask: (secret: string) => Promise<KnownToken | typeof NOT_CONTROLLED>;
+  /** Returns whether no server has been reached for as long as a question would wait for one. @default never */
+  readonly isCutOff?: () => boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -57,10 +59,16 @@ export class RemoteAccess implements AccessControl {
     const known = this.known.get(secret);
     if (known?.isCurrent) return known;
     const asked = this.ask(secret);
-    if (!known || known.hasExpired || this.config.downPolicy !== 'async-cache') return asked;
+    if (!known || known.hasExpired || !this.answersFirst) return asked;
     // The next request gets the new answer, or the refusal.
     asked.catch(() => undefined);
     return known;
+  }
+
+  /** During an outage, `extend-cache` would give the same result after a wait of several seconds. */
+  private get answersFirst(): boolean {
+    const { downPolicy } = this.config;
+    return downPolicy === 'async-cache' || (downPolicy === 'extend-cache' && this.collaborators.isCutOff?.() === true);
   }
 
   /** One question for all requests with the same token. */

@@ -25,6 +25,8 @@ export function serverAnswers(
   { config, ports, tokens }: CompositionInput,
   list: ServerList,
   security: Security,
+  /** Returns for how long the agent has had no feed. @default it has one */
+  disconnectedMs = (): number => 0,
 ): { readonly answers: ServerAnswers; close(): void } {
   const { accessControl, datacenter, nodeName } = config;
   const holdMs = config.keys.performance.rpc_hold_timeout;
@@ -46,6 +48,7 @@ export function serverAnswers(
     return { answers: { gateway: agent, remote, servers: agent, publicApi, asksServers }, close };
   }
   const ask = (secret: string) => askForToken(agent, datacenter, secret);
-  const access = new RemoteAccess(accessControl, { ...ports, logger: ports.logger.child('acl'), ask });
+  const isCutOff = (): boolean => disconnectedMs() > holdMs;
+  const access = new RemoteAccess(accessControl, { ...ports, logger: ports.logger.child('acl'), ask, isCutOff });
   return { answers: { servers: agent, publicApi, access: withRecoveryToken(access, tokens, nodeName) }, close };
 }

@@ -43,6 +43,8 @@ export interface TokenFeed {
 
 /** The limit for tokens and their topics together. */
 const LEASES_MAX = 2_048;
+/** This much further room is for cached reads, on which clients rely during an outage. */
+const CACHED_RESERVE = 256;
 const SECRET_LENGTH_MAX = 1_024;
 const KEEP_MS = 60_000;
 const CACHED_KEEP_MS = 3_600_000;
@@ -78,8 +80,9 @@ export class TokenTopics implements Permits {
   }
 
   get(who: Applicant, topic: Topic | undefined, isCached: boolean): ReturnType<Permits['get']> {
-    const token = this.tokens.get(who.token) ?? this.askForToken(who);
-    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.askForTopic(token, topic)) : token;
+    const hasRoom = (): boolean => this.size < LEASES_MAX + (isCached ? CACHED_RESERVE : 0);
+    const token = this.tokens.get(who.token) ?? (hasRoom() ? this.askForToken(who) : undefined);
+    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? (hasRoom() ? this.askForTopic(token, topic) : undefined)) : token;
     if (!lease) return undefined;
     if (this.isOffline) throw forbidden('no server can confirm the token, and down_policy is deny');
     lease.keepMs = Math.max(lease.keepMs, isCached ? CACHED_KEEP_MS : KEEP_MS);
@@ -163,7 +166,7 @@ export class TokenTopics implements Permits {
 
   private mayAsk(key: string): boolean {
     const isRefused = (this.refused.get(key) ?? -Infinity) > this.feed.clock.monotonicMs();
-    return this.areServed && !isRefused && this.leases.size < LEASES_MAX;
+    return this.areServed && !isRefused;
   }
 
   private nextId(): number {

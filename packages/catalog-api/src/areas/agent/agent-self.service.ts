@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { arch, cpus, platform } from 'node:os';
 import { Inject, Injectable } from '@nestjs/common';
 import { memberRecord, sortedMap } from '@tribune/http-api';
@@ -12,6 +13,9 @@ type Groups = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /** The initial coordinate (Vivaldi with eight dimensions, Serf's defaults). */
 const INITIAL_COORDINATE = { vec: [0, 0, 0, 0, 0, 0, 0, 0], error: 1.5, adjustment: 0, height: 1e-5 };
+
+/** Programs ask whether their agent is alive, also while it reaches no server. The servers' figures are then left out. */
+const STATS_WAIT_MS = 1_000;
 
 /** `/v1/agent/self`, collected from the agent's services. Statistics of an unreachable service are left out. */
 @Injectable()
@@ -67,7 +71,7 @@ export class AgentSelfService {
       agent.services(),
       agent.checks(),
       membership.stats().catch(noStats),
-      state.stats().catch(noStats),
+      Promise.race([state.stats().catch(noStats), setTimeout(STATS_WAIT_MS, noStats(), { ref: false })]),
     ]);
     const ttls = checks.filter(({ type }) => type === 'ttl').length;
     const groups: Groups = {

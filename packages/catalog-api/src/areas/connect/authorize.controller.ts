@@ -5,6 +5,7 @@ import {
   ENTRY_TOPICS,
   ENTRY_WATCHES,
   externalIn,
+  INTENTION_TOPICS,
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
 import { authorizeRequest } from '@tribune/http-api';
@@ -59,11 +60,13 @@ export class AuthorizeController {
     if (source === '') throw badRequest('ClientCertURI not a valid Service identifier');
     if (this.options.server && !this.options.connect) throw connectDisabled();
     return this.reads.serve(call, {
-      topics: ENTRY_TOPICS,
+      topics: call.hasTenants ? ENTRY_TOPICS : INTENTION_TOPICS,
       access: needs('service', 'write', destination),
       family: 'plain',
       cacheable: true,
       alwaysCached: true,
+      // Servers can have another default intention policy than this agent.
+      isForOutages: true,
       variant: JSON.stringify([source, destination]),
       evaluate: (tables) => this.evaluate(tables, { source, destination }),
     });

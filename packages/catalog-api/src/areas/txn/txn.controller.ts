@@ -40,11 +40,10 @@ export class TxnController {
   @Serves('PUT /v1/txn')
   async run(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
-    const body = await this.bodyOf(call);
-    const request = this.requestIn(body);
+    const request = await this.request(call);
     const isReadOnly = !request.some(writes);
     // With access control, a client agent lacks the rows. It only proposes transactions that write.
-    if (isReadOnly && this.permits) return { ...askServers(call.url), serverBody: body };
+    if (isReadOnly && this.permits) return askServers(call.url);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
     const operations = call.hasTenants
@@ -69,16 +68,13 @@ export class TxnController {
     return isReadOnly ? this.txn.read(operations, isStale, run, caller) : this.txn.write(operations, caller);
   }
 
-  private bodyOf(call: Call): Promise<Buffer> {
+  private async request(call: Call): Promise<TxnRequest> {
     const { kvMaxValueSize, txnMaxReqLen } = this.options.limits;
     const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen);
-    return call.body(
+    const body = await call.body(
       bytesMax,
       (size) => `Request body(${size} bytes) too large, max size: ${bytesMax} bytes. ${SIZE_HELP}`,
     );
-  }
-
-  private requestIn(body: Buffer): TxnRequest {
     const request = decodeBytes(body, txnRequest, true, 'Failed to parse body: ') ?? [];
     if (request.length > OPERATIONS_MAX) {
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);

@@ -31,6 +31,8 @@ export interface ReadSpec {
   readonly variant?: string;
   /** As if every request had `?cached`. */
   readonly alwaysCached?: boolean;
+  /** A client agent with access control keeps the topics, but answers only while it reaches no server. */
+  readonly isForOutages?: boolean;
   /** Consul ignores `?dc` here. */
   readonly ignoresDatacenter?: boolean;
 }

@@ -3,7 +3,7 @@ import { PeerReads } from '@tribune/federation';
 import { asksForPeer, showsTenants } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
-import { Fence, LeaderWatch, type Permit, type Permits } from '@tribune/replica';
+import { Fence, jointPermit, LeaderWatch, type Permit, type Permits } from '@tribune/replica';
 import { hasStaged, spansNamespaces, type DeferredFence, type View } from '@tribune/state-store';
 import { RequestTokens } from '../request-tokens';
 import type { Call } from '../call';
@@ -121,8 +121,10 @@ export class Reads {
     }
     const key = keyOf(call, spec);
     // The variant of a GET is the time, or something else around the tables: the question is the same.
-    const isHit =
+    const isRepeated =
       spec.cacheable === true && options.cached && this.cached.isHit(call.method === 'GET' ? keyOf(call, {}) : key);
+    // Consul caches the rows behind such a read, so it answers new questions during an outage, too.
+    const isHit = isRepeated || (spec.isForOutages === true && this.view.disconnectedMs > 0);
     const request: ReadRequest = { call, spec, options, key, isHit };
     if (this.permits && call.reach.answeredBy !== 'agent') return this.readInPlaceOfServers(request, this.permits);
     return this.view.withTopics(spec.topics, () => this.blockUnfenced(request) ?? this.readFenced(request));
@@ -143,8 +145,10 @@ export class Reads {
   private readInPlaceOfServers(request: ReadRequest, permits: Permits): Answering | Promise<Answering> {
     const { call, spec, options, isHit } = request;
     const topics = spec.keys === undefined ? spec.topics : [{ kind: 'kvPrefix', prefix: spec.keys } as const];
-    if (topics.length !== 1 || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
-    return chain(permits.get(call.caller, topics[0], options.cached), (permit) => {
+    if ((topics.length !== 1 && !spec.isForOutages) || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
+    const asked = topics.map((topic) => permits.get(call.caller, topic, options.cached));
+    if (spec.isForOutages && this.view.disconnectedMs === 0) return askServers(call.url);
+    return chain(asked.length === 1 ? asked[0] : Promise.all(asked).then(jointPermit), (permit) => {
       // An agent that has just started may not know yet that tenants are on.
       if (!permit || (permit.tenant && !call.hasTenants)) return askServers(call.url);
       const blocked = this.blockUnfenced(request, permit);

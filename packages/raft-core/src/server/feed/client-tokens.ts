@@ -1,4 +1,6 @@
 import { canReadCatalog, canReadRow, type Authorizer, type Grant } from '@tribune/acl';
+import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
+import { CERTIFICATE_ROOT } from '@tribune/model';
 import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 
@@ -23,6 +25,8 @@ const TOKENS_MAX = 1_024;
 /** A larger catalog or key prefix is not copied to a client agent for a token. */
 const ROWS_MAX = 10_000;
 const VALUE_BYTES_MAX = 4 << 20;
+/** Applications in the mesh need entries of these kinds to accept connections during an outage. */
+const COPIED_KINDS: ReadonlySet<string> = new Set([CERTIFICATE_ROOT, ...INTENTION_TOPICS.map(({ of }) => of)]);
 
 /**
  * The tokens of the clients of one agent. A token gets a topic whole or not at all: only with all rows can the agent give the
@@ -117,8 +121,9 @@ function readsAll(authorizer: Authorizer, deltas: Iterable<Delta>): boolean {
   return true;
 }
 
-function isCopied({ nodes, services, checks, kv }: ReadTables, topic: Topic): boolean {
+function isCopied({ nodes, services, checks, kv, entries }: ReadTables, topic: Topic): boolean {
   if (topic.kind === 'catalog') return nodes.size + services.size + checks.size <= ROWS_MAX;
+  if (topic.kind === 'entries') return COPIED_KINDS.has(topic.of) && isSmall(entries.ofKind(topic.of));
   if (topic.kind !== 'kvPrefix') return topic.kind === 'service' || topic.kind === 'node';
   let rows = 0;
   let bytes = 0;
@@ -130,3 +135,6 @@ function isCopied({ nodes, services, checks, kv }: ReadTables, topic: Topic): bo
   });
   return fits();
 }
+
+const isSmall = (rows: readonly { readonly value: string }[]): boolean =>
+  rows.length <= ROWS_MAX && rows.reduce((bytes, { value }) => bytes + value.length, 0) <= VALUE_BYTES_MAX;
