@@ -43,6 +43,9 @@ export interface HttpListener {
   readonly isShared?: boolean;
 }
 
+/** This many connections can wait to be accepted. With Node's 511, a burst of clients waits seconds for TCP's retransmissions. */
+const BACKLOG = 4_096;
+
 /** Listeners and connections. {@link Dispatcher} handles the requests. */
 export class HttpServer implements Startable {
   private servers: Server[] = [];
@@ -224,7 +227,7 @@ export class HttpServer implements Startable {
     if ('path' in address && !isShared) await unlink(address.path).catch(() => undefined);
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
-      server.listen(address, () => {
+      server.listen({ ...address, backlog: BACKLOG }, () => {
         server.removeListener('error', reject);
         resolve();
       });

@@ -31,7 +31,8 @@ export type ProposeResult =
 /** `confirmed`: every write acknowledged before the call has a revision at or below this one. */
 export type FenceResult = { readonly kind: 'confirmed'; readonly revision: number } | { readonly kind: 'noLeader' };
 
-export const KEY_READS_PER_BATCH_MAX = 256;
+/** One message has at most this many reads of keys, or renewals of sessions. */
+export const BATCH_ITEMS_MAX = 256;
 
 /** The client of an agent reads one key with its token. */
 export interface KeyRead extends Sender {

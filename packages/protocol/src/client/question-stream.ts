@@ -4,7 +4,7 @@ import { callDirectly } from '../grpc/direct-stream';
 import { RpcError } from '../grpc/server';
 import type { ChosenServer } from './server-choice';
 
-type Open<Request, Response> = (server: ChosenServer) => ClientDuplexStream<Request, Response>;
+export type OpenStream<Request, Response> = (server: ChosenServer) => ClientDuplexStream<Request, Response>;
 
 interface Question<Response> {
   readonly resolve: (response: Response) => void;
@@ -19,7 +19,7 @@ export class QuestionLine<Request, Response> {
   private stream: QuestionStream<Request, Response> | undefined;
 
   constructor(
-    private readonly open: Open<Request, Response>,
+    private readonly open: OpenStream<Request, Response>,
     private readonly answerMs: number,
     private readonly clock: Clock,
   ) {}

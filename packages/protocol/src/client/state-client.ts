@@ -3,12 +3,13 @@ import { messageOf, sleep, type Clock, type Logger, type Random, type Security }
 import type { FenceResult, OperatorResult, StateApi } from '../api/state';
 import { callUnary } from '../grpc/channel';
 import type { Ask, Received, StateProto } from '../grpc/messages';
-import { permissionDenied, permissionDeniedReason, withToken } from '../grpc/permission';
+import { permissionDenied, permissionDeniedReason, PRINTABLE, withToken } from '../grpc/permission';
 import { RpcError } from '../grpc/server';
 import * as wire from '../grpc/state-wire';
+import { BatchLane, type BatchPorts } from './batch-lane';
+import { READ_KEYS, RENEW_SESSIONS } from './batch-methods';
 import { Coalesced } from './coalesced';
 import { FenceLane } from './fence-lane';
-import { KeyReadLane } from './key-read-lane';
 import { ProposeLane } from './propose-lane';
 import { patienceAmong, ServerChoice, type ChosenServer } from './server-choice';
 import { GrpcFeedStream } from './state-feed';
@@ -37,6 +38,9 @@ export type StateClient = Required<StateApi> & {
 /** Without a leader, servers wait up to 7 s before they answer. After this time and a margin, the server is treated as failed. */
 const ANSWER_MARGIN_MS = 3_000;
 
+/** A renewal with a longer id and token is sent alone, which keeps batches small. */
+const RENEWAL_LENGTH_MAX = 1_024;
+
 /** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
 export function connectState(options: StateClientOptions): StateClient {
   const { clock, random, logger, servers, security, forwarded = false, holdMs = 7_000, agentCount } = options;
@@ -45,10 +49,17 @@ export function connectState(options: StateClientOptions): StateClient {
   const answerMs = 7_000 + ANSWER_MARGIN_MS;
   const caller = new Caller(choice, { holdMs, answerMs }, { clock, random, logger });
   const fenceLane = new FenceLane(answerMs, clock);
-  const keyLane = (): KeyReadLane =>
-    new KeyReadLane((ask) => caller.call('readKeys', 'repeatable', ask).catch(noServer), answerMs, clock);
-  // Stale reads must not wait for a batch that waits for a leader.
-  const keyLanes = { stale: keyLane(), fenced: keyLane() };
+  const batches: BatchPorts = {
+    call: (ask) => caller.call('batch', 'repeatable', ask).catch(noServer),
+    answerMs,
+    clock,
+  };
+  const lanes = {
+    keys: new BatchLane(READ_KEYS, batches),
+    // Stale reads must not wait for a batch that waits for a leader.
+    staleKeys: new BatchLane(READ_KEYS, batches),
+    renewals: new BatchLane(RENEW_SESSIONS, batches),
+  };
 
   const askForFence = async (): Promise<FenceResult> => {
     const response = await caller.call('readFence', 'repeatable', (server) => fenceLane.ask(server)).catch(noServer);
@@ -69,7 +80,7 @@ export function connectState(options: StateClientOptions): StateClient {
   return {
     propose: (command, token, origin) => lane.propose(command, token, origin),
     readFence: () => fences.get(),
-    readKey: (read) => keyLanes[read.stale ? 'stale' : 'fenced'].read(read),
+    readKey: (read) => (read.stale ? lanes.staleKeys : lanes.keys).send(read),
     feed(signal, token) {
       const server = choice.get();
       if (!server) throw noServers();
@@ -83,7 +94,10 @@ export function connectState(options: StateClientOptions): StateClient {
     removePeer: (peer, token) =>
       operator(caller.ask('removePeer', { id: peer.id ?? '', address: peer.address ?? '' }, 'once', token)),
     transferLeadership: (id, token) => operator(caller.ask('transferLeadership', { id: id ?? '' }, 'once', token)),
-    async renewSession(id, token) {
+    async renewSession(id, token = '') {
+      const fitsBatch = id.length + token.length <= RENEWAL_LENGTH_MAX && PRINTABLE.test(token);
+      const batched = fitsBatch ? await lanes.renewals.send({ id, token }) : 'declined';
+      if (batched !== 'declined') return batched;
       const response = await caller.ask('renewSession', { id }, 'repeatable', token).catch(noServer);
       return response ? wire.renewalFromWire(response) : 'noLeader';
     },
@@ -98,7 +112,7 @@ export function connectState(options: StateClientOptions): StateClient {
     close() {
       lane.close();
       fenceLane.close();
-      for (const one of Object.values(keyLanes)) one.close();
+      for (const one of Object.values(lanes)) one.close();
       choice.close();
     },
   };

@@ -8,7 +8,7 @@ import {
 import type { Logger } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
 import {
-  KEY_READS_PER_BATCH_MAX,
+  BATCH_ITEMS_MAX,
   LEASES_PER_RENEWAL_MAX,
   type FeedStream,
   type KeyRead,
@@ -35,7 +35,7 @@ const FEED_ENDED = new Error('the feed has ended');
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type ProposeCall = Parameters<Service['propose']>[0];
 type FeedCall = Parameters<Service['feed']>[0];
-type QuestionCall = Parameters<Service['readFences' | 'readKeys']>[0];
+type QuestionCall = Parameters<Service['readFences' | 'readKeys' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -82,6 +82,8 @@ export class StateService {
       renewSession: unary(async ({ id }, call) =>
         wire.renewalToWire(await this.apiFor(call).renewSession(id, tokenOf(call))),
       ),
+      renewSessions: (call) =>
+        this.serve(call, () => this.inTurn(call, (batch) => renewSessions(this.apiFor(call), batch))),
       renewLeases: unary(async ({ leases }, call) => {
         if (leases.length > LEASES_PER_RENEWAL_MAX)
           throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX} entries`);
@@ -218,10 +220,23 @@ export class StateService {
 
 async function readKeys(api: StateApi, reads: readonly KeyRead[]): Promise<Sent<StateProto['KeyResults']>> {
   if (!api.readKey) throw new RpcError(status.UNIMPLEMENTED, 'this server does not read single keys');
-  if (reads.length > KEY_READS_PER_BATCH_MAX)
-    throw new RpcError(status.INVALID_ARGUMENT, `reads has more than ${KEY_READS_PER_BATCH_MAX} entries`);
-  const results = await Promise.all(reads.map((read) => api.readKey!(read)));
-  return { results: results.map(wire.keyResultToWire) };
+  return { results: await eachOf(reads, (read) => api.readKey!(read).then(wire.keyResultToWire)) };
+}
+
+async function renewSessions(
+  api: StateApi,
+  { renewals }: Received<StateProto['SessionRenewals']>,
+): Promise<Sent<StateProto['SessionRenewalResults']>> {
+  const results = await eachOf(renewals, async ({ id, token }) => ({
+    response: await api.renewSession(id, token).then(wire.renewalToWire, () => undefined),
+  }));
+  return { results };
+}
+
+function eachOf<Item, Result>(batch: readonly Item[], run: (item: Item) => Promise<Result>): Promise<Result[]> {
+  if (batch.length > BATCH_ITEMS_MAX)
+    throw new RpcError(status.INVALID_ARGUMENT, `the batch has more than ${BATCH_ITEMS_MAX} entries`);
+  return Promise.all(batch.map(run));
 }
 
 /** Batches the results of one event loop iteration into one message. */

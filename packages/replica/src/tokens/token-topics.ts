@@ -82,7 +82,10 @@ export class TokenTopics implements Permits {
   get(who: Applicant, topic: Topic | undefined, isCached: boolean): ReturnType<Permits['get']> {
     const hasRoom = (): boolean => this.size < LEASES_MAX + (isCached ? CACHED_RESERVE : 0);
     const token = this.tokens.get(who.token) ?? (hasRoom() ? this.askForToken(who) : undefined);
-    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? (hasRoom() ? this.askForTopic(token, topic) : undefined)) : token;
+    const lease =
+      token && topic
+        ? (token.topics.get(topicKey(topic)) ?? (hasRoom() ? this.askForTopic(token, topic) : undefined))
+        : token;
     if (!lease) return undefined;
     if (this.isOffline) throw forbidden('no server can confirm the token, and down_policy is deny');
     lease.keepMs = Math.max(lease.keepMs, isCached ? CACHED_KEEP_MS : KEEP_MS);
