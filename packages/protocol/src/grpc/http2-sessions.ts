@@ -13,3 +13,12 @@ export const limitHandshakes = (server: Server, timeoutMs: number): void =>
     const timer = setTimeout(() => session.destroy(), timeoutMs);
     for (const event of ['remoteSettings', 'close']) session.once(event, () => clearTimeout(timer));
   });
+
+/**
+ * Node closes a connection whose client cancels more than 1,000 streams at once, or 33 per second for long, which guards against
+ * "rapid reset" attacks. This raises both limits. It must be called before the server listens, and needs Node 22.10.
+ */
+export function allowCancellations(server: Server, perSecond: number): void {
+  const { commonServerOptions } = server as unknown as { readonly commonServerOptions: object };
+  Object.assign(commonServerOptions, { streamResetBurst: 2 * perSecond, streamResetRate: perSecond });
+}

@@ -28,7 +28,7 @@ import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';
 import { peek } from './first-bytes';
-import { limitHandshakes } from './http2-sessions';
+import { allowCancellations, limitHandshakes } from './http2-sessions';
 import { HealthService } from './health';
 import { listenAt } from './port-listeners';
 import { addReflection } from './reflection';
@@ -70,6 +70,8 @@ export interface GrpcServerOptions {
   readonly keepalive?: Keepalive;
   /** Up to this many connections are accepted in each turn of the event loop. A cluster worker must not raise it. @default 1 */
   readonly acceptsPerTurn?: number;
+  /** Agents and servers may cancel this many calls per second on one connection. @default Node's limit */
+  readonly cancellationsPerSecond?: number;
   /** While this is true, few TLS handshakes are made, except with other servers. @default never */
   readonly isStarting?: () => boolean;
 }
@@ -283,6 +285,8 @@ export class GrpcServer implements Startable {
       'grpc.enable_channelz': 0,
       interceptors: [...interceptors],
     });
+    const { cancellationsPerSecond } = this.options;
+    if (cancellationsPerSecond && !isStranger && caller !== 'peer') allowCancellations(server, cancellationsPerSecond);
     const services = this.services[caller];
     for (const [name, implementation] of services) {
       const definition = this.raw.has(name) ? rawDefinition(name) : loadService(name).definition;

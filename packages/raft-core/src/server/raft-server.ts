@@ -78,6 +78,8 @@ class ServerNotStartedError extends CodedError<{ code: 'SERVER_NOT_STARTED' }> {
 const MESSAGE_BYTES_MAX = 8 << 20;
 /** A server whose turns take 300 ms then still accepts a hundred agents per second. */
 const ACCEPTS_PER_TURN = 32;
+/** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
+const CANCELLATIONS_PER_SECOND = 10_000;
 /** At shutdown, clients have this long to receive pending results and to disconnect. */
 const DRAIN_TIMEOUT_MS = 1_000;
 const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
@@ -234,6 +236,7 @@ class Server implements RaftServer {
         connectionsPerClientMax: () => this.options.rpcConnectionsPerClientMax ?? 0,
         accepted: metrics.connections,
         acceptsPerTurn: ACCEPTS_PER_TURN,
+        cancellationsPerSecond: CANCELLATIONS_PER_SECOND,
         isStarting: () => !this.catchUp?.isReady && !this.follower?.isCurrent,
       },
       collaborators.logger.child('rpc'),

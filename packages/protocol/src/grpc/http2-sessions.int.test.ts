@@ -1,0 +1,34 @@
+import { once } from 'node:events';
+import { connect, constants } from 'node:http2';
+import { silentLogger } from '@tribune/platform';
+import { GrpcServer } from './server';
+
+const testFromNode22 = Number.parseInt(process.versions.node) >= 22 ? test : test.skip;
+
+async function survives(cancellations: number, cancellationsPerSecond?: number): Promise<boolean> {
+  const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0', cancellationsPerSecond }, silentLogger);
+  await grpc.start();
+  const session = connect(`http://127.0.0.1:${grpc.port}`).on('error', () => undefined);
+  const lost = once(session, 'goaway').then(
+    () => false,
+    () => false,
+  );
+  const ping = () => new Promise<boolean>((resolve) => session.ping((error) => resolve(!error)));
+  await once(session, 'remoteSettings');
+  const headers = { ':method': 'POST', ':path': '/grpc.health.v1.Health/Watch', 'content-type': 'application/grpc' };
+  const streams = Array.from({ length: cancellations }, () => session.request(headers).on('error', () => undefined));
+  await ping();
+  for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
+  await Promise.all(streams.map((stream) => new Promise((resolve) => stream.once('close', resolve))));
+  const isOpen = await Promise.race([
+    lost,
+    session.destroyed || session.closed ? false : ping().then(() => !session.closed),
+  ]);
+  session.destroy();
+  await grpc.stop();
+  return isOpen;
+}
+
+testFromNode22('a connection outlasts the end of 2,000 calls at once only where that is allowed', async () => {
+  expect([await survives(2_000), await survives(2_000, 10_000)]).toEqual([false, true]);
+});
