@@ -1,7 +1,13 @@
 import type { Permit } from './permit';
+import type { Permits } from './token-topics';
+
+type Asked = ReturnType<Permits['get']>;
 
 /** Returns one permit for several topics of the same token, or undefined if one of theirs is missing. */
-export function jointPermit(given: readonly (Permit | undefined)[]): Permit | undefined {
+export const jointPermit = (asked: readonly Asked[]): Asked =>
+  asked.length === 1 ? asked[0] : Promise.all(asked.map((one) => Promise.resolve(one))).then(joined);
+
+function joined(given: readonly (Permit | undefined)[]): Permit | undefined {
   const permits = given.filter((one) => one !== undefined);
   const [first] = permits;
   if (!first || permits.length < given.length) return undefined;

@@ -148,7 +148,7 @@ export class Reads {
     if ((topics.length !== 1 && !spec.isForOutages) || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
     const asked = topics.map((topic) => permits.get(call.caller, topic, options.cached));
     if (spec.isForOutages && this.view.disconnectedMs === 0) return askServers(call.url);
-    return chain(asked.length === 1 ? asked[0] : Promise.all(asked).then(jointPermit), (permit) => {
+    return chain(jointPermit(asked), (permit) => {
       // An agent that has just started may not know yet that tenants are on.
       if (!permit || (permit.tenant && !call.hasTenants)) return askServers(call.url);
       const blocked = this.blockUnfenced(request, permit);
