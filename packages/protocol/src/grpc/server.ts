@@ -282,7 +282,7 @@ export class GrpcServer implements Startable {
       'grpc.max_concurrent_streams': isStranger ? STRANGER_CALLS_MAX : 10_000,
       'grpc.keepalive_time_ms': keepalive?.timeMs ?? 30_000,
       'grpc.keepalive_timeout_ms': keepalive?.timeoutMs ?? 20_000,
-      'grpc.enable_channelz': 0,
+      // channelz stays on, because `forceShutdown` ends only the connections in its records.
       interceptors: [...interceptors],
     });
     const { cancellationsPerSecond } = this.options;
