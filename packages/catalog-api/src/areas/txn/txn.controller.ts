@@ -24,6 +24,8 @@ import { TxnService } from './txn.service';
 const OPERATIONS_MAX = 128;
 /** Verbs that can create a key. */
 const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);
+/** A body without such a verb goes to a server unparsed. A server can handle any transaction, so a miss does no harm. */
+const MAY_WRITE = /"(?:set|cas|lock|unlock|delete[a-z-]*)"/;
 const SIZE_HELP = 'See https://developer.hashicorp.com/docs/agent/config/config-files#txn_max_req_len.';
 
 @Controller()
@@ -40,9 +42,11 @@ export class TxnController {
   @Serves('PUT /v1/txn')
   async run(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
-    const request = await this.request(call);
-    const isReadOnly = !request.some(writes);
+    const body = await this.bodyOf(call);
     // With access control, a client agent lacks the rows. It only proposes transactions that write.
+    if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return askServers(call.url);
+    const request = this.requestIn(body);
+    const isReadOnly = !request.some(writes);
     if (isReadOnly && this.permits) return askServers(call.url);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
@@ -68,13 +72,16 @@ export class TxnController {
     return isReadOnly ? this.txn.read(operations, isStale, run, caller) : this.txn.write(operations, caller);
   }
 
-  private async request(call: Call): Promise<TxnRequest> {
+  private bodyOf(call: Call): Promise<Buffer> {
     const { kvMaxValueSize, txnMaxReqLen } = this.options.limits;
     const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen);
-    const body = await call.body(
+    return call.body(
       bytesMax,
       (size) => `Request body(${size} bytes) too large, max size: ${bytesMax} bytes. ${SIZE_HELP}`,
     );
+  }
+
+  private requestIn(body: Buffer): TxnRequest {
     const request = decodeBytes(body, txnRequest, true, 'Failed to parse body: ') ?? [];
     if (request.length > OPERATIONS_MAX) {
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);
