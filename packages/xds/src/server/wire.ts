@@ -47,7 +47,7 @@ export function responseToWire({
 /** The tag of a field whose value has a length. */
 const field = (number: number): number => (number << 3) | 2;
 
-/** Returns the bytes of {@link responseToWire}, in a third of the time that the generated codec takes. */
+/** Returns the bytes of {@link responseToWire}, without the two copies of the message that the generated codec needs. */
 export function responseBytes({ kind, nonce, changed, removed }: DeltaResponse): Uint8Array {
   const typeUrl = TYPE_URLS[kind];
   const writer = Writer.create();
