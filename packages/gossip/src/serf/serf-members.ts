@@ -71,8 +71,10 @@ export class SerfMembers {
       .map(({ record }) => record);
   }
 
+  /** Members that are leaving are omitted: a peer would take the time of the leave for that of a join. */
   statusLtimes(): Map<string, number> {
-    return new Map([...this.entries].map(([name, { statusLtime }]) => [name, statusLtime]));
+    const settled = [...this.entries].filter(([, { status }]) => status !== 'leaving');
+    return new Map(settled.map(([name, { statusLtime }]) => [name, statusLtime]));
   }
 
   joined(record: MemberRecord): void {
@@ -124,6 +126,15 @@ export class SerfMembers {
       this.changed({ kind: 'leave', member: toMember(entry) });
     }
     return true;
+  }
+
+  /**
+   * Whether the member is gone and has not joined after the intent. A state exchange can deliver the time of an intent before
+   * the intent itself, and it advances the time of every member that has left.
+   */
+  isGoneSince({ node, ltime }: LeaveIntent): boolean {
+    const entry = this.entries.get(node);
+    return entry?.status === 'left' || (entry?.status === 'failed' && entry.statusLtime <= ltime);
   }
 
   statusLtime(name: string): number {

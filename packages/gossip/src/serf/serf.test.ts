@@ -134,6 +134,41 @@ describe('intents', () => {
     serf.tick(6000);
     expect(serf.members.get('other')).toBeUndefined();
   });
+
+  describe('with prune that a state exchange has overtaken', () => {
+    const prune = { kind: 'leave', ltime: 9, node: 'them', prune: true } as const;
+    const fail = (serf: Serf) => serf.observe({ kind: 'departed', member: { ...record('them', 2), state: 'dead' } }, 0);
+
+    it('remove a member that the peer saw leaving', () => {
+      const [from, to] = [aSerf(), aSerf()];
+      from.receive(encodeSerf(prune), 0);
+      to.mergeState(from.state(), false, 0);
+      to.receive(encodeSerf(prune), 0);
+      to.tick(6000);
+      expect(to.members.get('them')).toBeUndefined();
+    });
+
+    it('remove a member that the peer saw leave, and are rebroadcast', () => {
+      const [from, to] = [aSerf(), aSerf()];
+      from.receive(encodeSerf(prune), 0);
+      [from, to].forEach(fail);
+      to.mergeState(from.state(), false, 0);
+      to.receive(encodeSerf(prune), 0);
+      expect(to.members.get('them')).toBeUndefined();
+      expect(spread(to)).toEqual([prune]);
+    });
+
+    it.each([
+      [9, undefined],
+      [10, 'failed'],
+    ])('after a join at time %d leave a failed member as %s', (ltime, status) => {
+      const serf = aSerf();
+      serf.receive(encodeSerf({ kind: 'join', ltime, node: 'them' }), 0);
+      fail(serf);
+      serf.receive(encodeSerf(prune), 0);
+      expect(serf.members.get('them')?.status).toBe(status);
+    });
+  });
 });
 
 describe('queries', () => {

@@ -241,8 +241,9 @@ export class Serf implements SwimDelegate {
       return false;
     }
     const isNew = this.members.leaveIntent(message, nowMs);
-    if (isNew && message.prune) this.prune(message.node, nowMs);
-    return isNew;
+    const mustPrune = message.prune && (isNew || this.members.isGoneSince(message));
+    if (mustPrune) this.prune(message.node, nowMs);
+    return isNew || mustPrune;
   }
 
   // A member that is still leaving gets the time to finish.
