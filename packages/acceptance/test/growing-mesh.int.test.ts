@@ -86,6 +86,27 @@ describe('a growing mesh moves to a process of its own', () => {
     await eventually('a change', async () => proxies.every(({ sent }) => sent === 2));
   });
 
+  test('with many registered proxies, before the first one connects', async () => {
+    const registerProxy = (i) =>
+      agent.http.put('/v1/catalog/register', {
+        Node: `node-${i}`,
+        Address: '127.0.0.1',
+        Service: {
+          Service: 'api-proxy',
+          Kind: 'connect-proxy',
+          Port: 21_000,
+          Proxy: { DestinationServiceName: 'api' },
+        },
+      });
+    for (let i = 0; i < 400; i++) await registerProxy(i);
+    expect(agent.process.output).not.toContain('xds started');
+    await register(80);
+    await agent.process.prints(/xds started/);
+    connect(1);
+    await eventually('the clusters', haveAll);
+    expect(proxies[0].connections).toBe(1);
+  });
+
   test('with many upstreams', async () => {
     await register(80, 100);
     connect(1);

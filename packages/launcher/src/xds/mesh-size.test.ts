@@ -1,5 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
-import { isSmallMesh } from './mesh-size';
+import { expectsProxies, isSmallMesh } from './mesh-size';
 
 interface Given {
   readonly instances?: number;
@@ -26,4 +26,9 @@ test.each<[Given, boolean]>([
   [{ keys: 300_000 }, true],
 ])('with %j the mesh is small: %s', (given, isSmall) => {
   expect(isSmallMesh(tables(given))).toBe(isSmall);
+});
+
+test('proxies are expected when more than 400 are registered, whatever the size of the catalog', () => {
+  const expects = (meshSize) => expectsProxies({ services: { size: 100_000, meshSize } });
+  expect([0, 400, 401].map(expects)).toEqual([false, false, true]);
 });

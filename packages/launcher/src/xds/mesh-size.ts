@@ -17,5 +17,9 @@ export function isSmallMesh({ services, entries }: Pick<ReadTables, 'services' |
   return length <= CONFIGURATION_LENGTH_MAX;
 }
 
+/** Whether so many proxies are registered that some will soon connect, and the first of them needs a worker. */
+export const expectsProxies = ({ services }: Pick<ReadTables, 'services'>): boolean =>
+  services.meshSize > INSTANCES_MAX;
+
 const upstreamsOf = (proxy: { readonly Upstreams?: unknown } | null): number =>
   Array.isArray(proxy?.Upstreams) ? proxy.Upstreams.length : 0;

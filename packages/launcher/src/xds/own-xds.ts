@@ -5,6 +5,7 @@ import type { CompositionInput } from '../composition/composition';
 import { makeSocketFolder } from '../host/temporary-folder';
 import { InlineComponent, type Component } from '../components/component';
 import { ENVOY_PATH } from './envoy-method';
+import { expectsProxies } from './mesh-size';
 import { ProxyServer, type ProxyClient } from './proxy-server';
 import { SmallMesh, type OwnData } from './small-mesh';
 import { XdsWorkers } from './xds-workers';
@@ -20,7 +21,7 @@ export interface OwnXdsOptions {
 /**
  * What configures Envoy proxies on a server. It starts with the first stream of a proxy: those of client agents come to any server, and
  * they keep their configuration while they wait. The agent serves a small mesh itself. For a larger one it starts processes with a copy
- * of the state, and all proxies move there.
+ * of the state, and all proxies move there. With hundreds of registered proxies, the first process starts before they connect.
  */
 export class OwnXds {
   readonly components: readonly Component[];
@@ -31,6 +32,7 @@ export class OwnXds {
   private readonly workers: XdsWorkers;
   private readonly dataPath: string;
   private readonly hasTls: boolean;
+  private readonly stopFollowing: () => void;
   private folder: string | undefined;
   private hasMoved = false;
 
@@ -42,6 +44,7 @@ export class OwnXds {
     this.large = this.workers.servers[0]!;
     this.small = this.inAgent(new SmallMesh(input, { state, secret, data }));
     this.components = [this.small.server, ...this.workers.servers].map(({ component }) => component);
+    this.stopFollowing = data.view.follow(() => expectsProxies(data.view.tables) && this.large.component.use(), []);
   }
 
   reloadCertificates(): void {
@@ -50,6 +53,7 @@ export class OwnXds {
 
   /** After the components have stopped. */
   close(): void {
+    this.stopFollowing();
     this.small.server.close();
     this.workers.close();
     if (this.folder !== undefined) rmSync(this.folder, { recursive: true, force: true });

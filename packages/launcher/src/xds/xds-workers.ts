@@ -38,7 +38,7 @@ const MOVE = {
   details: 'this server has more than its share of xDS streams: use another one',
 };
 
-/** The processes that configure the proxies of a large mesh. Each starts with its first stream. */
+/** The processes that configure the proxies of a large mesh. Each starts with its first stream at the latest. */
 export class XdsWorkers {
   private readonly workers: readonly Worker[];
   private readonly share: FairShare;
