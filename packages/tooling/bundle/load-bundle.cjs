@@ -14,6 +14,11 @@ const WRITE_AFTER_MS = 8_000;
 const DIGEST_BYTES = 64;
 const UNLEARNED_BYTES = 33 << 20;
 
+const DEFAULT_FLAGS =
+  Number.parseInt(process.versions.node) >= 24
+    ? '--semi-space-growth-factor=2 --memory-reducer-gc-count=2'
+    : '--semi-space-growth-factor=2';
+
 const loaded = new Map();
 
 /** What `<name>.js` exports. */
@@ -27,8 +32,8 @@ exports.load = function load(name) {
 
 /** Keeps what V8 has compiled until now. */
 exports.writeCodeCaches = function writeCodeCaches() {
-  // A cache is for the flags under which it is written. The agent sets this one again.
-  if (globalThis[Symbol.for('tribune.hasV8Flags')]) setFlagsFromString('--semi-space-growth-factor=2');
+  // A cache is for the flags under which it is written, so those that the agent has changed by now get their defaults.
+  if (globalThis[Symbol.for('tribune.hasV8Flags')]) setFlagsFromString(DEFAULT_FLAGS);
   for (const [name, { script, digest }] of loaded) {
     const unfinished = `${codeCacheOf(name)}.${process.pid}`;
     writeFileSync(unfinished, Buffer.concat([script.createCachedData(), digest]));

@@ -24,9 +24,12 @@ import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { hostWarnings } from '../host/host-warnings';
+import type { HeapOptions } from '../host/heap-size';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
 import { notifySystemd } from '../host/systemd';
+
+type StartedUp = (options: HeapOptions) => void;
 
 /** Limit for a graceful leave, as in Consul. */
 const LEAVE_TIMEOUT_MS = 15_000;
@@ -39,7 +42,7 @@ const ANSWER_GRACE_MS = 50;
  * `tribune agent`: runs until a signal, a leave or a fatal error; resolves with the exit code. `startedUp` is called once
  * everything is loaded and runs.
  */
-export async function runAgent(argv: readonly string[], startedUp: () => void = () => undefined): Promise<number> {
+export async function runAgent(argv: readonly string[], startedUp: StartedUp = () => undefined): Promise<number> {
   const given = parseFlags(argv);
   try {
     const first = loadConfig(given);
@@ -97,7 +100,7 @@ class Run {
     this.ended = new Promise((resolve) => (this.end = resolve));
   }
 
-  async untilStopped(startedUp: () => void): Promise<number> {
+  async untilStopped(startedUp: StartedUp): Promise<number> {
     const { config, logger } = this;
     const folder = openDataFolder(config, systemRandom);
     const identity = { nodeId: folder.nodeId, dataPath: folder.path };
@@ -141,7 +144,7 @@ class Run {
       if (isLasting) await lastSeen.start();
       // A signal ends the start, too.
       if (await Promise.race([agent.start().then(() => true), this.ended.then(() => false)])) {
-        startedUp();
+        startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
         if (process.env.TRIBUNE_NOTIFY === 'started') notifySystemd(process.env.NOTIFY_SOCKET, logger);
         logger.info('Consul agent running!');
       }

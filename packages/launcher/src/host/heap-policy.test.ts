@@ -33,6 +33,13 @@ it('a heap that V8 has just shrunk is not collected again, unless it is small', 
   expect([collects(110, 50), collects(55, 50), collects(50, 25)]).toEqual([false, true, true]);
 });
 
+it('only the first collection compacts, and only a small heap', () => {
+  const policy = new HeapPolicy();
+  expect([policy.mayCompact(48 * MIB), policy.mayCompact(49 * MIB)]).toEqual([true, false]);
+  policy.collected(24 * MIB);
+  expect(policy.mayCompact(31 * MIB)).toBe(false);
+});
+
 it('a large heap is left to V8, as a collection would delay heartbeats', () => {
   const policy = new HeapPolicy();
   calm(policy, 200);

@@ -8,6 +8,8 @@ const GROWTH = 1.25;
 const COLLECTED_BYTES_MAX = 96 << 20;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;
+/** A compacting collection stops the agent for about three milliseconds per MiB. */
+const COMPACTED_BYTES_MAX = 48 << 20;
 /** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. Node 24 would take 128 MiB. */
 const YOUNG_BYTES = 32 << 20;
 const YOUNG_SHARE = 1 / 5;
@@ -38,6 +40,11 @@ export class HeapPolicy {
   /** Until then the heap has the code that ran only at the start. */
   get hasCollected(): boolean {
     return this.collectedBytes > 0;
+  }
+
+  /** Whether the next collection is the first, and short enough to compact the heap, too. */
+  mayCompact(heapBytes: number): boolean {
+    return !this.hasCollected && heapBytes <= COMPACTED_BYTES_MAX;
   }
 
   /** @param heapBytes the size after a collection */

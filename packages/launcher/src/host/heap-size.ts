@@ -5,40 +5,52 @@ import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
 
 const CHECK_MS = 1_000;
+const IS_NODE_24 = Number.parseInt(process.versions.node) >= 24;
 /** These flags switch V8's optimising compilers on and off. Before Node 24, Maglev is off by default and stays so. */
-const OPTIMISERS: readonly [on: string, off: string] =
-  Number.parseInt(process.versions.node) >= 24
-    ? ['--turbofan --maglev', '--no-turbofan --no-maglev']
-    : ['--turbofan', '--no-turbofan'];
+const OPTIMISERS: readonly [on: string, off: string] = IS_NODE_24
+  ? ['--turbofan --maglev', '--no-turbofan --no-maglev']
+  : ['--turbofan', '--no-turbofan'];
+
+export interface HeapOptions {
+  /** The process has no Raft timers, so it may stop once for a tenth of a second. @default false */
+  readonly mayPause?: boolean;
+}
 
 /**
  * V8 doubles its young generation whenever much of it survives, and while modules are loaded nearly
  * everything does. It stays small until the returned function is called, and then grows until the agent is idle. Small for
  * good would halve the rate of writes that come in bursts.
  */
-export function keepHeapSmall(): () => void {
+export function keepHeapSmall(): (options?: HeapOptions) => void {
   if (!v8Tuning.isOn) return () => undefined;
   const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
-  const optimise = flag(...OPTIMISERS);
   growYoungGeneration(false);
-  return () => {
-    const [heap, optimiser] = [new HeapPolicy(), new OptimiserPolicy()];
-    const utilization = shareOfTime(() => performance.eventLoopUtilization().active);
-    const processorShare = shareOfTime(processorMs);
-    const check = (): void => {
-      systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
-      optimise(optimiser.optimises(processorShare()));
-      const { growsYoungGeneration, collects } = heap.next(utilization(), heapBytes(), youngBytes());
-      growYoungGeneration(growsYoungGeneration);
-      if (!collects) return;
-      if (heap.hasCollected) collectGarbage();
-      else collectUnusedCode();
-      heap.collected(heapBytes());
-      // That was no work of the agent.
-      processorShare();
-    };
-    systemClock.setTimer(CHECK_MS, check);
+  return (options = {}) => tuneRegularly(growYoungGeneration, options);
+}
+
+function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause = false }: HeapOptions): void {
+  const optimise = flag(...OPTIMISERS);
+  const reduceMemory = flag('--memory-reducer-gc-count=2', '--memory-reducer-gc-count=0');
+  const [heap, optimiser] = [new HeapPolicy(), new OptimiserPolicy()];
+  const utilization = shareOfTime(() => performance.eventLoopUtilization().active);
+  const processorShare = shareOfTime(processorMs);
+  const check = (): void => {
+    systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
+    optimise(optimiser.optimises(processorShare()));
+    const bytes = heapBytes();
+    const { growsYoungGeneration, collects } = heap.next(utilization(), bytes, youngBytes());
+    growYoungGeneration(growsYoungGeneration);
+    // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
+    const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
+    reduceMemory(!compacts);
+    if (!collects) return;
+    if (heap.hasCollected) collectGarbage();
+    else collectUnusedCode({ compacts });
+    heap.collected(heapBytes());
+    // That was no work of the agent.
+    processorShare();
   };
+  systemClock.setTimer(CHECK_MS, check);
 }
 
 /** Sets a flag of V8 when it changes. At the start it is on. */

@@ -1,12 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
+const MODULE = JSON.stringify(join(__dirname, '../../dist/memory/collect-garbage.js'));
+
 const PROGRAM = `
   let flags = 0;
   const v8 = require('node:v8');
   const set = v8.setFlagsFromString;
   v8.setFlagsFromString = (flag) => (flags++, set(flag));
-  const { collectGarbage } = require(${JSON.stringify(join(__dirname, '../../dist/memory/collect-garbage.js'))});
+  const { collectGarbage } = require(${MODULE});
   globalThis.garbage = Array.from({ length: 1e6 }, (_, index) => ({ index }));
   // Objects that survive two minor collections become old.
   for (let round = 0; round < 3; round++) collectGarbage({ type: 'minor' });
@@ -28,4 +30,21 @@ test('with tuning off, garbage is still collected at once, and no flag of V8 cha
   const { flags, freed } = collected('off');
   expect(flags).toBe(0);
   expect(freed).toBeGreaterThan(16 << 20);
+});
+
+const FRAGMENTED = `
+  const { collectGarbage, collectUnusedCode } = require(${MODULE});
+  globalThis.objects = Array.from({ length: 1e6 }, (_, index) => ({ index }));
+  collectGarbage();
+  // Every page of the heap keeps some objects.
+  globalThis.objects = objects.filter(({ index }) => index % 100 === 0);
+  const before = process.memoryUsage().heapTotal;
+  collectUnusedCode({ compacts: true });
+  console.log(before - process.memoryUsage().heapTotal);`;
+
+const testFromNode24 = Number.parseInt(process.versions.node) >= 24 ? test : test.skip;
+
+testFromNode24('one compacting collection returns the pages of a fragmented heap', () => {
+  const returned = Number(execFileSync(process.execPath, ['-e', FRAGMENTED], { encoding: 'utf8' }));
+  expect(returned).toBeGreaterThan(32 << 20);
 });

@@ -2,8 +2,11 @@ import type * as InspectorModule from 'node:inspector';
 import { runInNewContext } from 'node:vm';
 import { setV8Flag, v8Tuning } from './v8-flags';
 
+/** From Node 24 on, V8 then collects twice, compacts the heap and returns its free pages to the system. */
+const COMPACTING = { type: 'major', execution: 'sync', flavor: 'last-resort' } as const;
+
 /** Only a call without arguments is a full collection in every version: Node 24 takes `undefined` for `minor`, and Node 20 `major`. */
-type Collect = (...options: [] | [{ readonly type: 'minor' }]) => void;
+type Collect = (...options: [] | [{ readonly type: 'minor' } | typeof COMPACTING]) => void;
 
 let collect: Collect | undefined;
 
@@ -11,10 +14,14 @@ let collect: Collect | undefined;
 export const collectGarbage: Collect = (...options) =>
   (collect ??= v8Tuning.isOn ? exposed() : byInspector)(...options);
 
-/** The same, and drops the compiled code of all functions but those that are optimised or running. V8 compiles them again when they are called. */
-export function collectUnusedCode(): void {
+/**
+ * The same, and drops the compiled code of all functions but those that are optimised or running. V8 compiles them again when they are called.
+ * `compacts` needs Node 24.
+ */
+export function collectUnusedCode({ compacts = false }: { readonly compacts?: boolean } = {}): void {
   setV8Flag('--stress-flush-code');
-  collectGarbage();
+  if (compacts) collectGarbage(COMPACTING);
+  else collectGarbage();
   setV8Flag('--no-stress-flush-code');
 }
 
@@ -27,7 +34,7 @@ function exposed(): Collect {
 }
 
 /** A query for objects makes V8 collect all garbage first. It is slower than `gc`, but needs no flag. The session opens no port. */
-function byInspector(options?: { readonly type: 'minor' }): void {
+function byInspector(options?: { readonly type: 'minor' | 'major' }): void {
   // The query repeats its collection until nothing more is freed, which includes the young generation.
   if (options?.type === 'minor') return;
   const { Session } = require('node:inspector') as typeof InspectorModule;
