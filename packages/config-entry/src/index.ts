@@ -66,6 +66,7 @@ export {
   listIntentions,
   matchIntentions,
   type CheckOptions,
+  type ConnectionDecision,
   type MatchOptions,
   type Pair,
 } from './intentions/match';
@@ -89,7 +90,7 @@ export { terminatingGateway, type TerminatingGateway } from './kinds/terminating
 export { readEntry, type ReadEntry } from './read-entry';
 export { decodeEntry, entryRequest } from './schema/decode-entry';
 export { entrySchema } from './schema/entry-schema';
-export { containsQualified, entriesIn, entryOf, textOf } from './stored-rows';
+export { containsQualified, entriesIn, entryOf, storedOf, textOf } from './stored-rows';
 export { proxyDefaults } from './kinds/proxy-defaults';
 export { destination, serviceDefaults, type ServiceDefaults } from './kinds/service-defaults';
 export {

@@ -1,16 +1,16 @@
 import { showsTenants } from '@tribune/http-api';
 import { hasTenants, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { entryOf, unsetMembers } from './stored-rows';
+import { entryOf, storedOf, unsetMembers } from './stored-rows';
 import { hash64 } from './hash';
 import { isSameName } from './name';
 import { KIND_NAMES, kindNamed } from './kinds';
 import { serviceDefaults } from './kinds/service-defaults';
-import { serviceIntentions } from './kinds/service-intentions';
+import { serviceIntentions, type ServiceIntentions } from './kinds/service-intentions';
 import type { Change } from './consistency';
 import type { Entries } from './entries';
 import { isUsableIn } from './exports';
 import type { Entry, Kind, Stored } from './kind';
-import type { MatchOptions } from './intentions/match';
+import { coveringNames, type MatchOptions } from './intentions/match';
 import { exportedServices } from './kinds/exported-services';
 import { samenessGroup } from './kinds/sameness-group';
 import { groupNamed, type Group } from './sameness';
@@ -56,7 +56,13 @@ export class StoredEntries implements Entries {
 
   /** All stored entries of a kind, without the change. */
   stored<E extends Entry>({ kind }: Kind<E>): readonly Stored<E>[] {
-    return this.tables.entries.ofKind(kind).map((row) => ({ ...row, entry: entryOf(row) as E }));
+    return this.tables.entries.ofKind(kind).map(storedOf<E>);
+  }
+
+  /** Returns the stored intention entries that decide connections to this destination, without reading the others. */
+  intentionsTo(destination: string): readonly Stored<ServiceIntentions>[] {
+    const rows = coveringNames(destination).flatMap((name) => this.row(serviceIntentions, name) ?? []);
+    return [...new Set(rows)].map(storedOf<ServiceIntentions>);
   }
 
   ofKind<E extends Entry>({ kind }: Kind<E>): readonly E[] {

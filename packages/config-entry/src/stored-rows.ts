@@ -1,7 +1,7 @@
 import { MapReading } from '@tribune/http-api';
 import { isQualified, QUALIFIED_RANGE, TENANCY } from '@tribune/model';
 import type { Entries } from './entries';
-import type { Entry, Kind } from './kind';
+import type { Entry, Kind, Stored } from './kind';
 import { kindNamed } from './kinds';
 import { printedWithTenants, qualifiedEntry } from './tenancy/qualified-entry';
 import { TenantReading } from './tenancy/tenant-reading';
@@ -32,6 +32,11 @@ export function entryOf(row: EntryText): Entry {
   }
   return entry;
 }
+
+export const storedOf = <E extends Entry>(row: EntryText & Omit<Stored<E>, 'entry'>): Stored<E> => ({
+  ...row,
+  entry: entryOf(row) as E,
+});
 
 /** An entry that concerns only the default tenant is stored without tenants, as earlier versions store it. */
 export function textOf(entry: Entry): string {

@@ -1,4 +1,4 @@
-import { entriesIn, entryOf, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
+import { entriesIn, storedOf, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
 import {
   CERTIFICATE_ROOT,
   DEFAULT_NAME,
@@ -99,8 +99,6 @@ export class Configuration {
     return row && this.once([row, 'stored'], () => storedOf<E>(row));
   }
 }
-
-const storedOf = <E extends Entry>(row: EntryRow): Stored<E> => ({ ...row, entry: entryOf(row) as E });
 
 // Results keep these functions, which therefore refer to nothing but the tables.
 const gatesIn = (tables: ReadTables) => () => tables.settings.get(FEATURE_GATE_SETTING)?.value;

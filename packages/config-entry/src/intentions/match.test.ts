@@ -1,7 +1,7 @@
 import type { Stored } from '../kind';
 import { serviceIntentions, type ServiceIntentions } from '../kinds/service-intentions';
 import { entriesOf } from '../testing/entries';
-import { decideConnection, exactIntention, listIntentions, matchIntentions } from './match';
+import { coveringNames, decideConnection, exactIntention, listIntentions, matchIntentions } from './match';
 
 const entry = (Name: string, ...Sources: readonly object[]) => ({ Kind: 'service-intentions', Name, Sources });
 
@@ -72,3 +72,13 @@ test('intentions for a named port come before those for its service', () => {
   ]);
   expect(isAllowed('other', 'db:admin')).toBe(false);
 });
+
+test.each(['db', 'DB', 'api', 'db:admin', 'other', '*'])(
+  'the entries that cover %s have all its intentions',
+  (name) => {
+    const names = coveringNames(name).map((one) => one.toLowerCase());
+    const covering = all.filter(({ entry }) => names.includes(entry.Name));
+    expect(covering.length).toBeLessThan(all.length);
+    expect(matchIntentions(covering, 'destination', name)).toEqual(matchIntentions(all, 'destination', name));
+  },
+);

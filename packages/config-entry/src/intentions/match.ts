@@ -77,6 +77,12 @@ export function matchIntentions(
 
 export const coversSource = (pattern: string, name: string): boolean => pattern === name || isCoveredBy(pattern, name);
 
+/** Returns the names of all entries that can have an intention for this destination. */
+export function coveringNames(destination: string): readonly string[] {
+  const port = namedPort(destination);
+  return [destination, ...(port ? coveringNames(port.service) : wildcardsOf(destination))];
+}
+
 /** Those of a port come first, then those of its service, then those for all. */
 function intentionsTo(entries: Entries, name: string): readonly Intention[] {
   const port = namedPort(name);

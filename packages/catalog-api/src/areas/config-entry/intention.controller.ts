@@ -115,7 +115,7 @@ export class IntentionController {
     const pair = checkedPair(call, false);
     if (type !== 'consul') throw serverError(`unsupported SourceType: ${quoteGo(type)}`);
     return this.read(call, 'plain', needs('service', 'read', pair.destination), (entries) => {
-      const { isAllowed: Allowed } = decideConnection(entries.stored(serviceIntentions), pair, {
+      const { isAllowed: Allowed } = decideConnection(entries.intentionsTo(pair.destination), pair, {
         ...externalIn(entries),
         isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
       });
