@@ -41,6 +41,10 @@ test('an application in the mesh gets its roots and current decisions from its a
       true,
       false,
     ]);
+    for (const source of ['job', 'web', 'job', 'web']) {
+      await allow('api', source);
+      expect(await authorize('web')).toBe(source === 'web');
+    }
     await eventually('the roots', async () => (await roots()).status === 200);
     const before = await roots();
     await allow('api', 'cron');

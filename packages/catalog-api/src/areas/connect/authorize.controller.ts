@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { decideConnection, intentionText, isUsableIn, serviceIntentions } from '@tribune/config-entry';
+import { decideConnection, intentionText, isUsableIn, type ConnectionDecision } from '@tribune/config-entry';
 import {
   entriesIndex,
   ENTRY_TOPICS,
@@ -66,7 +66,7 @@ export class AuthorizeController {
       cacheable: true,
       alwaysCached: true,
       // Servers can have another default intention policy than this agent.
-      isForOutages: true,
+      needsServerSettings: (tables) => !this.decide(new StoredEntries(tables), { source, destination }).intention,
       variant: JSON.stringify([source, destination]),
       evaluate: (tables) => this.evaluate(tables, { source, destination }),
     });
@@ -74,15 +74,19 @@ export class AuthorizeController {
 
   private evaluate(tables: ReadTables, connection: Connection): Evaluated {
     const entries = new StoredEntries(tables);
-    const { isAllowed, intention } = decideConnection(entries.stored(serviceIntentions), connection, {
-      ...externalIn(entries),
-      isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
-    });
+    const { isAllowed, intention } = this.decide(entries, connection);
     const level = intention?.Permissions?.length ? 'L7' : 'L4';
     const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : this.defaultReason;
     const isExported = isUsableIn(entries, connection.destination, partitionOfName(connection.source));
     const content = { kind: 'json', value: isExported ? { Authorized: isAllowed, Reason } : NOT_EXPORTED } as const;
     return { index: entriesIndex(tables), watch: ENTRY_WATCHES, content };
+  }
+
+  private decide(entries: StoredEntries, connection: Connection): ConnectionDecision {
+    return decideConnection(entries.intentionsTo(connection.destination), connection, {
+      ...externalIn(entries),
+      isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
+    });
   }
 
   private get defaultReason(): string {

@@ -31,8 +31,11 @@ export interface ReadSpec {
   readonly variant?: string;
   /** As if every request had `?cached`. */
   readonly alwaysCached?: boolean;
-  /** A client agent with access control keeps the topics, but answers only while it reaches no server. */
-  readonly isForOutages?: boolean;
+  /**
+   * Returns whether the result depends on the servers' configuration. If so, a client agent with access control forwards the
+   * request, and uses its own configuration only during an outage. If not, it responds itself, after a brief fence.
+   */
+  readonly needsServerSettings?: (tables: ReadTables) => boolean;
   /** Consul ignores `?dc` here. */
   readonly ignoresDatacenter?: boolean;
 }

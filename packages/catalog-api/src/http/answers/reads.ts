@@ -12,6 +12,7 @@ import { askServers, json, ParkedReply, text, type Answering, type Reply } from 
 import type { CatalogApiOptions } from '../options';
 import { OPTIONS, PERMITS, RANDOM, VIEW } from '../tokens';
 import type { Answer, Freshness } from './answer';
+import { BriefFence } from './brief-fence';
 import { chain } from '../chain';
 import { GrantedWaits } from './granted-waits';
 import { checkImported } from './imported-answers';
@@ -64,6 +65,7 @@ const JITTER_STEPS = 16;
 export class Reads {
   private readonly cached = new CachedReads();
   private readonly granted: GrantedWaits;
+  private readonly briefFence: BriefFence;
 
   constructor(
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -78,6 +80,7 @@ export class Reads {
     @Inject(PERMITS) private readonly permits?: Permits | null,
   ) {
     this.granted = new GrantedWaits(view, access);
+    this.briefFence = new BriefFence(fence, view);
   }
 
   serve(call: Call, spec: ReadSpec): Answering | Promise<Answering> {
@@ -124,7 +127,7 @@ export class Reads {
     const isRepeated =
       spec.cacheable === true && options.cached && this.cached.isHit(call.method === 'GET' ? keyOf(call, {}) : key);
     // Consul caches the rows behind such a read, so it answers new questions during an outage, too.
-    const isHit = isRepeated || (spec.isForOutages === true && this.view.disconnectedMs > 0);
+    const isHit = isRepeated || (spec.needsServerSettings !== undefined && this.view.disconnectedMs > 0);
     const request: ReadRequest = { call, spec, options, key, isHit };
     if (this.permits && call.reach.answeredBy !== 'agent') return this.readInPlaceOfServers(request, this.permits);
     return this.view.withTopics(spec.topics, () => this.blockUnfenced(request) ?? this.readFenced(request));
@@ -143,23 +146,35 @@ export class Reads {
 
   /** A server refuses the permit for keys with canary values, so the topics that describe those are not needed. */
   private readInPlaceOfServers(request: ReadRequest, permits: Permits): Answering | Promise<Answering> {
-    const { call, spec, options, isHit } = request;
+    const { call, spec, options } = request;
     const topics = spec.keys === undefined ? spec.topics : [{ kind: 'kvPrefix', prefix: spec.keys } as const];
-    if ((topics.length !== 1 && !spec.isForOutages) || spansNamespaces(spec.keys ?? '')) return askServers(call.url);
+    if ((topics.length !== 1 && !spec.needsServerSettings) || spansNamespaces(spec.keys ?? ''))
+      return askServers(call.url);
     const asked = topics.map((topic) => permits.get(call.caller, topic, options.cached));
-    if (spec.isForOutages && this.view.disconnectedMs === 0) return askServers(call.url);
     return chain(jointPermit(asked), (permit) => {
       // An agent that has just started may not know yet that tenants are on.
       if (!permit || (permit.tenant && !call.hasTenants)) return askServers(call.url);
+      if (this.isLeftToServers(request)) return askServers(call.url);
       const blocked = this.blockUnfenced(request, permit);
       if (blocked) return blocked;
-      return chain(isHit ? FRESH : this.freshness(options), (freshness) => {
+      return chain(this.freshnessInPlaceOfServers(request), (freshness) => {
         // A revocation that was committed before the fence has arrived by now.
-        if (!permit.isCurrent) return askServers(call.url);
+        if (!permit.isCurrent || this.isLeftToServers(request)) return askServers(call.url);
         call.caller.assume(permit);
         return this.find(grantedRead(request, permit, this.view.tables, permit), freshness);
       });
     });
+  }
+
+  private freshnessInPlaceOfServers({ spec, options, isHit }: ReadRequest): Freshness | Promise<Freshness> {
+    if (spec.needsServerSettings) return chain(this.briefFence.pass(), () => FRESH);
+    return isHit ? FRESH : this.freshness(options);
+  }
+
+  /** The result of a blocking query can come to depend on the servers' configuration while it waits. */
+  private isLeftToServers({ spec: { needsServerSettings }, options }: ReadRequest): boolean {
+    if (!needsServerSettings || this.view.disconnectedMs > 0) return false;
+    return options.index > 0 || needsServerSettings(this.view.tables);
   }
 
   /**

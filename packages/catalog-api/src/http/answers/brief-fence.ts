@@ -1,0 +1,39 @@
+import type { Fence } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
+
+const WAIT_MS = 500;
+
+/** Makes a read linearizable while the servers respond promptly. Otherwise the read continues with the rows that the agent has. */
+export class BriefFence {
+  /** While a fence is overdue, further reads would wait in vain. */
+  private overdue = 0;
+
+  constructor(
+    private readonly fence: Pick<Fence, 'tryPass'>,
+    private readonly view: Pick<View, 'disconnectedMs'>,
+  ) {}
+
+  /** Returns undefined if there is nothing to wait for. Never rejects. */
+  pass(): Promise<void> | undefined {
+    if (this.overdue > 0 || this.view.disconnectedMs > 0) return undefined;
+    const attempt = this.fence.tryPass();
+    return attempt instanceof Promise ? this.limit(attempt) : undefined;
+  }
+
+  private limit(attempt: Promise<unknown>): Promise<void> {
+    return new Promise((resolve) => {
+      let isOverdue = false;
+      const timer = setTimeout(() => {
+        isOverdue = true;
+        this.overdue++;
+        resolve();
+      }, WAIT_MS).unref();
+      const end = (): void => {
+        clearTimeout(timer);
+        if (isOverdue) this.overdue--;
+        resolve();
+      };
+      attempt.then(end, end);
+    });
+  }
+}
