@@ -66,6 +66,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     : new OwnXds(input, {
         state: () => ownRpcAddress(config, server.rpcPort),
         secret: () => serverSecret(server.view.tables) ?? '',
+        canCheckTokens: () => server.canCheckTokens,
         data,
       });
   const held = heldAccess(access, () => server.canCheckTokens, config.keys.performance.rpc_hold_timeout, ports.clock);

@@ -15,6 +15,8 @@ export interface OwnXdsOptions {
   readonly state: () => string;
   /** With access control: a token with all permissions. */
   readonly secret: () => string;
+  /** Returns false until the server has caught up with a leader. */
+  readonly canCheckTokens: () => boolean;
   readonly data: OwnData;
 }
 
@@ -36,11 +38,17 @@ export class OwnXds {
   private folder: string | undefined;
   private hasMoved = false;
 
-  constructor(input: CompositionInput, { state, secret, data }: OwnXdsOptions) {
+  constructor(input: CompositionInput, { state, secret, canCheckTokens, data }: OwnXdsOptions) {
     const { identity, security } = input;
     this.dataPath = identity.dataPath;
     this.hasTls = security.internalRpc !== 'plain';
-    this.workers = new XdsWorkers(input, { state, secret, socket: (name) => this.socket(name), view: data.view });
+    this.workers = new XdsWorkers(input, {
+      state,
+      secret,
+      canCheckTokens,
+      socket: (name) => this.socket(name),
+      view: data.view,
+    });
     this.large = this.workers.servers[0]!;
     this.small = this.inAgent(new SmallMesh(input, { state, secret, data }));
     this.components = [this.small.server, ...this.workers.servers].map(({ component }) => component);

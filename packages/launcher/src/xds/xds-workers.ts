@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { OfferedStream } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
+import { DeferredComponent } from '../components/deferred-component';
 import { ProcessComponent } from '../components/process-component';
 import { envoyMethod } from './envoy-method';
 import { FairShare } from './fair-share';
@@ -18,6 +19,8 @@ export interface WorkerOptions {
   readonly state: () => string;
   /** With access control: a token with all permissions. */
   readonly secret: () => string;
+  /** Returns false until the server has caught up with a leader. */
+  readonly canCheckTokens: () => boolean;
   /** The path of a Unix socket in a private directory. */
   readonly socket: (name: string) => string;
   readonly view: View;
@@ -85,7 +88,7 @@ export class XdsWorkers {
 function workerAt(
   place: number,
   { config, ports }: CompositionInput,
-  { state, secret, socket }: WorkerOptions,
+  { state, secret, canCheckTokens, socket }: WorkerOptions,
 ): Worker {
   const name = place === 0 ? 'xds' : `xds-${place + 1}`;
   const grpc = (): string => socket(name);
@@ -100,7 +103,14 @@ function workerAt(
     },
     ports.clock,
   );
-  return { process, server: new ProxyServer(process, grpc), tunnel: new TunnelClient(tunnel, ports.clock) };
+  // The worker's token is in the state, which a restarted server may not have restored yet.
+  const isMet = (): boolean => !config.accessControl.isEnabled || (canCheckTokens() && secret() !== '');
+  const deferred = new DeferredComponent(
+    process,
+    { description: 'this server has caught up with a leader', isMet },
+    ports,
+  );
+  return { process, server: new ProxyServer(deferred, grpc), tunnel: new TunnelClient(tunnel, ports.clock) };
 }
 
 /** The worker refuses a request that cannot be read, and says why. */
