@@ -1,19 +1,17 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NO_ACCESS_CONTROL, type LocalAccessControl } from '@tribune/acl';
+import type { LocalAccessControl } from '@tribune/acl';
 import type { Journal } from '@tribune/journal';
 import { CodedError, type Readiness, type Startable } from '@tribune/platform';
 import {
   authorityService,
-  FOR_SERVERS,
-  GrpcServer,
   journalService,
-  refused,
   StateService,
   unary,
   unavailable,
   type FenceResult,
+  type GrpcServer,
   type JournalApi,
   type JournalPage,
   type Implementation,
@@ -27,25 +25,25 @@ import { hashesAnswer } from '../leader-duties/audit-state';
 import type { CertificateAuthority, ServerAuthority } from '@tribune/authority';
 import { AwaitedServers } from './awaited-servers';
 import { CatchUp } from './catch-up';
+import { handleDivergence } from './divergence';
 import { advertised, assertServerOptions } from './options';
 import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions, ServerParts } from './options';
 import type { Follower, FollowerPlan } from './following';
 import { LanMembers } from './lan-members';
 import { serverMetrics, type ServerMetrics } from './metrics';
 import { namespaceMetrics } from './namespace-metrics';
-import { quarantine } from './quarantine';
 import { catalogMetrics } from './catalog-metrics';
 import { ReplicatedState } from './replicated-state';
 import { ServedPartitions } from './served-partitions';
 import { serverGauges } from './server-gauges';
-import { TimedResolver, tokenMetrics } from './timed-resolver';
 import { RequestAccess } from './request-access';
 import { privateFolder } from '../storage/private-folder';
+import { rpcPort } from './rpc-port';
+import { serverAccess } from './server-access';
 import { serverAuthority } from './server-authority';
 import { ServerCore } from './server-core';
 import { ServerLimits } from './server-limits';
 import { serverJournal, waitUntilApplied } from './server-journal';
-import type { Divergence, Minority } from './state-audit';
 import { countDatacenters } from './stats';
 import { LeaderOnlyBinding, RemoteStateBinding, StateBinding, type StateBindingParts } from './state-binding';
 
@@ -74,15 +72,8 @@ export interface RaftServer extends Startable {
 
 class ServerNotStartedError extends CodedError<{ code: 'SERVER_NOT_STARTED' }> {}
 
-/** gRPC messages between servers: an append of 1 MiB, which one largest entry may exceed. */
-const MESSAGE_BYTES_MAX = 8 << 20;
-/** A server whose turns take 300 ms then still accepts a hundred agents per second. */
-const ACCEPTS_PER_TURN = 32;
-/** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
-const CANCELLATIONS_PER_SECOND = 10_000;
 /** At shutdown, clients have this long to receive pending results and to disconnect. */
 const DRAIN_TIMEOUT_MS = 1_000;
-const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
 
 /** A server: consensus, the replicated state, and the services on the server RPC port. */
 export function createRaftServer(options: RaftServerOptions, collaborators: RaftServerCollaborators): RaftServer {
@@ -110,7 +101,6 @@ class Server implements RaftServer {
   private grpc: GrpcServer | undefined;
   private temporaryDir: string | undefined;
   private dataDir: string | undefined;
-  private isQuarantined = false;
   private readonly limits: ServerLimits;
 
   constructor(
@@ -126,9 +116,8 @@ class Server implements RaftServer {
     this.members = new LanMembers(options.datacenter, collaborators);
     this.partitions = new ServedPartitions({ ...collaborators, view: this.view });
     this.metrics = serverMetrics(collaborators.metrics);
-    this.replicated.audit.onDivergence = (divergence) => this.diverged(divergence);
-    this.replicated.audit.onMinority = (minority) => void this.quarantined(minority);
-    this.access = this.accessControl();
+    handleDivergence(this.replicated.audit, { collaborators, metrics: this.metrics, dataDir: () => this.dataDir });
+    this.access = serverAccess(options, { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens });
     this.requestAccess = new RequestAccess(this.access, this.view, collaborators.findToken);
     this.authority = serverAuthority(options, {
       ...{ collaborators, view: this.view, access: this.requestAccess },
@@ -226,23 +215,8 @@ class Server implements RaftServer {
         logger: collaborators.logger.child('transport'),
       },
     );
-    const grpc = new GrpcServer(
-      {
-        address: options.rpcAddress,
-        furtherHosts: options.furtherRpcHosts,
-        security: collaborators.security,
-        acceptsPlain: true,
-        messageBytesMax: MESSAGE_BYTES_MAX,
-        connectionsPerClientMax: () => this.options.rpcConnectionsPerClientMax ?? 0,
-        accepted: metrics.connections,
-        acceptsPerTurn: ACCEPTS_PER_TURN,
-        cancellationsPerSecond: CANCELLATIONS_PER_SECOND,
-        isStarting: () => !this.catchUp?.isReady && !this.follower?.isCurrent,
-      },
-      collaborators.logger.child('rpc'),
-    );
-    const raft = 'tribune.raft.v1.RaftTransport';
-    grpc.add(raft, transport.implementation(), { agents: refused(raft, FOR_SERVERS) });
+    const isStarting = (): boolean => !this.catchUp?.isReady && !this.follower?.isCurrent;
+    const grpc = rpcPort(() => this.options, { collaborators, metrics, transport, isStarting });
     this.serve(grpc);
     collaborators.addServices?.(grpc);
     this.grpc = grpc;
@@ -327,48 +301,6 @@ class Server implements RaftServer {
   private started(): ServerCore {
     if (this.core) return this.core;
     throw new ServerNotStartedError({ code: 'SERVER_NOT_STARTED' }, 'the server has not started yet');
-  }
-
-  private diverged(divergence: Divergence): void {
-    this.metrics.divergences.inc({ table: divergence.table });
-    this.collaborators.logger.error('state divergence detected: another server differs from this one', {
-      ...divergence,
-    });
-  }
-
-  /** Only this server is wrong: it stops, and the others continue without it. */
-  private async quarantined(minority: Minority): Promise<void> {
-    const { logger, onFatal } = this.collaborators;
-    if (this.isQuarantined || !this.dataDir) return;
-    this.isQuarantined = true;
-    this.metrics.divergences.inc({ table: minority.table });
-    logger.error('state divergence detected: this server differs from the majority and is quarantined', {
-      ...minority,
-    });
-    try {
-      onFatal?.(await quarantine(this.dataDir, minority));
-    } catch (error) {
-      onFatal?.(error as Error);
-    }
-  }
-
-  private accessControl(): LocalAccessControl {
-    const { accessControl, datacenter, primaryDatacenter = datacenter } = this.options;
-    const { findToken } = this.collaborators;
-    if (!accessControl) {
-      tokenMetrics(this.collaborators.metrics, () => ({ known: 0, found: 0 }));
-      return NO_ACCESS_CONTROL;
-    }
-    const options = {
-      ...accessControl,
-      datacenter,
-      isSecondary: primaryDatacenter !== datacenter,
-      unknown: (secret: string) => void findToken?.(secret),
-      requireCurrent: (): void => {
-        if (!this.canCheckTokens) throw unavailable(CATCHING_UP);
-      },
-    };
-    return new TimedResolver(this.collaborators.metrics, this.view, options, () => this.collaborators.clock.wallMs());
   }
 
   private otherServers(): readonly string[] {

@@ -1,0 +1,43 @@
+import { FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
+import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
+import type { ServerMetrics } from './metrics';
+import type { RaftServerCollaborators, RaftServerOptions } from './options';
+
+/** Servers send each other appends of 1 MiB, which one entry of the largest size may exceed. */
+const MESSAGE_BYTES_MAX = 8 << 20;
+/** A server whose turns take 300 ms then still accepts a hundred agents per second. */
+const ACCEPTS_PER_TURN = 32;
+/** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
+const CANCELLATIONS_PER_SECOND = 10_000;
+const RAFT = 'tribune.raft.v1.RaftTransport';
+
+export interface RpcPortParts {
+  readonly collaborators: RaftServerCollaborators;
+  readonly metrics: ServerMetrics;
+  readonly transport: GrpcPeerTransport;
+  readonly isStarting: () => boolean;
+}
+
+/** Returns the server RPC port with the Raft service, which only servers may call. A reload can change the options. */
+export function rpcPort(
+  options: () => RaftServerOptions,
+  { collaborators, metrics, transport, isStarting }: RpcPortParts,
+): GrpcServer {
+  const grpc = new GrpcServer(
+    {
+      address: options().rpcAddress,
+      furtherHosts: options().furtherRpcHosts,
+      security: collaborators.security,
+      acceptsPlain: true,
+      messageBytesMax: MESSAGE_BYTES_MAX,
+      connectionsPerClientMax: () => options().rpcConnectionsPerClientMax ?? 0,
+      accepted: metrics.connections,
+      acceptsPerTurn: ACCEPTS_PER_TURN,
+      cancellationsPerSecond: CANCELLATIONS_PER_SECOND,
+      isStarting,
+    },
+    collaborators.logger.child('rpc'),
+  );
+  grpc.add(RAFT, transport.implementation(), { agents: refused(RAFT, FOR_SERVERS) });
+  return grpc;
+}
