@@ -6,6 +6,7 @@ import { DeltaStream } from '../delta/delta-stream';
 import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';
 import { ProxyConfiguration, type ProxyKey, type XdsCollaborators, type XdsOptions } from './proxy-configuration';
+import { refusalLogOf } from './refusal-log';
 import { RejectionReport, type ReportCollaborators } from './rejection-report';
 import { statusOf } from './status';
 import { envoyVersionOf, nodeNameOf, requestFromWire, tenantInNode } from './wire';
@@ -86,7 +87,8 @@ export class EnvoyStream {
   }
 
   private fail(code: status, details: string): void {
-    this.collaborators.logger.warn('the connection of a proxy was refused', { proxy: this.proxy, reason: details });
+    const fields = { proxy: this.proxy, reason: details };
+    refusalLogOf(this.collaborators).add(code, 'the connection of a proxy was refused', fields);
     this.close();
     this.envoy.refuse(code, details);
   }

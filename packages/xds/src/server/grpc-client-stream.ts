@@ -5,6 +5,7 @@ import { tokenOf, type DiscoveryProto, type Received, type Sent } from '@tribune
 import { WholeStateStream } from '../grpc-client/whole-state-stream';
 import { ClientConfiguration } from './client-configuration';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
+import { refusalLogOf } from './refusal-log';
 import { statusOf } from './status';
 import { tenantInNode, tokenInNode, wholeRequestFromWire, wholeResponseToWire } from './wire';
 
@@ -78,7 +79,7 @@ export class GrpcClientStream {
   }
 
   private fail(code: status, details: string): void {
-    this.collaborators.logger.warn('the connection of a gRPC client was refused', { reason: details });
+    refusalLogOf(this.collaborators).add(code, 'the connection of a gRPC client was refused', { reason: details });
     this.ended.abort();
     this.call.emit('error', { code, details });
   }
