@@ -4,7 +4,7 @@ import type { Clock, LogFields, Logger } from '@tribune/platform';
 const SUMMARY_MS = 10_000;
 /** A server that has no leader or is overloaded refuses every client with one of these codes, again and again. */
 const TEMPORARY: readonly status[] = [status.UNAVAILABLE, status.RESOURCE_EXHAUSTED];
-/** Further temporary refusals until the next summary are only counted. */
+/** This many temporary refusals are logged between two summaries, and the rest are only counted. */
 const LINES_MAX = 10;
 
 /** Logs why xDS streams were refused, without a line for each of thousands of clients during an outage. */
