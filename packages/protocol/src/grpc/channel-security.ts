@@ -1,6 +1,7 @@
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
-import { credentials, type ChannelCredentials } from '@grpc/grpc-js';
+import type { ChannelCredentials } from '@grpc/grpc-js';
 import { withTrust, type Security, type TransportSecurity } from '@tribune/platform';
+import { PlainCredentials } from './abortable-credentials';
 import { TlsCredentials } from './tls-credentials';
 
 /** A server asks the other servers for this name in the TLS handshake. It proves nothing, and only spares it the wait for its turn. */
@@ -8,7 +9,7 @@ export const nameAmongServers = ({ settings }: TransportSecurity): string => `ra
 
 /** How a channel connects: each new connection uses the current certificates. */
 export function channelCredentials(security: Security, isAmongServers = false): ChannelCredentials {
-  if (security === 'plain' || !security.dialsSecurely) return credentials.createInsecure();
+  if (security === 'plain' || !security.dialsSecurely) return new PlainCredentials();
   const servername = isAmongServers ? nameAmongServers(security) : security.settings.serverName;
   // Only an agent that asks servers for its first certificate may have no authorities.
   const rejectUnauthorized = security.authorities.length > 0;

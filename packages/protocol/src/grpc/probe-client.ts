@@ -1,4 +1,4 @@
-import { credentials, status, type Client, type ServiceError } from '@grpc/grpc-js';
+import { status, type Client, type ServiceError } from '@grpc/grpc-js';
 import { callUnary, openClient } from './channel';
 import type { Ask, HealthProto } from './messages';
 import { probeCredentials, type ProbeTls } from './probe-credentials';
@@ -21,7 +21,7 @@ export interface HealthProbeClient {
 export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClient {
   const client: Client = openClient('grpc.health.v1.Health', {
     address: settings.address,
-    security: settings.useTls ? probeCredentials(settings) : credentials.createInsecure(),
+    security: settings.useTls ? probeCredentials(settings) : 'plain',
   });
   const ask: Ask<HealthProto['Health'], [timeoutMs: number]> = (method, request, timeoutMs) =>
     callUnary(client, method, request, timeoutMs);
