@@ -122,6 +122,18 @@ describe('grpc', () => {
     await new Promise((resolve) => other.close(resolve));
   });
 
+  test('a service that hangs is critical, and the next run replaces the connection', async () => {
+    const silent = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
+    await once(silent, 'listening');
+    const probe = grpcProbe({ ...tls, timeoutMs: 100, target: `127.0.0.1:${silent.address().port}` });
+    for (let attempt = 0; attempt < 2; attempt++) {
+      const closed = once(silent, 'connection').then(([socket]) => once(socket, 'close'));
+      expect((await run(probe)).output).toBe('rpc error: code = DeadlineExceeded desc = context deadline exceeded');
+      await closed;
+    }
+    await new Promise((resolve) => silent.close(resolve));
+  });
+
   test('an unknown service is critical', async () => {
     expect((await look('/nope')).output).toBe('rpc error: code = NotFound desc = unknown service nope');
   });

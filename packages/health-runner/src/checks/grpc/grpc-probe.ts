@@ -19,24 +19,27 @@ export function grpcProbe(options: GrpcProbeOptions): Probe {
   const [address, ...service] = withLocalHost(target).split('/');
   let client: HealthProbeClient | undefined;
   let agentTls: ReturnType<AgentTls> | undefined;
+  const close = (): void => {
+    client?.close();
+    client = undefined;
+  };
   return {
     async run() {
       const currentTls = options.agentTls?.();
       // A channel keeps the certificates that it was opened with.
-      if (client && !isDeepStrictEqual(currentTls, agentTls)) {
-        client.close();
-        client = undefined;
-      }
+      if (!isDeepStrictEqual(currentTls, agentTls)) close();
       agentTls = currentTls;
       client ??= openHealthProbe({ ...options, address: address!, agentTls });
       const result = await client.check(service.join('/'), timeoutMs);
+      // The service may be back at the same address while the connection is still waiting for its predecessor.
+      if (result.kind === 'failed' && result.code === 'DeadlineExceeded') close();
       if (result.kind === 'failed')
         return critical(`rpc error: code = ${result.code} desc = ${describe(result.details)}`);
       return result.serving
         ? passing(`gRPC check ${target}: success`)
         : critical("gRPC application didn't report service healthy");
     },
-    close: () => client?.close(),
+    close,
   };
 }
 
@@ -45,6 +48,7 @@ export function grpcProbe(options: GrpcProbeOptions): Probe {
  * the catalog as a change. These are the texts of grpc-go, which do not change.
  */
 function describe(details: string): string {
+  if (details.startsWith('Deadline exceeded after')) return 'context deadline exceeded';
   const unresolved = /^Name resolution failed for target dns:(.+):\d+/.exec(details);
   if (unresolved) return dialing(`dial tcp: lookup ${unresolved[1]}: no such host`);
   const refused = /connect ECONNREFUSED (\S+?)\.? /.exec(details);
