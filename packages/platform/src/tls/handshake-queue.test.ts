@@ -8,11 +8,11 @@ function listener(isStarting = () => false) {
     monotonicMs: () => nowMs,
     wallMs: () => nowMs,
     setTimer(delayMs, callback) {
-      setImmediate(() => {
+      const immediate = setImmediate(() => {
         nowMs += delayMs;
         callback();
       });
-      return { cancel: () => undefined };
+      return { cancel: () => clearImmediate(immediate) };
     },
   };
   const queue = new HandshakeQueue(clock, isStarting);
@@ -24,8 +24,9 @@ function listener(isStarting = () => false) {
         (_, client) =>
           new Promise<'begun' | 'dropped'>((resolve) =>
             queue.add({
-              begin() {
+              begin(ended) {
                 nowMs += 5;
+                ended();
                 begun.push(client);
                 resolve('begun');
               },
@@ -75,4 +76,36 @@ test('closing drops those that wait', async () => {
   const outcomes = connect(3);
   queue.close();
   expect(await outcomes).toEqual(['begun', 'dropped', 'dropped']);
+});
+
+describe('clients that are slow to respond', () => {
+  const turns = async () => {
+    for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate);
+  };
+  async function slowClients(count) {
+    const timers = new Set();
+    const setTimer = (_delayMs, callback) => (timers.add(callback), { cancel: () => timers.delete(callback) });
+    const queue = new HandshakeQueue({ monotonicMs: () => 0, wallMs: () => 0, setTimer });
+    const open = [];
+    for (let client = 0; client < count; client++) queue.add({ begin: (ended) => open.push(ended), drop() {} });
+    await turns();
+    return { open, timers };
+  }
+
+  test('hold 32 places, and each end admits one more client', async () => {
+    const { open } = await slowClients(100);
+    expect(open).toHaveLength(32);
+    open[0]();
+    open[0]();
+    open[1]();
+    await turns();
+    expect(open).toHaveLength(34);
+  });
+
+  test('lose their places after a time', async () => {
+    const { open, timers } = await slowClients(100);
+    for (const expire of [...timers]) expire();
+    await turns();
+    expect(open).toHaveLength(64);
+  });
 });

@@ -2,7 +2,8 @@ import type { Clock } from '../clock/clock';
 
 /** The first message of its client has arrived. */
 export interface Handshake {
-  begin(): void;
+  /** Call `ended` when the handshake has succeeded or failed. */
+  begin(ended: () => void): void;
   /** It has waited too long, or too many are waiting. */
   drop(): void;
 }
@@ -20,6 +21,13 @@ const WAITING_MAX = 16_384;
 const CONGESTED_MIN = 64;
 /** Clients give up before this time. One that is refused earlier only adds another connection to the load. */
 const WAIT_MS_MAX = 60_000;
+/**
+ * This many handshakes wait for their clients at a time. The second half cannot be paced, so slow clients that all respond at once
+ * would otherwise block the event loop for seconds.
+ */
+const OPEN_MAX = 32;
+/** A client that has not responded in this time no longer keeps others waiting. */
+const OPEN_MS_MAX = 1_000;
 /** The share is checked again after this time. */
 const PAUSE_MS_MAX = 250;
 
@@ -35,6 +43,7 @@ export class HandshakeQueue {
   private budgetMs = BURST_MS;
   private budgetAtMs: number;
   private turnMs = 0;
+  private open = 0;
   private isBusy = false;
 
   constructor(
@@ -60,14 +69,32 @@ export class HandshakeQueue {
     this.budgetMs = Math.min(BURST_MS, this.budgetMs + (nowMs - this.budgetAtMs) * share);
     this.budgetAtMs = nowMs;
     this.dropOlderThan(nowMs - WAIT_MS_MAX);
-    this.isBusy = this.waiting.length > 0;
-    if (!this.isBusy) return;
     if (this.waiting.length >= CONGESTED_MIN) this.congestedAtMs = nowMs;
+    this.isBusy = this.waiting.length > 0 && this.open < OPEN_MAX;
+    if (!this.isBusy) return;
     if (this.budgetMs <= 0)
       return void this.clock.setTimer(Math.min(1 - this.budgetMs / share, PAUSE_MS_MAX), () => this.next());
-    this.waiting.pop()!.handshake.begin();
+    this.waiting.pop()!.handshake.begin(this.takePlace());
     // Node answers the client's first message in a tick that `begin` has queued.
     process.nextTick(() => this.spent(this.clock.monotonicMs() - nowMs));
+  }
+
+  /** The returned function frees the place among the open handshakes. */
+  private takePlace(): () => void {
+    let isTaken = true;
+    const free = (): void => {
+      if (!isTaken) return;
+      isTaken = false;
+      limit.cancel();
+      this.open--;
+      if (this.isBusy || this.waiting.length === 0) return;
+      // The caller's own work must not be counted as that of the next handshake.
+      this.isBusy = true;
+      setImmediate(() => this.next());
+    };
+    const limit = this.clock.setTimer(OPEN_MS_MAX, free);
+    this.open++;
+    return free;
   }
 
   /** The limit keeps one long pause of the process from closing the port for longer. */

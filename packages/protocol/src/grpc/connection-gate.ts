@@ -36,12 +36,17 @@ const ANNOUNCED_TLS: ReadonlySet<number | undefined> = new Set([0x03, 0x07]);
 /** By which peered clusters know servers: `server.dc1.peering.<trust domain>`. */
 const PEERING_NAME = /^server\.[^.]+\.peering\./;
 
+/** A TLS socket has the same route as the raw one below it. */
+const routeOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
+
 /** Takes the raw connections of a listener through their TLS handshake. */
 export class ConnectionGate {
   private tls: TlsServer | undefined;
   private forPeers: SecureContext | undefined;
   private readonly unfollow: readonly (() => void)[];
   private readonly refusals: RefusalLog;
+  /** What to call at the end of each handshake that the queue has begun, by route. */
+  private readonly shaking = new Map<string, () => void>();
   private readonly queue = new HandshakeQueue(systemClock, () => this.options.isStarting?.() ?? false);
 
   constructor(
@@ -83,13 +88,25 @@ export class ConnectionGate {
   private enqueue(socket: Socket): void {
     const putBack = holdBytes(socket);
     this.queue.add({
-      begin: () => {
-        if (socket.destroyed) return;
+      begin: (ended) => {
+        if (socket.destroyed) return ended();
+        this.whenShaken(socket, ended);
         putBack();
         this.shake(socket);
       },
       drop: () => socket.destroyed || this.refuse(socket, 'too many clients are waiting for their TLS handshake'),
     });
+  }
+
+  private whenShaken(socket: Socket, ended: () => void): void {
+    const route = routeOf(socket);
+    const end = (): void => {
+      this.shaking.delete(route);
+      socket.off('close', end);
+      ended();
+    };
+    this.shaking.set(route, end);
+    socket.on('close', end);
   }
 
   private shake(socket: Socket): void {
@@ -122,6 +139,7 @@ export class ConnectionGate {
   private identify(socket: TLSSocket): void {
     const { security, peers, acceptsStrangers } = this.options;
     const { verifyIncoming } = security.settings;
+    this.shaking.get(routeOf(socket))?.();
     socket.on('error', () => socket.destroy());
     // On the side of a server, Node's types lack the name that the client has asked for.
     const { servername } = socket as { readonly servername?: string | false };

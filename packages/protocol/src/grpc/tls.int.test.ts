@@ -54,6 +54,18 @@ describe('gRPC with TLS', () => {
     callUnary(open(given, 'tribune.control.v1.Control'), 'reload', {}, 2_000);
   const serving = { status: 'SERVING' };
 
+  test.each([
+    ['succeeds', () => ca, serving],
+    ['fails', () => otherCa, undefined],
+  ])('a handshake that %s frees its place in the queue', async (_, authority, response) => {
+    await listen(await security(ca, SERVER, STRICT));
+    const queued = jest.spyOn(HandshakeQueue.prototype, 'add');
+    const ended = new Promise((resolve) => queued.mockImplementationOnce(({ begin }) => begin(resolve)));
+    expect(await ask(await security(authority(), CLIENT, STRICT)).catch(() => undefined)).toEqual(response);
+    await ended;
+    queued.mockRestore();
+  });
+
   test('a client that gives up while it waits for its handshake loses its connection', async () => {
     server = new GrpcServer({ address: '127.0.0.1:0', security: await security(ca, SERVER, STRICT) }, silentLogger);
     await server.start();
