@@ -3,7 +3,7 @@ import { callUnary, openClient, type Ask, type Sent, type StateProto } from '@tr
 import { HASH_FORMAT, type StateHashes, type StateReport } from '@tribune/state-store';
 import type { Duty, DutyCollaborators } from './duty';
 
-/** State divergence is detected within this time, plus hashing the state and one commit. */
+/** The divergence of a small state is detected within this time, plus hashing it and one commit. */
 const INTERVAL_MS = 30_000;
 
 /** Regularly has all servers hash their tables and report the results. */
@@ -12,14 +12,15 @@ export class AuditState implements Duty {
   private timer: Timer | undefined;
 
   constructor(
-    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'propose'>,
+    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'propose' | 'congestedAtMs'>,
+    private readonly audit: { readonly isDue: boolean },
     private readonly intervalMs = INTERVAL_MS,
   ) {}
 
   begin(): void {
     this.timer = this.collaborators.clock.setTimer(this.intervalMs, () => {
       // If a round fails, the next one follows.
-      void this.collaborators.propose({ type: 'audit' });
+      if (this.audit.isDue && !this.isCongested) void this.collaborators.propose({ type: 'audit' });
       this.begin();
     });
   }
@@ -27,11 +28,17 @@ export class AuditState implements Duty {
   end(): void {
     this.timer?.cancel();
   }
+
+  /** Agents that wait for their connections need the CPU time more urgently. */
+  private get isCongested(): boolean {
+    const { clock, congestedAtMs } = this.collaborators;
+    return clock.monotonicMs() - (congestedAtMs?.() ?? -Infinity) < this.intervalMs;
+  }
 }
 
 /** Interval between requests to a server that is still computing its hashes. */
 const RETRY_MS = 250;
-/** A server without a result after this time is skipped in this round. */
+/** A server that needs this much more than twice the leader's time is skipped in this round. */
 const TIMEOUT_MS = 20_000;
 const CALL_TIMEOUT_MS = 2_000;
 
@@ -48,6 +55,8 @@ export class AuditCollector {
   constructor(
     private readonly clock: Clock,
     private readonly security: Security,
+    /** The leader needed this time for its own hashes. */
+    private readonly elapsedMs: number,
     private readonly report: (report: StateReport) => void,
   ) {}
 
@@ -60,7 +69,7 @@ export class AuditCollector {
   private async ask({ id, address }: AuditedServer, index: number, isCurrent: () => boolean): Promise<void> {
     const client = openClient('tribune.state.v1.State', { address, security: this.security });
     const ask: Ask<StateProto['State']> = (method, request) => callUnary(client, method, request, CALL_TIMEOUT_MS);
-    const deadlineMs = this.clock.monotonicMs() + TIMEOUT_MS;
+    const deadlineMs = this.clock.monotonicMs() + this.elapsedMs + TIMEOUT_MS;
     try {
       while (isCurrent() && this.clock.monotonicMs() < deadlineMs) {
         const answer = await ask('stateHashes', { index });

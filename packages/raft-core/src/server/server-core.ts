@@ -73,7 +73,7 @@ export class ServerCore {
     };
     this.duties = serverDuties(parts, control, this.proposer, level, this.keyRules.approvals);
     this.bootstrap = expectBootstrap(parts, node);
-    replicated.audit.onHashed = (hashes) => void this.collectHashes(hashes);
+    replicated.audit.onHashed = (hashes, elapsedMs) => void this.collectHashes(hashes, elapsedMs);
   }
 
   get sessions(): ExpireSessions {
@@ -176,13 +176,13 @@ export class ServerCore {
   }
 
   /** All servers hash their tables at the same index; the leader compares the results. */
-  private async collectHashes(hashes: StateHashes): Promise<void> {
+  private async collectHashes(hashes: StateHashes, elapsedMs: number): Promise<void> {
     const { node, router, proposer, parts } = this;
     const { options, collaborators } = parts;
     const others = node.status().peers.filter(({ id }) => id !== options.id);
     const isCurrent = (): boolean => router.isLeader && !this.isStopping;
     if (!isCurrent() || others.length === 0) return;
-    const collector = new AuditCollector(collaborators.clock, collaborators.security, (report) => {
+    const collector = new AuditCollector(collaborators.clock, collaborators.security, elapsedMs, (report) => {
       // If a report is lost, the next round follows.
       proposer.proposeOwn(encodeCommand({ type: 'audit', report })).catch(() => undefined);
     });

@@ -140,7 +140,7 @@ export function serverDuties(
       : []),
     new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, members, duty, metrics),
     new MaintainPeers(node, members, duty, health, new ServerVotes(health, settings, duty.view)),
-    new AuditState(duty, options.auditMs),
+    new AuditState(duty, replicated.audit, options.auditMs),
     new CleanUpDeadServers(node, members, settings, { ...duty, forceLeave }),
     sessions,
     leases,

@@ -82,3 +82,33 @@ describe('the audit of a server', () => {
     expect(voters).not.toHaveBeenCalled();
   });
 });
+
+describe('the next round', () => {
+  /** The hashes of the first table take `busyMs`, in two steps. */
+  async function after(busyMs) {
+    let nowMs = 0;
+    const machine = new StateMachine();
+    jest.spyOn(machine, 'hashing').mockImplementationOnce(function* () {
+      nowMs += busyMs / 2;
+      yield;
+      nowMs += busyMs / 2;
+      return 'hash';
+    });
+    const audit = new StateAudit(machine, { ...clock, monotonicMs: () => nowMs });
+    const hashed = new Promise((resolve) => (audit.onHashed = resolve));
+    audit.mark(1);
+    const isDueAt = (ms) => ((nowMs = ms), audit.isDue);
+    const wasDueMeanwhile = audit.isDue;
+    await hashed;
+    return { isDueAt, wasDueMeanwhile };
+  }
+
+  it('is not due while the server is still hashing', async () => {
+    expect((await after(0)).wasDueMeanwhile).toBe(false);
+  });
+
+  it('is due when hashing has taken no more than a hundredth of the time', async () => {
+    const { isDueAt } = await after(4_000);
+    expect([isDueAt(399_000), isDueAt(400_000)]).toEqual([false, true]);
+  });
+});

@@ -32,6 +32,8 @@ const ROUNDS_KEPT = 8;
 /** After each step hashing pauses for this many times the time the step took. */
 const PAUSE_FACTOR = 9;
 const PAUSE_MAX_MS = 50;
+/** Rounds are so far apart that hashing takes at most this share of the time. */
+const SHARE_MAX = 0.01;
 
 /**
  * Detects state divergence. All servers hash their tables as of the same log entry, in small steps, and the hashes are compared
@@ -41,10 +43,11 @@ const PAUSE_MAX_MS = 50;
 export class StateAudit {
   onDivergence: (divergence: Divergence) => void = () => undefined;
   onMinority: (minority: Minority) => void = () => undefined;
-  /** Called when this server's own hashes are complete. */
-  onHashed: (hashes: StateHashes) => void = () => undefined;
+  /** Called when this server's own hashes are complete, with the time since the round began. */
+  onHashed: (hashes: StateHashes, elapsedMs: number) => void = () => undefined;
   private readonly rounds = new Map<number, Round>();
   private round = 0;
+  private dueAtMs = -Infinity;
   private isStopped = false;
 
   constructor(
@@ -53,6 +56,11 @@ export class StateAudit {
     /** Ids of all voters. */
     private readonly voters: () => readonly string[] = () => [],
   ) {}
+
+  /** False while this server hashes, because a new round would cancel that, and for a time that grows with its state. */
+  get isDue(): boolean {
+    return this.clock.monotonicMs() >= this.dueAtMs;
+  }
 
   /** Must be called while the tables are exactly those of `index`. */
   mark(index: number): void {
@@ -84,20 +92,26 @@ export class StateAudit {
     round: number,
   ): Promise<void> {
     const tables: Record<string, string> = {};
+    const beganMs = this.clock.monotonicMs();
+    let busyMs = 0;
+    this.dueAtMs = Infinity;
     for (const [table, steps] of cuts) {
       for (;;) {
         const startedMs = this.clock.monotonicMs();
         const step = steps.next();
+        const stepMs = this.clock.monotonicMs() - startedMs;
+        busyMs += stepMs;
         if (step.done) {
           tables[table] = step.value;
           break;
         }
-        await sleep(this.clock, Math.min((this.clock.monotonicMs() - startedMs) * PAUSE_FACTOR, PAUSE_MAX_MS));
+        await sleep(this.clock, Math.min(stepMs * PAUSE_FACTOR, PAUSE_MAX_MS));
         if (round !== this.round || this.isStopped) return;
       }
     }
+    this.dueAtMs = beganMs + busyMs / SHARE_MAX;
     this.roundOf(index).own = tables;
-    this.onHashed({ index, tables });
+    this.onHashed({ index, tables }, this.clock.monotonicMs() - beganMs);
     this.compare(index);
   }
 

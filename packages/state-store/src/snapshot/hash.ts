@@ -22,7 +22,9 @@ export function* hashing(tables: Tables, table?: TableName): Generator<void, str
   let rows = 0;
   for (const name of table === undefined ? TABLE_NAMES : [table]) {
     for (const row of tables.table(name).rows()) {
-      for (const byte of encodeDelta({ table: name, op: 'put', row } as Delta)) {
+      const bytes = encodeDelta({ table: name, op: 'put', row } as Delta);
+      for (let at = 0; at < bytes.length; at++) {
+        const byte = bytes[at]!;
         low = Math.imul(low ^ byte, 0x01000193);
         high = Math.imul(high ^ byte ^ 0xa5, 0x01000193);
       }
