@@ -21,6 +21,18 @@ const anybody = (): boolean => true;
 const nobody = (): boolean => false;
 
 describe('the member table', () => {
+  it('counts the present members through failures, returns, copies and expiry', () => {
+    const table = tableOf(5);
+    const random = seededRandom(1);
+    table.add(aMember('gone', 'left'), random);
+    for (const name of ['n0', 'n0', 'n1']) table.replace(aMember(name, 'dead'));
+    table.replace(aMember('n1'));
+    table.replace(aMember('n2', 'suspect'));
+    expect([table.presentCount, table.share(random).presentCount]).toEqual([4, 4]);
+    table.nextToProbe(random, nobody, ({ state }) => state === 'dead');
+    expect([table.size, table.presentCount]).toEqual([5, 4]);
+  });
+
   it('probes every member once per round, in another order each round', () => {
     const table = tableOf(50);
     const random = seededRandom(1);

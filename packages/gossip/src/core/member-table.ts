@@ -25,12 +25,18 @@ export class MemberTable {
   private index = new Map<string, number>();
   private order: number[] = [];
   private probed = 0;
+  private gone = 0;
   /** Set by {@link share}: copy before the first write. */
   private hasSharedSlots = false;
   private hasSharedIndex = false;
 
   get size(): number {
     return this.slots.length;
+  }
+
+  /** The number of members that are alive or suspected. */
+  get presentCount(): number {
+    return this.slots.length - this.gone;
   }
 
   get(name: string): MemberRecord | undefined {
@@ -48,6 +54,7 @@ export class MemberTable {
     this.ownIndex();
     const slot = this.slots.push(record) - 1;
     this.index.set(record.name, slot);
+    this.gone += Number(isGone(record));
     const place = random.integer(this.order.length + 1);
     this.order.push(slot);
     const last = this.order.length - 1;
@@ -58,6 +65,7 @@ export class MemberTable {
     const slot = this.index.get(record.name);
     assert(slot !== undefined, 'only a known member can be replaced');
     this.ownSlots();
+    this.gone += Number(isGone(record)) - Number(isGone(this.slots[slot]!));
     this.slots[slot] = record;
   }
 
@@ -93,6 +101,7 @@ export class MemberTable {
     const copy = new MemberTable();
     copy.slots = this.slots;
     copy.index = this.index;
+    copy.gone = this.gone;
     copy.order = shuffle([...this.order], random);
     copy.hasSharedSlots = this.hasSharedSlots = true;
     copy.hasSharedIndex = this.hasSharedIndex = true;
@@ -107,6 +116,7 @@ export class MemberTable {
 
   private keep(records: MemberRecord[]): void {
     this.slots = records;
+    this.gone = records.filter(isGone).length;
     this.index = new Map(records.map((record, slot) => [record.name, slot]));
     this.order = records.map((_, slot) => slot);
     this.hasSharedSlots = this.hasSharedIndex = false;

@@ -143,7 +143,7 @@ export class MembershipRules {
 
   // Only live members can confirm. memberlist also counts members that failed recently, and waits for them.
   private presentCount(): number {
-    return this.context.table.all().reduce((count, record) => count + (isGone(record) ? 0 : 1), 0);
+    return this.context.table.presentCount;
   }
 
   private handleMove(alive: Alive, known: MemberRecord, nowMs: number): void {

@@ -66,9 +66,12 @@ export class SerfMembers {
 
   /** Servers that did not say good-bye: they failed, or were removed by others. */
   missingServers(): MemberRecord[] {
-    return [...this.entries.values()]
-      .filter(({ status, record, tags }) => isGone(status) && record.state === 'dead' && tags.role === 'consul')
-      .map(({ record }) => record);
+    return [...this.entries.values()].filter(isMissingServer).map(({ record }) => record);
+  }
+
+  isMissingServer(name: string): boolean {
+    const entry = this.entries.get(name);
+    return entry !== undefined && isMissingServer(entry);
   }
 
   /** Members that are leaving are omitted: a peer would take the time of the leave for that of a join. */
@@ -193,4 +196,8 @@ function toMember({ record, tags, status }: Entry): Member {
     delegateMax,
     delegateCurrent,
   };
+}
+
+function isMissingServer({ status, record, tags }: Entry): boolean {
+  return isGone(status) && record.state === 'dead' && tags.role === 'consul';
 }

@@ -161,7 +161,8 @@ export class Serf implements SwimDelegate {
         return this.members.updated(fact.member);
       case 'departed':
         this.members.departed(fact.member, nowMs);
-        return this.callLater(nowMs);
+        if (this.members.isMissingServer(fact.member.name)) this.callLater(nowMs);
+        return;
       case 'probed':
         return this.coordinates.probed(fact.node, fact.rttMs, fact.payload);
       case 'user':
