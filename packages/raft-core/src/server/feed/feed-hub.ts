@@ -48,7 +48,7 @@ export class FeedHub {
   private pending: Revision[] = [];
   private pendingWeight = 0;
   private committed: number;
-  private missed: MissedChanges | undefined;
+  private readonly missed: MissedChanges;
   private heartbeat: Timer | undefined;
 
   constructor(
@@ -60,6 +60,7 @@ export class FeedHub {
     this.snapshots = new SnapshotQueue(clock);
     this.committed = source.revision;
     this.history = new History(this.committed, options.history);
+    this.missed = new MissedChanges(this.history, source);
     this.sendHeartbeats();
   }
 
@@ -105,7 +106,7 @@ export class FeedHub {
     this.pendingWeight = 0;
     this.committed = revision;
     this.history.reset(revision);
-    this.missed = undefined;
+    this.missed.reset(revision);
     this.topics.reset(revision);
     for (const subscriber of this.subscribers) subscriber.restart();
     this.wake(this.subscribers);
@@ -120,10 +121,7 @@ export class FeedHub {
   /** Whether the topic certainly has the same rows as at `position`. */
   isUnchanged(topic: Topic, position: number): boolean {
     this.commit(this.source.revision);
-    // A subscriber resumes all of its topics from the same position.
-    if (this.missed?.after !== position || this.missed.last !== this.committed)
-      this.missed = new MissedChanges(position, this.committed, this.history, this.source);
-    return !this.missed.mayConcern(topic);
+    return !this.missed.mayConcern(topic, position, this.committed);
   }
 
   /** This subscriber needs progress events even for batches without changes for it. */

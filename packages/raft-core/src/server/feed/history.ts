@@ -21,7 +21,7 @@ export class Batch {
     /** All earlier revisions are in earlier batches. */
     readonly after: number,
     readonly last: number,
-    private readonly revisions: readonly Revision[],
+    readonly revisions: readonly Revision[],
     readonly weight: number,
   ) {}
 

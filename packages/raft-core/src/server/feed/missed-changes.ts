@@ -1,43 +1,76 @@
 import type { Topic } from '@tribune/protocol';
-import { isRowOf, topicKey, type Delta } from '@tribune/state-store';
-import type { History } from './history';
+import { isRowOf, topicKey } from '@tribune/state-store';
+import type { History, Revision } from './history';
 import { EVERY_SERVICE } from './topic-candidates';
-import { ALL, type TopicSource } from './topic-registry';
+import type { TopicSource } from './topic-registry';
 
-/** With more deltas, snapshots are cheaper than the search. */
+/** If one question needs more deltas, a snapshot is cheaper than the search. */
 const DELTAS_MAX = 4_096;
+/** With more topics, the index starts anew. */
+const TOPICS_MAX = 65_536;
 
-/** The changes that a subscriber has missed while it changed servers. The topics that they do not concern need no snapshot. */
+/**
+ * The changes that subscribers have missed while they changed servers. The topics that they do not concern need no snapshot.
+ * After a failover thousands of subscribers ask about the same changes, so each change is indexed once.
+ */
 export class MissedChanges {
-  /** Undefined: they are not known. */
-  private readonly deltas: readonly Delta[] | undefined;
-  private readonly topics: ReadonlySet<string>;
+  /** The last revision that may concern each topic, among those after `after` up to `last`. */
+  private readonly changedAt = new Map<string, number>();
+  private after = 0;
+  private last = 0;
 
   constructor(
-    readonly after: number,
-    readonly last: number,
-    history: History,
-    source: TopicSource,
-  ) {
-    this.deltas = deltasAfter(after, history);
+    private readonly history: History,
+    private readonly source: TopicSource,
+  ) {}
+
+  /** `revision` is that of the tables, and the last one in the history. */
+  mayConcern(topic: Topic, position: number, revision: number): boolean {
+    if (topic.kind === 'kvPrefix') {
+      const missed = this.between(position, revision);
+      return !missed || missed.some(({ deltas }) => deltas.some((delta) => isRowOf(topic, delta)));
+    }
+    if (!this.cover(position, revision)) return true;
+    const hasChanged = (key: string): boolean => (this.changedAt.get(key) ?? 0) > position;
+    return hasChanged(topicKey(topic)) || (topic.kind === 'service' && hasChanged(EVERY_SERVICE));
+  }
+
+  /** Empties the index. It has to be called when the whole state was replaced. */
+  reset(revision: number): void {
+    this.changedAt.clear();
+    this.after = this.last = revision;
+  }
+
+  /** Extends the index at both ends. False if it cannot reach back to `position`. */
+  private cover(position: number, revision: number): boolean {
+    if (this.changedAt.size > TOPICS_MAX || !this.index(this.last, revision)) this.reset(revision);
+    this.last = revision;
+    if (!this.index(position, this.after)) return false;
+    this.after = Math.min(this.after, position);
+    return true;
+  }
+
+  private index(after: number, last: number): boolean {
+    const missed = this.between(after, last);
     // The current tables are enough: a row that has left a topic since then names the topic in a delta of its own.
-    this.topics = new Set(source.candidates(this.deltas ?? []));
+    for (const { revision, deltas } of missed ?? [])
+      for (const key of this.source.candidates(deltas))
+        this.changedAt.set(key, Math.max(revision, this.changedAt.get(key) ?? 0));
+    return missed !== undefined;
   }
 
-  mayConcern(topic: Topic): boolean {
-    if (!this.deltas) return true;
-    if (topic.kind === 'kvPrefix') return this.deltas.some((delta) => isRowOf(topic, delta));
-    return this.topics.has(topicKey(topic)) || (topic.kind === 'service' && this.topics.has(EVERY_SERVICE));
+  /** Undefined if they are no longer in the history, or too many. */
+  private between(after: number, last: number): readonly Revision[] | undefined {
+    if (after >= last) return [];
+    if (!this.history.reaches(after)) return undefined;
+    const found: Revision[] = [];
+    let deltas = 0;
+    for (let batch = this.history.next(after); batch && batch.after < last; batch = this.history.next(batch.last))
+      for (const each of batch.revisions) {
+        if (each.revision <= after || each.revision > last) continue;
+        if ((deltas += each.deltas.length) > DELTAS_MAX) return undefined;
+        found.push(each);
+      }
+    return found;
   }
-}
-
-function deltasAfter(position: number, history: History): readonly Delta[] | undefined {
-  if (!history.reaches(position)) return undefined;
-  const deltas: Delta[] = [];
-  for (let batch = history.next(position); batch; batch = history.next(batch.last)) {
-    const more = batch.deltas(ALL, position);
-    if (deltas.length + more.length > DELTAS_MAX) return undefined;
-    deltas.push(...more);
-  }
-  return deltas;
 }
