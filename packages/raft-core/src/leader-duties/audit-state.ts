@@ -1,26 +1,28 @@
 import { type Clock, type Security, sleep, type Timer } from '@tribune/platform';
 import { callUnary, openClient, type Ask, type Sent, type StateProto } from '@tribune/protocol';
 import { HASH_FORMAT, type StateHashes, type StateReport } from '@tribune/state-store';
-import type { Duty, DutyCollaborators } from './duty';
+import { lastCongestionMs, type Duty, type DutyCollaborators } from './duty';
 
 /** The divergence of a small state is detected within this time, plus hashing it and one commit. */
 const INTERVAL_MS = 30_000;
+/** Anybody who reaches the port can keep its queue full, but must not switch the audit off with that. */
+const POSTPONEMENTS_MAX = 10;
 
 /** Regularly has all servers hash their tables and report the results. */
 export class AuditState implements Duty {
   readonly name = 'audit-state';
   private timer: Timer | undefined;
+  private postponements = 0;
 
   constructor(
-    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'propose' | 'congestedAtMs'>,
+    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'logger' | 'propose' | 'congestedAtMs'>,
     private readonly audit: { readonly isDue: boolean },
     private readonly intervalMs = INTERVAL_MS,
   ) {}
 
   begin(): void {
     this.timer = this.collaborators.clock.setTimer(this.intervalMs, () => {
-      // If a round fails, the next one follows.
-      if (this.audit.isDue && !this.isCongested) void this.collaborators.propose({ type: 'audit' });
+      if (this.audit.isDue) this.startRound();
       this.begin();
     });
   }
@@ -29,10 +31,16 @@ export class AuditState implements Duty {
     this.timer?.cancel();
   }
 
-  /** Agents that wait for their connections need the CPU time more urgently. */
-  private get isCongested(): boolean {
-    const { clock, congestedAtMs } = this.collaborators;
-    return clock.monotonicMs() - (congestedAtMs?.() ?? -Infinity) < this.intervalMs;
+  /** Agents that wait for their connections need the CPU time more urgently. If a round fails, the next one follows. */
+  private startRound(): void {
+    const { clock, logger, propose } = this.collaborators;
+    const isCongested = clock.monotonicMs() - lastCongestionMs(this.collaborators) < this.intervalMs;
+    this.postponements = isCongested && this.postponements < POSTPONEMENTS_MAX ? this.postponements + 1 : 0;
+    if (this.postponements === 0) void propose({ type: 'audit' });
+    if (this.postponements === 1)
+      logger.info('the state audit is postponed while clients queue for their connections', {
+        atMostSeconds: (POSTPONEMENTS_MAX * this.intervalMs) / 1_000,
+      });
   }
 }
 

@@ -23,6 +23,9 @@ export interface DutyCollaborators {
   readonly propose: (command: Command, message?: string) => Promise<DutyProposal>;
 }
 
+export const lastCongestionMs = ({ congestedAtMs }: Pick<DutyCollaborators, 'congestedAtMs'>): number =>
+  congestedAtMs?.() ?? -Infinity;
+
 /** `failed` includes unknown results: every command of a duty can safely be proposed twice. */
 export type DutyProposal = { readonly kind: 'applied' } | { readonly kind: 'failed'; readonly reason: string };
 

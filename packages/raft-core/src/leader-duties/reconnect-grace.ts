@@ -1,5 +1,5 @@
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
-import type { DutyCollaborators } from './duty';
+import { lastCongestionMs, type DutyCollaborators } from './duty';
 
 /** Busy servers accept at least this many agents per second, each with its TLS handshake and its subscriptions. */
 const AGENTS_PER_SECOND = 100;
@@ -36,8 +36,8 @@ export class ReconnectGrace {
 
   /** Returns how long a TTL that has run out must still be honoured: it begins anew at the end of the grace. */
   leftMs(ttlMs: number): number {
-    const { clock, congestedAtMs } = this.collaborators;
-    const delayedAtMs = Math.max(congestedAtMs?.() ?? -Infinity, this.lateAtMs);
+    const { clock } = this.collaborators;
+    const delayedAtMs = Math.max(lastCongestionMs(this.collaborators), this.lateAtMs);
     const congestionEndMs = Math.min(delayedAtMs, this.beganMs + GRACE_MS_MAX);
     const endMs = Math.max(this.expectedEndMs, congestionEndMs);
     return endMs > this.beganMs ? endMs + ttlMs - clock.monotonicMs() : 0;

@@ -111,4 +111,9 @@ describe('the next round', () => {
     const { isDueAt } = await after(4_000);
     expect([isDueAt(399_000), isDueAt(400_000)]).toEqual([false, true]);
   });
+
+  it('is due after 15 minutes if the process was suspended while it hashed', async () => {
+    const { isDueAt } = await after(600_000);
+    expect([isDueAt(899_000), isDueAt(900_000)]).toEqual([false, true]);
+  });
 });

@@ -34,6 +34,8 @@ const PAUSE_FACTOR = 9;
 const PAUSE_MAX_MS = 50;
 /** Rounds are so far apart that hashing takes at most this share of the time. */
 const SHARE_MAX = 0.01;
+/** A step is timed with the wall clock, so a process that was suspended during one would otherwise wait for hours. */
+const SPACING_MS_MAX = 900_000;
 
 /**
  * Detects state divergence. All servers hash their tables as of the same log entry, in small steps, and the hashes are compared
@@ -109,7 +111,7 @@ export class StateAudit {
         if (round !== this.round || this.isStopped) return;
       }
     }
-    this.dueAtMs = beganMs + busyMs / SHARE_MAX;
+    this.dueAtMs = beganMs + Math.min(busyMs / SHARE_MAX, SPACING_MS_MAX);
     this.roundOf(index).own = tables;
     this.onHashed({ index, tables }, this.clock.monotonicMs() - beganMs);
     this.compare(index);
