@@ -36,7 +36,7 @@ export class MembershipRules {
 
   /** Duration of a suspicion without confirmations, at the present pool size. */
   longestSuspicionMs(): number {
-    return suspicionLimits(this.context.config, this.presentCount()).longestMs;
+    return suspicionLimits(this.context.config, this.context.table.presentCount).longestMs;
   }
 
   /** Adds or updates this member: the only `alive` that is never refuted. */
@@ -99,7 +99,8 @@ export class MembershipRules {
     table.replace({ ...known, incarnation: suspect.incarnation, state: 'suspect', changedAtMs: nowMs });
     const isolatedMs = this.context.connectivity.totalIsolatedMs(nowMs);
     const begun = new Suspicion(
-      suspicionLimits(config, this.presentCount()),
+      // Only live members can confirm. memberlist also counts members that failed recently, and waits for them.
+      suspicionLimits(config, table.presentCount),
       { atMs: nowMs, isolatedMs },
       suspect.from,
     );
@@ -139,11 +140,6 @@ export class MembershipRules {
     const { table, config } = this.context;
     const isFull = table.size >= config.membersMax && !table.get(node);
     return isFull ? `the pool already has ${config.membersMax} members` : undefined;
-  }
-
-  // Only live members can confirm. memberlist also counts members that failed recently, and waits for them.
-  private presentCount(): number {
-    return this.context.table.presentCount;
   }
 
   private handleMove(alive: Alive, known: MemberRecord, nowMs: number): void {

@@ -22,8 +22,8 @@ const CONGESTED_MIN = 64;
 /** Clients give up before this time. One that is refused earlier only adds another connection to the load. */
 const WAIT_MS_MAX = 60_000;
 /**
- * This many handshakes wait for their clients at a time. The second half cannot be paced, so slow clients that all respond at once
- * would otherwise block the event loop for seconds.
+ * This many handshakes wait for their clients at a time. The second half cannot be paced, so this bounds the work that slow
+ * clients cause when they all respond at once.
  */
 const OPEN_MAX = 32;
 /** A client that has not responded in this time no longer keeps others waiting. */
