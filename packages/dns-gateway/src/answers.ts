@@ -4,6 +4,7 @@ import { isDefaultTenant, tenant, type CheckServiceNode, type Tenant } from '@tr
 import { ApiError, type CatalogApi, type QueryResult } from '@tribune/protocol';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
+import { WHOLE_CATALOG } from './catalog/catalog-reader';
 import { FullMirror } from './catalog/full-mirror';
 import { OnDemandMirror } from './catalog/on-demand-mirror';
 import { behindGateway } from './datacenters/remote-datacenter';
@@ -64,7 +65,8 @@ export class Answers implements Startable {
     setMaxListeners(0, signal);
     this.cache = new AnswerCache(bounds);
     const Mirror = options.catalogScope === 'full' && isDefaultTenant(ownTenant) ? FullMirror : OnDemandMirror;
-    const changed = (dependency: string): void => this.cache.drop(dependency);
+    const changed = (dependency: string): void =>
+      dependency === WHOLE_CATALOG ? this.cache.clear() : this.cache.drop(dependency);
     this.mirror = new Mirror({ ...bounds, partition: ownTenant.partition }, collaborators, changed);
     this.elsewhere = new RemoteDatacenters(bounds, collaborators, changed);
     const forwarder = new Forwarder(() => this.settings, {

@@ -7,6 +7,9 @@ export interface Source {
   readonly touch?: { used: boolean };
 }
 
+/** Every answer depends on this without naming it. */
+export const WHOLE_CATALOG = 'catalog';
+
 /** A result from memory, or the data that must arrive first. */
 export type Lookup<T> =
   | { readonly kind: 'known'; readonly value: T; readonly sources: readonly Source[] }

@@ -6,9 +6,10 @@ import {
   type WatchCollaborators,
   type WatchHandler,
 } from '@tribune/protocol';
-import type { CatalogMirror, Lookup } from './catalog-reader';
+import { WHOLE_CATALOG, type CatalogMirror, type Lookup } from './catalog-reader';
 import { Nodes } from './nodes';
 import { ServiceNames } from './service-names';
+import { TokenStatus } from './token-status';
 import { serviceItems, WatchPool, type PoolOptions } from './watch-pool';
 import { nodeItems } from './on-demand-mirror';
 
@@ -22,6 +23,9 @@ export class FullMirror implements CatalogMirror {
   private readonly nodesFirst = new FirstSnapshot();
   private readonly namesFirst = new FirstSnapshot();
   private readonly pool: WatchPool;
+  private readonly token: TokenStatus;
+  /** The lists that have had no snapshot since the token was rejected. */
+  private readonly denied = new Set<FirstSnapshot>();
   private aborter: AbortController | undefined;
   private watching: Promise<unknown> | undefined;
   private isReachable = true;
@@ -29,14 +33,16 @@ export class FullMirror implements CatalogMirror {
   constructor(
     options: PoolOptions,
     private readonly collaborators: WatchCollaborators & { readonly catalog: CatalogApi },
-    changed: (dependency: string) => void,
+    private readonly changed: (dependency: string) => void,
   ) {
+    this.token = new TokenStatus(collaborators.logger);
     this.nodes = new Nodes((key) => changed(`node/${key}`));
     this.names = new ServiceNames((key) => changed(`service/${key}`));
-    this.pool = new WatchPool(options, collaborators, (name) => {
+    const received = (name: string): void => {
       this.setReachable(true);
       changed(name);
-    });
+    };
+    this.pool = new WatchPool(options, collaborators, received, this.token);
   }
 
   get loaded(): boolean {
@@ -65,23 +71,23 @@ export class FullMirror implements CatalogMirror {
       const found = this.pool.lookup(nodeItems(this.collaborators.catalog, name));
       return found.kind === 'known' ? { ...found, value: found.value[0] } : found;
     }
-    if (!this.nodesFirst.arrived) return this.await(this.nodesFirst);
+    if (!this.has(this.nodesFirst)) return this.await(this.nodesFirst);
     const sources = [{ dependency: `node/${name.toLowerCase()}` }];
     return { kind: 'known', value: this.nodes.get(name), sources };
   }
 
   isAboveNode(name: string): Lookup<boolean> {
-    if (!this.nodesFirst.arrived) return this.await(this.nodesFirst);
+    if (!this.has(this.nodesFirst)) return this.await(this.nodesFirst);
     return { kind: 'known', value: this.nodes.isAbove(name), sources: [] };
   }
 
   nodeWithAddress(address: Uint8Array): Lookup<Node | undefined> {
-    if (!this.nodesFirst.arrived) return this.await(this.nodesFirst);
+    if (!this.has(this.nodesFirst)) return this.await(this.nodesFirst);
     return { kind: 'known', value: this.nodes.withAddress(address), sources: [] };
   }
 
   instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
-    if (!this.namesFirst.arrived) return this.await(this.namesFirst);
+    if (!this.has(this.namesFirst)) return this.await(this.namesFirst);
     if (isQualified(name) || this.names.has(name)) return this.lookup(name, false);
     return { kind: 'known', value: undefined, sources: [{ dependency: `service/${name.toLowerCase()}` }] };
   }
@@ -95,8 +101,14 @@ export class FullMirror implements CatalogMirror {
     return found.kind === 'awaited' && !this.isReachable ? { kind: 'unreachable' } : found;
   }
 
+  private has(list: FirstSnapshot): boolean {
+    return list.arrived && !this.denied.has(list);
+  }
+
   private await(first: FirstSnapshot): Lookup<never> {
-    return this.isReachable ? { kind: 'awaited', until: first.wait() } : { kind: 'unreachable' };
+    return this.isReachable && !this.denied.has(first)
+      ? { kind: 'awaited', until: first.wait() }
+      : { kind: 'unreachable' };
   }
 
   private watchLists(catalog: CatalogApi, signal: AbortSignal): Promise<unknown> {
@@ -106,25 +118,38 @@ export class FullMirror implements CatalogMirror {
       open: (from, abort) => catalog.watchNodes(from, abort),
       apply: (event) => {
         this.nodes.apply(event);
-        this.setReachable(true);
-        this.nodesFirst.complete();
+        this.received(this.nodesFirst);
       },
       disconnected,
+      denied: (reason) => this.deny(this.nodesFirst, reason),
     };
     const names: WatchHandler<string, string> = {
       name: 'service names',
       open: (from, abort) => catalog.watchServices(from, abort),
       apply: (event) => {
         this.names.apply(event);
-        this.setReachable(true);
-        this.namesFirst.complete();
+        this.received(this.namesFirst);
       },
       disconnected,
+      denied: (reason) => this.deny(this.namesFirst, reason),
     };
     return Promise.all([
       keepWatching(nodes, this.collaborators, signal),
       keepWatching(names, this.collaborators, signal),
     ]);
+  }
+
+  private received(list: FirstSnapshot): void {
+    this.setReachable(true);
+    this.token.accepted();
+    this.denied.delete(list);
+    list.complete();
+  }
+
+  private deny(list: FirstSnapshot, reason: string): void {
+    this.token.rejected(reason);
+    this.denied.add(list);
+    this.changed(WHOLE_CATALOG);
   }
 
   private setReachable(isReachable: boolean): void {

@@ -10,6 +10,7 @@ import {
   type WatchCollaborators,
 } from '@tribune/protocol';
 import type { Lookup } from './catalog-reader';
+import { TokenStatus } from './token-status';
 
 export interface PoolOptions {
   readonly watchesMax: number;
@@ -25,6 +26,9 @@ const EMPTY_WATCHES_MAX = 64;
 /** While so many watches wait for their first snapshot, queries for other names wait without one. */
 const OPENING_MAX = 256;
 
+/** After the token was rejected for a name, its queries fail for this time without a request to the catalog. */
+const DENIED_MS = 1000;
+
 const SERVICE_NAMES = 'services';
 
 /** The watch of all names only stands in for watches without a result, and lasts no longer than they do. */
@@ -38,6 +42,8 @@ export class WatchPool {
   private readonly empty = new Map<string, Timer>();
   /** These watches wait for their first snapshot, and are closed if it does not come. */
   private readonly opening = new Map<string, Timer>();
+  /** The token was rejected for these watches. They count as opening, which limits the rate of further attempts. */
+  private readonly denied = new WeakSet<object>();
   private readonly running = new Set<Promise<void>>();
   /** This completes when half of the watches that were opening have their snapshot. */
   private room: FirstSnapshot | undefined;
@@ -48,6 +54,7 @@ export class WatchPool {
     private readonly collaborators: WatchCollaborators,
     /** The items of this name arrived, changed or are no longer watched. */
     private readonly changed: (name: string) => void,
+    private readonly token = new TokenStatus(collaborators.logger),
   ) {}
 
   get size(): number {
@@ -84,6 +91,7 @@ export class WatchPool {
     if (!known && this.opening.size >= this.openingMax)
       return { kind: 'awaited', until: (this.room ??= new FirstSnapshot()).wait() };
     const items = known ?? this.open(description);
+    if (this.denied.has(items)) return { kind: 'unreachable' };
     items.used = true;
     if (!items.first.arrived) return { kind: 'awaited', until: items.first.wait() };
     if (isShortLived(items)) this.limitEmpty(items.name);
@@ -93,21 +101,40 @@ export class WatchPool {
   private open<Item, Key>(description: ItemsDescription<Item, Key>): WatchedItems<Item, Key> {
     const { name } = description;
     if (this.watches.size >= this.options.watchesMax) this.makeRoom();
-    const items: WatchedItems<Item, Key> = new WatchedItems(description, () => {
+    const received = (): void => {
+      this.token.accepted();
       this.opened(name);
       this.changed(name);
       // Short-lived services would otherwise fill the pool, and each watch holds a subscription at a server.
       if (isShortLived(items)) this.limitEmpty(name);
-    });
-    this.watches.set(name, items as unknown as AnyItems);
-    this.opening.set(
-      name,
-      this.collaborators.clock.setTimer(EMPTY_WATCH_MS, () => this.close(name)),
+    };
+    const items: WatchedItems<Item, Key> = new WatchedItems(description, received, (reason) =>
+      this.deny(items, reason),
     );
+    this.watches.set(name, items as unknown as AnyItems);
+    this.closeUnlessOpened(name, EMPTY_WATCH_MS);
     const task = items.start(this.collaborators);
     this.running.add(task);
     void task.finally(() => this.running.delete(task));
     return items;
+  }
+
+  private deny<Item, Key>(items: WatchedItems<Item, Key>, reason: string): void {
+    this.token.rejected(reason);
+    this.denied.add(items);
+    items.stop();
+    // The queries that wait for the snapshot fail now.
+    items.first.complete();
+    this.closeUnlessOpened(items.name, DENIED_MS);
+    this.changed(items.name);
+  }
+
+  private closeUnlessOpened(name: string, afterMs: number): void {
+    this.opening.get(name)?.cancel();
+    this.opening.set(
+      name,
+      this.collaborators.clock.setTimer(afterMs, () => this.close(name)),
+    );
   }
 
   private opened(name: string): void {

@@ -24,7 +24,7 @@ export class MemoryCatalog implements CatalogApi {
   private readonly checks = new Map<string, HealthCheck>();
   private readonly changes = new EventEmitter().setMaxListeners(0);
   private revision = 1;
-  private isDown = false;
+  private failure: ApiError | undefined;
   /** Streams opened so far, by what they follow. */
   readonly opened: string[] = [];
   /** Peered clusters, by name. */
@@ -54,13 +54,13 @@ export class MemoryCatalog implements CatalogApi {
   }
 
   /** Breaks every stream and refuses new ones, until {@link restore}. */
-  cut(): void {
-    this.isDown = true;
+  cut(failure = unavailable()): void {
+    this.failure = failure;
     this.changes.emit('change');
   }
 
   restore(): void {
-    this.isDown = false;
+    this.failure = undefined;
   }
 
   async listServices(): Promise<Revisioned<readonly ServiceSummary[]>> {
@@ -78,7 +78,7 @@ export class MemoryCatalog implements CatalogApi {
     connect = false,
     peer,
   }: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
-    if (this.isDown) throw unavailable();
+    if (this.failure) throw this.failure;
     if (peer !== undefined)
       return { revision: this.revision, value: (await this.peers.get(peer)?.instances({ service }))?.value ?? [] };
     const all = service === '' ? this.allInstances() : this.instancesOf(service, connect);
@@ -87,7 +87,7 @@ export class MemoryCatalog implements CatalogApi {
   }
 
   async executeQuery({ query }: QueryExecution): Promise<Revisioned<QueryResult | undefined>> {
-    if (this.isDown) throw unavailable();
+    if (this.failure) throw this.failure;
     return { revision: this.revision, value: this.queries.get(query) };
   }
 
@@ -140,7 +140,7 @@ export class MemoryCatalog implements CatalogApi {
     fromRevision: number,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
-    if (this.isDown) throw unavailable();
+    if (this.failure) throw this.failure;
     const textOf = (item: Item): string => JSON.stringify(keyOf(item));
     let seen = new Map(read().map((item) => [textOf(item), item]));
     yield fromRevision === this.revision
@@ -148,10 +148,10 @@ export class MemoryCatalog implements CatalogApi {
       : { kind: 'snapshot', revision: this.revision, items: [...seen.values()], history: HISTORY };
     let revision = this.revision;
     while (!signal.aborted) {
-      if (revision === this.revision && !this.isDown)
+      if (revision === this.revision && !this.failure)
         await once(this.changes, 'change', { signal }).catch(() => undefined);
       if (signal.aborted) return;
-      if (this.isDown) throw unavailable();
+      if (this.failure) throw this.failure;
       revision = this.revision;
       const now = new Map(read().map((item) => [textOf(item), item]));
       const upserts = [...now]

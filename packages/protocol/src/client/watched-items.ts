@@ -1,4 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
+import { ApiError } from '../api/api-error';
 import type { InstanceKey, Watch, WatchedInstances, WatchEvent, WatchOptions } from '../api/catalog';
 import { DEFAULT_TENANT, qualify, readable, type CheckServiceNode } from '@tribune/model';
 
@@ -15,6 +16,8 @@ export interface WatchHandler<Item, Key> {
   apply(event: WatchEvent<Item, Key>): void;
   /** The stream failed; the items are kept. */
   disconnected?(): void;
+  /** The token was rejected, so the items must no longer be used. The next event is a snapshot. @default as `disconnected` */
+  readonly denied?: ((reason: string) => void) | undefined;
 }
 
 /** Without a reason, each abort would create an exception with a stack trace. */
@@ -22,6 +25,11 @@ const STOPPED = new Error('the watch was stopped');
 
 const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 1000;
+/** A server may not have a new token yet, so a rejection counts only after the retries of about 0.3 s that lead to this backoff. */
+const DENIED_BACKOFF_MS = 400;
+
+const isRejection = (thrown: unknown): boolean =>
+  thrown instanceof ApiError && (thrown.code === 'UNAUTHENTICATED' || thrown.code === 'PERMISSION_DENIED');
 
 /** Keeps a watch open until the signal aborts: after an error it resumes from the last revision; the first retry is immediate. */
 export async function keepWatching<Item, Key>(
@@ -42,7 +50,11 @@ export async function keepWatching<Item, Key>(
     } catch (thrown) {
       if (signal.aborted) return;
       logger.debug('catalog watch failed', { watch: readable(handler.name), ...from, error: messageOf(thrown) });
-      handler.disconnected?.();
+      if (!handler.denied || !isRejection(thrown)) handler.disconnected?.();
+      else if (backoffMs >= DENIED_BACKOFF_MS) {
+        from = {};
+        handler.denied(messageOf(thrown));
+      }
     }
     if (signal.aborted) return;
     await sleep(clock, backoffMs * (0.5 + random.next() / 2), signal);
@@ -109,6 +121,7 @@ export class WatchedItems<Item, Key> implements WatchHandler<Item, Key> {
   constructor(
     private readonly description: ItemsDescription<Item, Key>,
     private readonly changed: () => void,
+    readonly denied?: (reason: string) => void,
   ) {}
 
   get name(): string {
