@@ -14,4 +14,5 @@ export { compileFilter } from './http/queries/filter/filter';
 export { instanceFilter } from './areas/health/instance-filter';
 export { createPublicApi, servePublicGrpc } from './areas/public-grpc/public-api';
 export { publicApiDefaults } from './areas/public-grpc/options';
+export { withReplicatedWatches } from './watch/replicated-watches';
 export { Watches } from './watch/watches';

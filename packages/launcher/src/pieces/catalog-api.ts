@@ -1,5 +1,12 @@
 import type { Duplex } from 'node:stream';
-import { createCatalogApi, servePublicGrpc, Watches, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
+import {
+  createCatalogApi,
+  servePublicGrpc,
+  Watches,
+  withReplicatedWatches,
+  type AuditSink,
+  type CatalogApi,
+} from '@tribune/catalog-api';
 import { Datacenters, Peers, type GatewayRoutes } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import {
@@ -78,6 +85,12 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
       ...(config.grpc.length + config.grpcTls.length > 0 ? [grpc] : []),
     ],
     api,
+    dnsCatalogFor(token) {
+      const { view, permits } = clients;
+      const origin = { node: config.nodeName, address: '' };
+      const catalog = api().catalogFor(token);
+      return permits ? withReplicatedWatches(catalog, { view, permits, token, origin }) : catalog;
+    },
     serveAgents,
     serve: serveAgents,
     accept,

@@ -51,6 +51,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
   const dns: DnsPiece = isHere('dns-gateway')
     ? (require('./dns-gateway') as typeof DnsModule).dnsGatewayPiece(input, {
         api: () => catalog.api(),
+        catalogFor: (token) => catalog.dnsCatalogFor?.(token) ?? catalog.api().catalogFor(token),
         followAnswers,
         tenancy: state.data.tenancy,
       })

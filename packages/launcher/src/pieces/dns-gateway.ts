@@ -1,5 +1,12 @@
 import { createDnsGateway, type DnsGateway } from '@tribune/dns-gateway';
-import { DNS_SERVICE, dnsService, unavailable, type DnsApi, type PublicClient } from '@tribune/protocol';
+import {
+  DNS_SERVICE,
+  dnsService,
+  unavailable,
+  type CatalogApi,
+  type DnsApi,
+  type PublicClient,
+} from '@tribune/protocol';
 import type { TenancySwitch } from '@tribune/replica';
 import { catalogForDns } from '../access/dns-catalog';
 import type { CompositionInput } from '../composition/composition';
@@ -10,6 +17,8 @@ import { ProbedTenancy } from '../access/probed-tenancy';
 
 export interface DnsNeeds {
   readonly api: () => PublicClient;
+  /** For queries without a token of their own. */
+  readonly catalogFor: (token: () => string) => CatalogApi;
   /** Calls its argument when others answer than before. */
   readonly followAnswers?: (again: () => void) => void;
   readonly tenancy?: TenancySwitch | undefined;
@@ -18,7 +27,7 @@ export interface DnsNeeds {
 /** DNS. Needs the public API. Provides `DnsApi`, for queries that come by gRPC. */
 export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
-  { api, followAnswers, tenancy }: DnsNeeds,
+  { api, catalogFor, followAnswers, tenancy }: DnsNeeds,
 ): DnsPiece {
   let current = config;
   let gateway: DnsGateway | undefined;
@@ -31,7 +40,7 @@ export function dnsGatewayPiece(
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
         tenancy: tenancy ?? probed,
-        catalog: catalogForDns((token) => api().catalogFor(token), tokens, followAnswers),
+        catalog: catalogForDns(catalogFor, tokens, followAnswers),
         catalogFor: (token) => api().catalogFor(() => token),
       })),
     (one) => one.readiness(),

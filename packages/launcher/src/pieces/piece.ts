@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { FarConnection } from '@tribune/gossip';
 import type {
   AgentApi,
+  CatalogApi,
   DnsApi,
   GrpcServer,
   MembershipApi,
@@ -57,6 +58,8 @@ export interface HealthPiece extends Piece {
 
 export interface CatalogPiece extends Piece {
   readonly api: () => PublicClient;
+  /** For the DNS gateway of the same process. @default the catalog of `api` */
+  readonly dnsCatalogFor?: (token: () => string) => CatalogApi;
   /** Adds what other agents ask a server for, besides the state. */
   serveAgents(grpc: GrpcServer): void;
   /** Serves a connection on which another agent passes HTTP requests on. */
