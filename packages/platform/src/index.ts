@@ -20,6 +20,7 @@ export {
   tlsReason,
 } from './errors/dial-error';
 export { fileErrorText } from './errors/file-error';
+export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './memory/owned-bytes';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
 export { CAN_SHARE_PORTS } from './network/shared-ports';

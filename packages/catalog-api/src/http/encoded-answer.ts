@@ -1,4 +1,5 @@
 import { STATUS_CODES, type ServerResponse } from 'node:http';
+import { ownedBuffer } from '@tribune/platform';
 import { arePlain, validHeaders } from '@tribune/platform/http';
 import { HttpResponse } from './http-response';
 
@@ -38,7 +39,7 @@ export class EncodedAnswer {
     const now = Date.now();
     const second = Math.trunc(now / 1000);
     if (!this.bytes || second !== this.second) {
-      this.bytes = Buffer.concat([Buffer.from(this.head(now)), Buffer.from(this.body as string)]);
+      this.bytes = ownedBuffer(Buffer.concat([Buffer.from(this.head(now)), Buffer.from(this.body as string)]));
       this.second = second;
     }
     return this.bytes;

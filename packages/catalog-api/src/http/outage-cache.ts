@@ -1,5 +1,5 @@
 import type { KeptAnswer, OutageCopy } from '@tribune/federation';
-import type { Clock } from '@tribune/platform';
+import { ownedBuffer, type Clock } from '@tribune/platform';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { cacheSeconds } from './cache-control';
@@ -54,7 +54,8 @@ export class OutageCache {
 
   private keep(key: string, answer: KeptAnswer, permit: Permit): void {
     this.drop(key);
-    this.entries.set(key, { answer, permit, receivedMs: this.clock.monotonicMs() });
+    const owned = { ...answer, body: ownedBuffer(answer.body) };
+    this.entries.set(key, { answer: owned, permit, receivedMs: this.clock.monotonicMs() });
     this.bytes += answer.body.length;
     while (this.entries.size > ENTRIES_MAX || this.bytes > BYTES_MAX) this.drop(this.entries.keys().next().value!);
   }

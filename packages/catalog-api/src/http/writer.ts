@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import { encodeJson, type JsonLayout } from '@tribune/http-api';
-import { firstEvent } from '@tribune/platform';
+import { firstEvent, ownedBuffer } from '@tribune/platform';
 import { cutOffWhenStalled, endBody } from '@tribune/platform/http';
 import type { Reply, SharedBody } from './reply';
 import { compress, GZIP_BYTES_MIN } from './gzip';
@@ -40,7 +40,7 @@ export function writeReply(response: ServerResponse, reply: Reply, style: WriteS
       if (!style.gzip || body.bytes.byteLength < GZIP_BYTES_MIN) return endShared(response, reply, style, body.bytes);
       if (body.bytes.gzipped) return endGzipped(response, reply, style, body.bytes.gzipped);
       return compressThen(body.bytes.bytes, (packed) => {
-        body.bytes.gzipped = packed;
+        body.bytes.gzipped = ownedBuffer(packed);
         endGzipped(response, reply, style, packed);
       });
     }

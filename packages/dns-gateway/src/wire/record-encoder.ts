@@ -1,3 +1,4 @@
+import { ownedBuffer } from '@tribune/platform';
 import { HEADER_BYTES, POINTER_REACH, TYPE } from './codes';
 import { labelOffsets, nameKey, type Name } from './name';
 import type { ResourceRecord } from './record';
@@ -82,7 +83,7 @@ class Block {
   ) {}
 
   finish(): Buffer {
-    return Buffer.from(this.bytes.subarray(0, this.length));
+    return ownedBuffer(this.bytes.subarray(0, this.length));
   }
 
   record({ owner, ttl, data }: ResourceRecord): void {

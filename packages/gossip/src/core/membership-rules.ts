@@ -1,3 +1,4 @@
+import { ownedBuffer } from '@tribune/platform';
 import type { Disseminator } from './disseminator';
 import { isGone, type MemberRecord } from './member-table';
 import type { Alive, Dead, Endpoint, PushedState, Suspect } from './messages';
@@ -177,7 +178,7 @@ export class MembershipRules {
       name: alive.node,
       host: alive.host,
       port: alive.port,
-      meta: alive.meta,
+      meta: ownedBuffer(alive.meta),
       versions: alive.versions.length >= VERSION_FIELDS ? alive.versions : (known?.versions ?? []),
       incarnation: alive.incarnation,
       state: 'alive',

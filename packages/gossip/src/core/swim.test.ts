@@ -26,6 +26,17 @@ describe('SWIM', () => {
     expect(() => swim.advance(ready)).toThrow(/advance confirms/);
   });
 
+  it('keeps the metadata of a member, but not the memory around it', () => {
+    const { sim } = pool(['a', 'b']);
+    sim.node('b').swim.updateMeta(Buffer.alloc(65_536, 'x').subarray(0, 200), sim.nowMs);
+    sim.run(3000);
+    const kept = ['a', 'b'].map((at) => sim.node(at).swim.table.get('b')!.meta);
+    expect(kept.map(({ length, buffer }) => [length, buffer.byteLength])).toEqual([
+      [200, 200],
+      [200, 200],
+    ]);
+  });
+
   it('wakes only to probe while there is nothing to tell, and spreads news at once', () => {
     const { sim } = pool(['a', 'b', 'c']);
     sim.run(60_000);

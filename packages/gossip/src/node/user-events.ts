@@ -1,3 +1,4 @@
+import { ownedBuffer } from '@tribune/platform';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { UserEvent } from '@tribune/protocol';
 import { Fields } from '../transport/codec/fields';
@@ -57,7 +58,7 @@ export function decodeUserEvent({ name, payload, ltime }: EventMessage): UserEve
   return {
     id: fields.text('ID'),
     name: fields.text('n'),
-    payload: fields.bytes('p'),
+    payload: ownedBuffer(fields.bytes('p')),
     nodeFilter: fields.text('nf'),
     serviceFilter: fields.text('sf'),
     tagFilter: fields.text('tf'),

@@ -1,3 +1,4 @@
+import { ownedBuffer } from '@tribune/platform';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { addressBytes, addressText } from '../transport/codec/address';
 import { Fields, UINT16_MAX, UINT32_MAX, UINT8_MAX } from '../transport/codec/fields';
@@ -124,13 +125,11 @@ export function decodeSerf(bytes: Buffer): SerfMessage {
 }
 
 const ltime = (fields: Fields, name = 'LTime'): number => fields.unsigned(name, LTIME_MAX);
-// Copied, so that the packet can be freed.
-const copied = (bytes: Buffer): Buffer => Buffer.from(bytes);
 
 function decodeEvent(fields: Fields): RecentEvent {
   const [name, payload] = [fields.bytes('Name'), fields.bytes('Payload')];
   if (name.length + payload.length > PAYLOAD_BYTES_MAX) throw overLimit('event in bytes', PAYLOAD_BYTES_MAX);
-  return { name: name.toString('utf8'), payload: copied(payload) };
+  return { name: name.toString('utf8'), payload: ownedBuffer(payload) };
 }
 
 function decodeQuery(fields: Fields): QueryMessage {
@@ -150,7 +149,7 @@ function decodeQuery(fields: Fields): QueryMessage {
     relayFactor: fields.unsigned('RelayFactor', UINT8_MAX),
     timeoutMs: fields.unsigned('Timeout', Number.MAX_SAFE_INTEGER) / NS_PER_MS,
     name: fields.text('Name'),
-    payload: copied(fields.bytes('Payload')),
+    payload: ownedBuffer(fields.bytes('Payload')),
   };
 }
 
@@ -187,7 +186,7 @@ function decodeResponse(fields: Fields): QueryResponse {
     id: fields.unsigned('ID', UINT32_MAX),
     from: fields.text('From'),
     isAck: (fields.unsigned('Flags', UINT32_MAX) & FLAG_ACK) !== 0,
-    payload: copied(fields.bytes('Payload')),
+    payload: ownedBuffer(fields.bytes('Payload')),
   };
 }
 
@@ -196,7 +195,7 @@ function decodeRelay(bytes: Buffer): Relay {
   const header = Fields.of(reader.read());
   const address = new Fields(header.entries('DestAddr'));
   const to = { host: addressText(address.bytes('IP')), port: address.unsigned('Port', UINT16_MAX) };
-  return { kind: 'relay', to, name: header.text('DestName'), body: copied(bytes.subarray(reader.offset)) };
+  return { kind: 'relay', to, name: header.text('DestName'), body: ownedBuffer(bytes.subarray(reader.offset)) };
 }
 
 export function encodeSerfState(state: SerfState): Buffer {

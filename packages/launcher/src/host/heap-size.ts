@@ -1,6 +1,14 @@
 import { performance } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
-import { collectGarbage, collectUnusedCode, setV8Flag, systemClock, untilBeat, v8Tuning } from '@tribune/platform';
+import {
+  collectGarbage,
+  collectUnusedCode,
+  keepBufferPoolsSmall,
+  setV8Flag,
+  systemClock,
+  untilBeat,
+  v8Tuning,
+} from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
 
@@ -19,9 +27,10 @@ export interface HeapOptions {
 /**
  * V8 doubles its young generation whenever much of it survives, and while modules are loaded nearly
  * everything does. It stays small until the returned function is called, and then grows until the agent is idle. Small for
- * good would halve the rate of writes that come in bursts.
+ * good would halve the rate of writes that come in bursts. The size of Node's buffer pools is no flag of V8, so it is always set.
  */
 export function keepHeapSmall(): (options?: HeapOptions) => void {
+  keepBufferPoolsSmall();
   if (!v8Tuning.isOn) return () => undefined;
   const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
   growYoungGeneration(false);

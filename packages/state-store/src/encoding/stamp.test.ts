@@ -97,3 +97,12 @@ test('arbitrary bytes are a stamp or an encoding error', () => {
 test('only the leader writes stamps: a proposal must not have one', () => {
   expect(readProposal(stampCommand(set, stamp))).toEqual({ problem: 'only the leader adds a stamp' });
 });
+
+test('entries that are written between other work share their memory only with each other', () => {
+  const entries = Array.from({ length: 200 }, () => {
+    for (let i = 0; i < 20; i++) Buffer.allocUnsafe(4_000);
+    return stampCommand(set, stamp);
+  });
+  const memory = new Set(entries.map(({ buffer }) => buffer));
+  expect([...memory].reduce((bytes, { byteLength }) => bytes + byteLength, 0)).toBeLessThanOrEqual(65_536);
+});

@@ -1,3 +1,4 @@
+import { ownedBuffer, Slabs } from '@tribune/platform';
 import type { Author, Stamp } from '@tribune/protocol';
 import { EncodingError } from './packer';
 
@@ -23,12 +24,15 @@ const NO_TEXT = Buffer.alloc(2);
 /** Many commands have the same author, so each is encoded once, with an empty message behind it. */
 const encodedAuthors = new WeakMap<Author, Uint8Array>();
 
+/** The leader caches thousands of entries and drops them in order. In Node's pool, each could keep a pool of its own in memory. */
+const entries = new Slabs(32_768, 4_096);
+
 /** The entry for the log: the command with its stamp. Pass the same `author` object again for further commands. */
 export function stampCommand(command: Uint8Array, { timeMs, author, message }: Stamp): Uint8Array {
   const by = encodedAuthors.get(author) ?? encodeAuthor(author);
   const texts = message === '' ? by : Buffer.concat([by.subarray(0, -NO_TEXT.length), encodeText(message)]);
   const length = TIME_BYTES + texts.length;
-  const entry = Buffer.allocUnsafe(HEAD_BYTES + length + command.length);
+  const entry = entries.allocateBuffer(HEAD_BYTES + length + command.length);
   entry[0] = STAMP_VERSION;
   entry[1] = length >>> 8;
   entry[2] = length;
@@ -107,7 +111,7 @@ function isLastAuthor(view: Uint8Array, end: number): boolean {
 
 function encodeAuthor(author: Author): Uint8Array {
   const { accessor, description, node, address } = author;
-  const bytes = Buffer.concat([...[accessor, description, node, address].map(encodeText), NO_TEXT]);
+  const bytes = ownedBuffer(Buffer.concat([...[accessor, description, node, address].map(encodeText), NO_TEXT]));
   encodedAuthors.set(author, bytes);
   return bytes;
 }

@@ -1,3 +1,4 @@
+import { ownedBuffer } from '@tribune/platform';
 import { Writer } from 'protobufjs/minimal';
 import type { Message } from '../resources/message';
 import { invalid, messageNamed, valuesOf, type Field, type MessageType } from './types';
@@ -118,7 +119,7 @@ function chainBytes(chain: object, path: string): Uint8Array {
   if (!chains.has(chain)) {
     const writer = Writer.create();
     writeMembers(writer, messageNamed(FILTER_CHAIN), chain, path);
-    chains.set(chain, writer.finish());
+    chains.set(chain, ownedBuffer(writer.finish()));
   }
   return chains.get(chain)!;
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { messageOf } from '@tribune/platform';
+import { messageOf, ownedBuffer } from '@tribune/platform';
 import type { Kind, Resource, ResourceSet } from '../delta/messages';
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
@@ -83,7 +83,7 @@ function isSameValue(a: unknown, b: unknown): boolean {
 
 function resourceOf(kind: Kind, message: Message): Encoded | string {
   try {
-    const bytes = encode(TYPE_NAMES[kind], message);
+    const bytes = ownedBuffer(encode(TYPE_NAMES[kind], message));
     const version = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
     return { message, version, bytes, parts: partsOf(kind, message) };
   } catch (error) {
