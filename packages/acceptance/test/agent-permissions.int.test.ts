@@ -118,6 +118,17 @@ test('a deleted token is refused by the next read, and its blocking query ends',
   expect((await waiting).status).toBe(403);
 });
 
+test("a deleted token loses the agent's own routes long before token_ttl", async () => {
+  const { SecretID, AccessorID } = await newToken('agent_prefix "" { policy = "read" }');
+  expect((await ask(client, SecretID, '/agent/self')).status).toBe(200);
+  // The agent has the token on its feed when this read is served.
+  await ask(client, SecretID, '/kv/app/a');
+  await manage('DELETE', `/acl/token/${AccessorID}`);
+  // The fence of this read brings the revocation.
+  await ask(client, wide, '/kv/app/a');
+  expect((await ask(client, SecretID, '/agent/self')).status).toBe(403);
+});
+
 test('servers know who watches a key at the agent', async () => {
   const waiting = ask(client, wide, `/kv/app/a?raw&index=${indexOf(await ask(client, wide, '/kv/app/a'))}`);
   await parksAt(client, 1);

@@ -18,6 +18,7 @@ class World {
   readonly clock = new SimClock();
   readonly access: RemoteAccess;
   questions = 0;
+  follow = async (): Promise<{ isCurrent: boolean } | undefined> => undefined;
   answer: () => KnownToken = () => World.token('key "a" { policy = "read" }');
 
   constructor(...config: Parameters<typeof configOf>) {
@@ -25,7 +26,12 @@ class World {
       this.questions++;
       return this.answer();
     };
-    this.access = new RemoteAccess(configOf(...config), { ask, clock: this.clock, logger: silentLogger });
+    this.access = new RemoteAccess(configOf(...config), {
+      ask,
+      follow: () => this.follow(),
+      clock: this.clock,
+      logger: silentLogger,
+    });
   }
 
   static token(rules: string, expiresMs = Infinity): KnownToken {
@@ -51,6 +57,25 @@ test('a server is asked once for all requests with a token, and again after toke
   await world.clock.elapse(30_000);
   world.answer = () => World.token('key "b" { policy = "read" }');
   expect([await world.reads('a'), await world.reads('b'), world.questions]).toEqual([false, true, 2]);
+});
+
+test('a change that a server reports ends the cached permissions before token_ttl', async () => {
+  const world = new World('extend-cache');
+  const followed = { isCurrent: true };
+  world.follow = async () => followed;
+  expect([await world.reads('a'), await world.reads('a'), world.questions]).toEqual([true, true, 1]);
+  world.answer = () => World.token('');
+  followed.isCurrent = false;
+  expect([await world.reads('a'), world.questions]).toEqual([false, 2]);
+});
+
+test.each([
+  ['fails', () => Promise.reject(new Error('no feed'))],
+  ['hangs', () => new Promise(() => undefined)],
+])('a token is cached for token_ttl if following it %s', async (_, follow) => {
+  const world = new World('extend-cache');
+  world.follow = follow;
+  expect([await world.reads('a'), await world.reads('a'), world.questions]).toEqual([true, true, 1]);
 });
 
 test('a token that was deleted is refused, and one that has expired, too', async () => {

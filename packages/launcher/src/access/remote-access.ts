@@ -30,6 +30,8 @@ export interface RemoteAccessCollaborators {
   readonly ask: (secret: string) => Promise<KnownToken | typeof NOT_CONTROLLED>;
   /** Returns whether no server has been reached for as long as a question would wait for one. @default never */
   readonly isCutOff?: () => boolean;
+  /** Has a server report changes of the token, until the result is no longer current. Undefined if none does. @default none does */
+  readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -41,7 +43,10 @@ interface KnownGrant extends Grant {
 /** Tokens that are remembered. */
 const TOKENS_MAX = 4_096;
 
-/** The permissions of tokens on a client agent, which has no tokens of its own: a server tells them, for `token_ttl`. */
+/**
+ * The permissions of tokens on a client agent, which has no tokens of its own. It asks a server, and caches the response until the
+ * token changes, but no longer than `token_ttl`.
+ */
 export class RemoteAccess implements AccessControl {
   readonly isEnabled = true;
   readonly defaultPolicy: AccessControl['defaultPolicy'];
@@ -84,7 +89,7 @@ export class RemoteAccess implements AccessControl {
     try {
       const token = await this.collaborators.ask(secret);
       if (token === NOT_CONTROLLED) return UNLIMITED_GRANT;
-      const grant = this.grantOf(token);
+      const grant = this.grantOf(secret, token);
       this.remember(secret, grant);
       return grant;
     } catch (error) {
@@ -116,15 +121,21 @@ export class RemoteAccess implements AccessControl {
     this.known.set(secret, grant);
   }
 
-  private grantOf({ accessor, expiresMs, tenant, policies }: KnownToken): KnownGrant {
-    const { clock } = this.collaborators;
+  private grantOf(secret: string, { accessor, expiresMs, tenant, policies }: KnownToken): KnownGrant {
+    const { clock, follow } = this.collaborators;
     const untilMs = clock.monotonicMs() + this.config.tokenTtlMs;
+    let followed: Pick<Grant, 'isCurrent'> | undefined;
+    // The request does not wait for this, and `token_ttl` covers a failure.
+    follow?.(secret).then(
+      (given) => (followed = given),
+      () => undefined,
+    );
     return {
       accessor,
       tenant,
       authorizer: this.authorizer(policies, this.defaultPolicy),
       get isCurrent() {
-        return clock.monotonicMs() < untilMs && !this.hasExpired;
+        return clock.monotonicMs() < untilMs && !this.hasExpired && followed?.isCurrent !== false;
       },
       get hasExpired() {
         return clock.wallMs() >= expiresMs;

@@ -3,6 +3,7 @@ import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { throughServers, type RemoteCatalogs } from '@tribune/federation';
 import type { Security } from '@tribune/platform';
 import { connectAnsweringServers, type PublicClient } from '@tribune/protocol';
+import type { Permits } from '@tribune/replica';
 import type { CompositionInput } from '../composition/composition';
 import type { ServerList } from './server-list';
 import { RemoteAccess } from './remote-access';
@@ -25,8 +26,8 @@ export function serverAnswers(
   { config, ports, tokens }: CompositionInput,
   list: ServerList,
   security: Security,
-  /** Returns for how long the agent has had no feed. @default it has one */
-  disconnectedMs = (): number => 0,
+  /** Returns the agent's replica, which is created later. @default it has none */
+  replica?: () => { readonly disconnectedMs: number; readonly permits?: Permits | undefined },
 ): { readonly answers: ServerAnswers; close(): void } {
   const { accessControl, datacenter, nodeName } = config;
   const holdMs = config.keys.performance.rpc_hold_timeout;
@@ -48,7 +49,15 @@ export function serverAnswers(
     return { answers: { gateway: agent, remote, servers: agent, publicApi, asksServers }, close };
   }
   const ask = (secret: string) => askForToken(agent, datacenter, secret);
-  const isCutOff = (): boolean => disconnectedMs() > holdMs;
-  const access = new RemoteAccess(accessControl, { ...ports, logger: ports.logger.child('acl'), ask, isCutOff });
+  const isCutOff = (): boolean => (replica?.().disconnectedMs ?? 0) > holdMs;
+  const origin = { node: nodeName, address: '' };
+  const follow = async (token: string) => replica?.().permits?.get({ token, origin }, undefined, false);
+  const access = new RemoteAccess(accessControl, {
+    ...ports,
+    logger: ports.logger.child('acl'),
+    ask,
+    follow,
+    isCutOff,
+  });
   return { answers: { servers: agent, publicApi, access: withRecoveryToken(access, tokens, nodeName) }, close };
 }

@@ -23,7 +23,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const state = connectState({ ...toServers, agentCount, holdMs: config.keys.performance.rpc_hold_timeout });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
-  const { answers, close } = serverAnswers(input, servers, security.internalRpc, () => view.disconnectedMs);
+  const { answers, close } = serverAnswers(input, servers, security.internalRpc, () => view);
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
   const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };

@@ -8,7 +8,7 @@ export const securityTopics: readonly Topic[] = [
       'acl.default_policy': '`allow` or `deny` for requests that no rule matches.',
       'acl.down_policy':
         'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all.',
-      'acl.token_ttl': "How long a client agent caches a token's permissions for `/v1/agent`.",
+      'acl.token_ttl': "How long at most a client agent caches a token's permissions for `/v1/agent`.",
       'acl.enable_key_list_policy': 'Requires the `list` permission, not only `read`, to list a prefix.',
       'acl.enable_service_envoy_overrides':
         'Accepts [Lua, Wasm and raw Envoy JSON](../concepts/security.md#code-and-configuration-for-envoy) without `mesh:write`.',
