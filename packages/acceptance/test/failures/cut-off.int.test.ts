@@ -1,3 +1,4 @@
+import { Resolver } from 'node:dns/promises';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -90,3 +91,36 @@ test.concurrent('with ACLs they fail, too, and the work under locks and semaphor
       await Promise.all(commands.map((command) => command.stop('SIGKILL')));
     }
   }));
+
+test.concurrent('a client agent leaves a server that it still reaches but that has lost the others', async () => {
+  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: WITH_ACLS });
+  try {
+    const { http, ports } = cluster.clients[0]!;
+    const resolver = new Resolver({ timeout: 2_000, tries: 1 });
+    resolver.setServers([`127.0.0.1:${ports.dns}`]);
+    const register = (via: AgentProcess, Address: string) =>
+      via.http.send('PUT', '/v1/catalog/register', JSON.stringify({ Node: 'n', Address, Service: { Service: 'web' } }));
+    const query = JSON.stringify({ Name: 'web', Service: { Service: 'web' } });
+    await eventually('the query exists', async () => (await http.send('POST', '/v1/query', query)).status === 200);
+    // The agent forwards the first of these over its tunnel, and the second by gRPC.
+    const reads = [
+      async () => (await http.send('GET', '/v1/query/web/execute?stale')).text,
+      async () => (await resolver.resolve4('web.query.consul')).join(),
+    ];
+    const reachesAgent = async (via: AgentProcess, address: string) => {
+      await eventually('the write', async () => (await register(via, address)).status === 200);
+      for (const read of reads) await eventually(address, async () => (await read()).includes(address));
+    };
+    await reachesAgent(cluster.servers[0]!, '127.0.9.9');
+    // One of the three is the agent's server.
+    for (const lost of [0, 1, 2]) {
+      const others = [0, 1, 2].filter((i) => i !== lost);
+      split(cluster.links!, [lost], others);
+      await reachesAgent(cluster.servers[others[0]!]!, `127.0.9.${lost + 1}`);
+      cluster.links!.heal();
+    }
+    expect((await http.send('GET', '/v1/query/web/execute')).text).toContain('127.0.9.3');
+  } finally {
+    await cluster.dispose();
+  }
+});

@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { throughServers, type RemoteCatalogs } from '@tribune/federation';
 import type { Security } from '@tribune/platform';
-import { connectAnsweringServers, type PublicClient } from '@tribune/protocol';
+import { connectAnsweringServers, type FeedServer, type PublicClient } from '@tribune/protocol';
 import type { Permits } from '@tribune/replica';
 import type { CompositionInput } from '../composition/composition';
 import type { ServerList } from './server-list';
@@ -22,12 +22,17 @@ export interface ServerAnswers {
   readonly access?: AccessControl;
 }
 
+interface AgentFeedParts {
+  readonly feedServer: FeedServer;
+  /** Returns the agent's replica, which is created later. */
+  readonly replica: () => { readonly disconnectedMs: number; readonly permits?: Permits | undefined };
+}
+
 export function serverAnswers(
   { config, ports, tokens }: CompositionInput,
   list: ServerList,
   security: Security,
-  /** Returns the agent's replica, which is created later. @default it has none */
-  replica?: () => { readonly disconnectedMs: number; readonly permits?: Permits | undefined },
+  { feedServer, replica }: AgentFeedParts,
 ): { readonly answers: ServerAnswers; close(): void } {
   const { accessControl, datacenter, nodeName } = config;
   const holdMs = config.keys.performance.rpc_hold_timeout;
@@ -41,6 +46,7 @@ export function serverAnswers(
     security,
     holdMs,
     agentCount,
+    feedServer,
   });
   if (!accessControl.isEnabled) {
     const remote = throughServers(publicApi.catalogFor, datacenter);
@@ -49,9 +55,9 @@ export function serverAnswers(
     return { answers: { gateway: agent, remote, servers: agent, publicApi, asksServers }, close };
   }
   const ask = (secret: string) => askForToken(agent, datacenter, secret);
-  const isCutOff = (): boolean => (replica?.().disconnectedMs ?? 0) > holdMs;
+  const isCutOff = (): boolean => replica().disconnectedMs > holdMs;
   const origin = { node: nodeName, address: '' };
-  const follow = async (token: string) => replica?.().permits?.get({ token, origin }, undefined, false);
+  const follow = async (token: string) => replica().permits?.get({ token, origin }, undefined, false);
   const access = new RemoteAccess(accessControl, {
     ...ports,
     logger: ports.logger.child('acl'),

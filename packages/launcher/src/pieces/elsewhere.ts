@@ -16,6 +16,7 @@ import {
   connectState,
   connectTunnel,
   DNS_SERVICE,
+  FeedServer,
   openClient,
   RequiredServices,
   type ControlApi,
@@ -51,10 +52,11 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { here, token, program } = config.pieces;
   const { addresses, security } = channelsTo(input, 'raft-core');
   const toServer = { ...ports, servers: () => addresses, security, holdMs: config.keys.performance.rpc_hold_timeout };
-  const state = withRecentStatus(connectState(toServer), ports.clock);
+  const feedServer = new FeedServer();
+  const state = withRecentStatus(connectState({ ...toServer, feedServer }), ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
-  const answering = program?.readsOnDemand ? connectAnsweringServers(toServer) : undefined;
+  const answering = program?.readsOnDemand ? connectAnsweringServers({ ...toServer, feedServer }) : undefined;
   const topics = here.includes('catalog-api') && !answering ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');

@@ -1,5 +1,5 @@
 import type { Startable } from '@tribune/platform';
-import { connectAuthority, connectJournal, connectState, type MembershipApi } from '@tribune/protocol';
+import { connectAuthority, connectJournal, connectState, FeedServer, type MembershipApi } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
@@ -20,10 +20,16 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const servers = new ServerList(config.datacenter, { ...ports, membership });
   const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
   const agentCount = (): number => servers.agentCount;
-  const state = connectState({ ...toServers, agentCount, holdMs: config.keys.performance.rpc_hold_timeout });
+  const feedServer = new FeedServer();
+  const state = connectState({
+    ...toServers,
+    agentCount,
+    feedServer,
+    holdMs: config.keys.performance.rpc_hold_timeout,
+  });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
-  const { answers, close } = serverAnswers(input, servers, security.internalRpc, () => view);
+  const { answers, close } = serverAnswers(input, servers, security.internalRpc, { feedServer, replica: () => view });
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
   const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };
@@ -42,7 +48,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     },
   };
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
-  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc);
+  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer);
   const forUsers = failWithoutServers(
     isEnabled ? { ...data, state: withRecentStatus(state, ports.clock) } : data,
     () => servers.addresses().length > 0,

@@ -1,6 +1,6 @@
-import type { EventEmitter } from 'node:events';
+import { once, type EventEmitter } from 'node:events';
 import { silentLogger } from '@tribune/platform';
-import { addRelay, DISCOVERY_SERVICE, GrpcServer, openClient } from '@tribune/protocol';
+import { addRelay, DISCOVERY_SERVICE, FeedServer, GrpcServer, openClient } from '@tribune/protocol';
 import { ProxyRoute } from './proxy-route';
 
 const [PERMISSION_DENIED, RESOURCE_EXHAUSTED] = [7, 8];
@@ -29,6 +29,36 @@ test('the proxies of a client agent go to another server after theirs has had to
     );
   try {
     expect([await connect(), await connect(), await connect()]).toEqual(['full', 'other', 'other']);
+  } finally {
+    client.close();
+    route.close();
+    await Promise.all([...servers, agent].map((one) => one.stop()));
+  }
+});
+
+test('open streams end, and reach the next server, when the feed has left theirs for lack of a leader', async () => {
+  const greeting = (name: string): GrpcServer =>
+    listener().add(DISCOVERY_SERVICE, { deltaAggregatedResources: (call) => void call.write({ nonce: name }) });
+  const servers = [greeting('leaderless'), greeting('other')];
+  const addresses = () => servers.map(({ port }) => `127.0.0.1:${port}`);
+  const feedServer = new FeedServer();
+  const route = new ProxyRoute(addresses, 'plain', feedServer);
+  const agent = listener();
+  addRelay(agent, DISCOVERY_SERVICE, route.relay);
+  for (const one of [...servers, agent]) await one.start();
+  const client = openClient(DISCOVERY_SERVICE, { address: `127.0.0.1:${agent.port}`, security: 'plain' });
+  const connect = async () => {
+    const stream = client.deltaAggregatedResources();
+    const ended = new Promise((resolve) => stream.on('error', resolve));
+    return { ended, server: (await once(stream, 'data'))[0].nonce };
+  };
+  try {
+    feedServer.confirm(addresses()[0]);
+    const first = await connect();
+    feedServer.abandon();
+    feedServer.confirm(addresses()[1]);
+    await first.ended;
+    expect([first.server, (await connect()).server]).toEqual(['leaderless', 'other']);
   } finally {
     client.close();
     route.close();

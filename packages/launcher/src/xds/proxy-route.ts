@@ -1,40 +1,41 @@
 import type { Security } from '@tribune/platform';
-import { ServersChannel, type RelayOptions } from '@tribune/protocol';
+import { FeedServer, ServersChannel, type RelayOptions } from '@tribune/protocol';
 
-/** Carries the proxies of a client agent to one server, and changes to another when that one has too many. */
+/** Carries the proxies of a client agent to one server, and changes to another when that one has too many, or no leader. */
 export class ProxyRoute {
   readonly relay: RelayOptions = {
     client: () => this.channel.client(),
     overloaded: (address) => this.avoid(address),
   };
   private avoided = '';
-  private channel: ServersChannel;
+  private readonly channel: ServersChannel;
 
   /** @param servers `host:port`, in the order in which they are to be used */
   constructor(
     private readonly servers: () => readonly string[],
-    private readonly security: Security,
+    security: Security,
+    feedServer = new FeedServer(),
   ) {
-    this.channel = this.newChannel();
+    const isAvoided = (address: string): number => Number(address === this.avoided);
+    const ordered = (): readonly string[] =>
+      feedServer.first(servers()).toSorted((a, b) => isAvoided(a) - isAvoided(b));
+    this.channel = new ServersChannel({ servers: ordered, security });
+    feedServer.follow((_, wasLeaderless) => wasLeaderless && this.reconnect(''));
   }
 
   close(): void {
     this.channel.close();
   }
 
-  /** The other proxies of this agent follow when the old connection has closed. */
   private avoid(address: string): void {
     const server = this.servers().find((one) => withoutBrackets(one) === withoutBrackets(address));
-    if (server === undefined || this.servers().length < 2) return;
-    this.avoided = server;
-    this.channel.close();
-    this.channel = this.newChannel();
+    if (server !== undefined && this.servers().length > 1) this.reconnect(server);
   }
 
-  private newChannel(): ServersChannel {
-    const isAvoided = (address: string): number => Number(address === this.avoided);
-    const servers = (): readonly string[] => this.servers().toSorted((a, b) => isAvoided(a) - isAvoided(b));
-    return new ServersChannel({ servers, security: this.security });
+  /** The proxies of this agent follow when the old connection has closed. */
+  private reconnect(avoided: string): void {
+    this.avoided = avoided;
+    this.channel.reconnect();
   }
 }
 

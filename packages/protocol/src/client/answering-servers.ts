@@ -14,6 +14,7 @@ export interface AnsweringServers {
 export function connectAnsweringServers(options: TunnelOptions): AnsweringServers {
   const tunnel = connectTunnel(options);
   const agent = new TunnelAgent(tunnel);
+  options.feedServer?.follow(() => agent.closeOutdated());
   const publicApi = connectPublicApi(options);
   return {
     agent,

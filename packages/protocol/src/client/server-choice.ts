@@ -73,6 +73,12 @@ export class ServerChoice<Stub extends Client = StateStub> {
     if (this.current === server) this.drop();
   }
 
+  /** The next `get` returns this server if it is listed first. Current calls can still complete. */
+  prefer(address: string): void {
+    this.failures.delete(address);
+    if (this.current?.address !== address) this.drop();
+  }
+
   succeeded(server: ChosenServer<Stub>): void {
     this.failures.delete(server.address);
   }

@@ -3,23 +3,29 @@ import { connectivityState, type Client } from '@grpc/grpc-js';
 import { splitHostPort, type Security } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import { openClient } from '../grpc/channel';
+import type { FeedServer } from './feed-server';
 import { CLIENT_KEEPALIVE } from './server-choice';
 
 export interface ServersChannelOptions {
   /** `host:port` of the servers, in the order in which they are to be used. */
   readonly servers: () => readonly string[];
   readonly security: Security;
+  /** New connections try this server first, and the open one is closed when the feed has left a server without a leader. */
+  readonly feedServer?: FeedServer;
 }
 
 /** One connection for all calls. When its server goes away, gRPC connects to the next one. */
 export class ServersChannel {
   private current: { readonly target: string; readonly client: Client } | undefined;
 
-  constructor(private readonly options: ServersChannelOptions) {}
+  constructor(private readonly options: ServersChannelOptions) {
+    options.feedServer?.follow((_, wasLeaderless) => wasLeaderless && this.reconnect());
+  }
 
   /** The addresses of the servers in gRPC's syntax. Throws UNAVAILABLE when none is known. */
   get target(): string {
-    return targetOf(this.options.servers());
+    const { servers, feedServer } = this.options;
+    return targetOf(feedServer?.first(servers()) ?? servers());
   }
 
   /** For the next call; it can call every service. */
@@ -32,6 +38,12 @@ export class ServersChannel {
     const client = openClient('tribune.catalog.v1.Catalog', { address: target, security, keepalive: CLIENT_KEEPALIVE });
     this.current = { target, client };
     return client;
+  }
+
+  /** The next call gets a new connection. Streams on the old one end within its keepalive time. */
+  reconnect(): void {
+    this.close();
+    this.current = undefined;
   }
 
   close(): void {

@@ -9,6 +9,7 @@ import * as wire from '../grpc/state-wire';
 import { BatchLane, type BatchPorts } from './batch-lane';
 import { READ_KEYS, RENEW_SESSIONS } from './batch-methods';
 import { Coalesced } from './coalesced';
+import type { FeedServer } from './feed-server';
 import { FenceLane } from './fence-lane';
 import { ProposeLane } from './propose-lane';
 import { patienceAmong, ServerChoice, type ChosenServer } from './server-choice';
@@ -27,6 +28,8 @@ export interface StateClientOptions {
   readonly forwarded?: boolean;
   /** The number of agents in the datacenter. The more there are, the longer they stay with a server that is slow or has no leader. @default 0 */
   readonly agentCount?: () => number;
+  /** Is told which server serves the feed. @default nobody is */
+  readonly feedServer?: FeedServer;
 }
 
 export type StateClient = Required<StateApi> & {
@@ -86,7 +89,7 @@ export function connectState(options: StateClientOptions): StateClient {
       if (!server) throw noServers();
       // If thousands of agents changed servers at once during a slow election, their handshakes would prolong it.
       const patienceMs = server.patienceMs * (1 + random.next());
-      return new GrpcFeedStream(server, { choice, clock, signal, token, patienceMs });
+      return new GrpcFeedStream(server, { choice, clock, signal, token, patienceMs, feedServer: options.feedServer });
     },
     status: async () => wire.statusFromWire(await caller.ask('status', {}, 'repeatable')),
     raftConfiguration: async () => wire.configurationFromWire(await caller.ask('raftConfiguration', {}, 'repeatable')),

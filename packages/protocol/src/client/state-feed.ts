@@ -6,6 +6,7 @@ import type { Received, StateProto } from '../grpc/messages';
 import { permissionDeniedReason, withToken } from '../grpc/permission';
 import { RpcError } from '../grpc/server';
 import { feedEventFromWire, feedRequestToWire } from '../grpc/state-wire';
+import type { FeedServer } from './feed-server';
 import type { ChosenServer, ServerChoice } from './server-choice';
 
 /** Servers send at least every 5 s on a feed; after three missed messages the connection is considered dead. */
@@ -29,6 +30,7 @@ export class GrpcFeedStream implements FeedStream {
       readonly token?: string;
       /** The feed stays with a server that is silent or has no leader for this much longer. */
       readonly patienceMs: number;
+      readonly feedServer?: FeedServer | undefined;
     },
   ) {
     const { clock, signal, token } = ports;
@@ -63,8 +65,11 @@ export class GrpcFeedStream implements FeedStream {
         const event = feedEventFromWire(message as Received<StateProto['FeedEvent']>);
         yield event;
         if (event.kind !== 'progress') continue;
-        const leaderlessMs = Math.min(event.lastContactMs ?? 0, this.lastMessageMs - openedMs);
+        const { lastContactMs = 0 } = event;
+        if (lastContactMs < LEADERLESS_MS) this.ports.feedServer?.confirm(this.server.address);
+        const leaderlessMs = Math.min(lastContactMs, this.lastMessageMs - openedMs);
         if (leaderlessMs < LEADERLESS_MS + this.ports.patienceMs || !this.ports.choice.hasAlternative) continue;
+        this.ports.feedServer?.abandon();
         this.call.cancel();
         throw new RpcError(status.UNAVAILABLE, 'the server has no leader');
       }

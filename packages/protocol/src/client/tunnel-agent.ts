@@ -16,6 +16,16 @@ export class TunnelAgent extends Agent {
     super({ keepAlive: true, timeout: idleMs });
   }
 
+  /** Requests in progress can complete; `keepSocketAlive` closes their connections afterwards. */
+  closeOutdated(): void {
+    const idle = Object.values(this.freeSockets).flatMap((sockets) => sockets ?? []);
+    for (const socket of idle) if (this.tunnel.isOutdated?.(socket)) socket.destroy();
+  }
+
+  override keepSocketAlive(socket: Duplex): boolean {
+    return !this.tunnel.isOutdated?.(socket) && Boolean(super.keepSocketAlive(socket));
+  }
+
   override createConnection(_options: object, connected?: Connected): undefined {
     this.tunnel.open().then(
       // Node would wait for ever for an answer on a connection that is closed already.

@@ -5,6 +5,7 @@ import type { Keepalive } from '../grpc/channel';
 import { callDirectly } from '../grpc/direct-stream';
 import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
+import type { FeedServer } from './feed-server';
 import { ServerChoice, type ChosenServer } from './server-choice';
 
 type TunnelStub = InstanceType<TunnelProto['Tunnel']>;
@@ -23,6 +24,8 @@ export interface TunnelOptions {
   readonly keepalive?: Keepalive;
   /** The number of agents in the datacenter. @default 0 */
   readonly agentCount?: () => number;
+  /** The tunnel uses this server while it works. @default the first one that works */
+  readonly feedServer?: FeedServer;
   /** A server could not be used. */
   readonly refused?: (server: string, error: unknown) => void;
 }
@@ -31,6 +34,8 @@ export interface TunnelOptions {
 export interface Tunnel {
   /** Connects to a server that works. Rejects with UNAVAILABLE when none is known or none accepts. */
   open(): Promise<Duplex>;
+  /** Returns whether new connections go to another server than this one. @default never */
+  isOutdated?(connection: Duplex): boolean;
   close(): void;
 }
 
@@ -50,14 +55,17 @@ class ServerTunnel implements Tunnel {
   /** The one that has accepted the newest connection. */
   private accepting: ChosenServer<TunnelStub> | undefined;
   private search: Promise<Duplex> | undefined;
+  private readonly serverOf = new WeakMap<Duplex, ChosenServer<TunnelStub>>();
 
   constructor(private readonly options: TunnelOptions) {
-    const { servers, security, keepalive, agentCount, clock } = options;
+    const { security, keepalive, agentCount, clock, feedServer } = options;
+    const servers = (): readonly string[] => feedServer?.first(options.servers()) ?? options.servers();
     const service = 'tribune.tunnel.v1.Tunnel';
     this.choice = new ServerChoice<TunnelStub>(
       { servers, security, forwarded: false, service, keepalive, agentCount },
       clock,
     );
+    feedServer?.follow((address) => this.choice.prefer(address));
   }
 
   async open(): Promise<Duplex> {
@@ -69,6 +77,10 @@ class ServerTunnel implements Tunnel {
         if (connection) return connection;
       }
     }
+  }
+
+  isOutdated(connection: Duplex): boolean {
+    return this.serverOf.get(connection) !== this.choice.get();
   }
 
   close(): void {
@@ -109,6 +121,7 @@ class ServerTunnel implements Tunnel {
     try {
       const connection = await connect(this.choice, server, clock, acceptMs + server.patienceMs);
       this.accepting = server;
+      this.serverOf.set(connection, server);
       return connection;
     } catch (error) {
       this.choice.failed(server);
