@@ -7,7 +7,7 @@ export interface Source {
   readonly touch?: { used: boolean };
 }
 
-/** Every answer depends on this without naming it. */
+/** A change of this dependency invalidates all cached answers, although none lists it among its sources. */
 export const WHOLE_CATALOG = 'catalog';
 
 /** A result from memory, or the data that must arrive first. */

@@ -30,7 +30,7 @@ export interface RemoteAccessCollaborators {
   readonly ask: (secret: string) => Promise<KnownToken | typeof NOT_CONTROLLED>;
   /** Returns whether no server has been reached for as long as a question would wait for one. @default never */
   readonly isCutOff?: () => boolean;
-  /** Has a server report changes of the token, until the result is no longer current. Undefined if none does. @default none does */
+  /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
   readonly clock: Clock;
   readonly logger: Logger;
