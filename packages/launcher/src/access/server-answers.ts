@@ -57,7 +57,11 @@ export function serverAnswers(
   const ask = (secret: string) => askForToken(agent, datacenter, secret);
   const isCutOff = (): boolean => replica().disconnectedMs > holdMs;
   const origin = { node: nodeName, address: '' };
-  const follow = async (token: string) => replica().permits?.get({ token, origin }, undefined, false);
+  const follow = async (token: string) => {
+    const { permits } = replica();
+    // Reads need the remaining room more urgently.
+    return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, false);
+  };
   const access = new RemoteAccess(accessControl, {
     ...ports,
     logger: ports.logger.child('acl'),

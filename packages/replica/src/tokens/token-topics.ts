@@ -30,6 +30,8 @@ export interface Permits {
    * @param isCached the client relies on it during an outage, so it is kept for longer
    */
   get(who: Applicant, topic: Topic | undefined, isCached: boolean): Permit | undefined | Promise<Permit | undefined>;
+  /** Returns whether the permit would be a new one while half of the room is taken. @default never */
+  isCrowdedFor?(secret: string, topic?: Topic): boolean;
 }
 
 export interface TokenFeed {
@@ -93,9 +95,10 @@ export class TokenTopics implements Permits {
     return lease.stage === 'asked' ? lease.decided.then(current) : current();
   }
 
-  /** Returns whether the token lacks the topic while half of the room is taken. */
-  isCrowdedFor(secret: string, topic: Topic): boolean {
-    return this.areServed && this.size >= LEASES_MAX / 2 && !this.tokens.get(secret)?.topics.has(topicKey(topic));
+  isCrowdedFor(secret: string, topic?: Topic): boolean {
+    if (!this.areServed || this.size < LEASES_MAX / 2) return false;
+    const token = this.tokens.get(secret);
+    return !(topic ? token?.topics.has(topicKey(topic)) : token);
   }
 
   /** Must be called before the replica gets the event. */
