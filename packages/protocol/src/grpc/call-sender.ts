@@ -1,4 +1,3 @@
-import { ownedBuffer } from '@tribune/platform';
 import type { Metadata } from '@grpc/grpc-js';
 import type { Tenant } from '@tribune/model';
 import type { CallSender, Sender } from '../api/origin';
@@ -47,7 +46,7 @@ export const vouchedSender = ({ address, relayed }: CallSender, nodeName: string
 export function withSender(metadata: Metadata, sender: Sender | undefined): Metadata {
   if (!sender) return metadata;
   const own = metadata.clone();
-  own.set(SENDER_METADATA, ownedBuffer(Buffer.from(`${sender.address} ${sender.node}`)));
+  own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${sender.node}`));
   return own;
 }
 
