@@ -5,7 +5,7 @@ import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { instanceProjection } from './projections/instances';
 import { nodeProjection } from './projections/nodes';
-import type { Projection } from './projections/projection';
+import { watchedBy, type Projection } from './projections/projection';
 
 /** No server has this history, so a watch that moves to a server starts with a snapshot there. */
 const HISTORY = 'replica';
@@ -69,7 +69,6 @@ async function* snapshots<Item, Key>(
   projection: Projection<Item, Key>,
   signal: AbortSignal,
 ): Watch<WatchEvent<Item, Key>> {
-  const { watch } = projection;
   let wake = (): void => undefined;
   let unpark = (): void => undefined;
   const interrupt = (): void => wake();
@@ -78,7 +77,7 @@ async function* snapshots<Item, Key>(
   try {
     while (!signal.aborted && permit.isCurrent) {
       const woken = new Promise<void>((resolve) => (wake = resolve));
-      unpark = view.park(typeof watch === 'function' ? watch(view.tables) : watch, interrupt);
+      unpark = view.park(watchedBy(projection, view.tables), interrupt);
       yield { kind: 'snapshot', revision: view.revision, history: HISTORY, items: projection.items(view.tables) };
       await woken;
     }

@@ -1,6 +1,6 @@
 import type { View } from '@tribune/state-store';
 import { ChangeLog, type Change } from './change-log';
-import type { Projection } from './projections/projection';
+import { watchedBy, type Projection } from './projections/projection';
 import type { OlderChanges } from './older-changes';
 import { Recalled } from './recalled';
 import type { RecentChanges, RevisionChanges } from './recent-changes';
@@ -124,8 +124,7 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
   /** Waits for the next change of the rows, which also keeps them in a partial view. */
   private listen(): void {
     const { view } = this.sources;
-    const { watch } = this.projection;
-    this.cancel = view.park(typeof watch === 'function' ? watch(view.tables) : watch, () => {
+    this.cancel = view.park(watchedBy(this.projection, view.tables), () => {
       this.changedFrom = view.revision;
       // Later: the caller is the state machine, which is applying a batch.
       setImmediate(() => {

@@ -4,7 +4,7 @@ import { isAnswered, partitionOfName, type CheckServiceNode } from '@tribune/mod
 import { ApiError, type InstanceKey, type InstancesQuery } from '@tribune/protocol';
 import { changesEntry, type ReadTables } from '@tribune/state-store';
 import { instanceProjection } from '../../watch/projections/instances';
-import type { Projection } from '../../watch/projections/projection';
+import { watchedBy, type Projection } from '../../watch/projections/projection';
 import { EXPORT_TOPICS, EXPORT_WATCHES, isImported, mayImport, tablesWith } from '../catalog/imports';
 import { instancesOf } from '../health/instances';
 import { failoverPlaces, type ReadablePlace } from '../health/sameness';
@@ -47,7 +47,7 @@ export function importProjection(
   const current = (tables: ReadTables) => (isImported(tables, grant, service) ? whole : own);
   return {
     topics: [...own.topics, ...EXPORT_TOPICS],
-    watch: (tables) => [...(typeof own.watch === 'function' ? own.watch(tables) : own.watch), ...EXPORT_WATCHES],
+    watch: (tables) => [...watchedBy(own, tables), ...EXPORT_WATCHES],
     bytesOf: (instance) => own.bytesOf(instance),
     items: (tables) => current(tables).items(tables),
     changes: (tables, revisions) => current(tables).changes(tables, revisions),

@@ -24,6 +24,11 @@ export interface Projection<Item, Key> {
   changes(tables: ReadTables, revisions: readonly RevisionChanges[]): Iterable<Change<Item, Key>>;
 }
 
+export const watchedBy = (
+  { watch }: Pick<Projection<unknown, unknown>, 'watch'>,
+  tables: ReadTables,
+): readonly WatchKey[] => (typeof watch === 'function' ? watch(tables) : watch);
+
 /** Estimated memory of a row of the catalog. Bytes. */
 export const ROW_BYTES = 512;
 
