@@ -10,6 +10,8 @@ export interface ClusterOptions {
   readonly configuration?: Record<string, unknown>;
   /** The number of client agents. In `links` they come after the servers. */
   readonly clients?: number;
+  /** The agents open their public gRPC port. @default false */
+  readonly hasGrpc?: boolean;
   /** Before the first start. */
   readonly prepare?: (servers: readonly AgentProcess[]) => void;
 }
@@ -24,7 +26,7 @@ export class ServerCluster {
 
   static async start(
     count: number,
-    { network = 'none', configuration = {}, clients = 0, prepare }: ClusterOptions = {},
+    { network = 'none', configuration = {}, clients = 0, hasGrpc = false, prepare }: ClusterOptions = {},
   ): Promise<ServerCluster> {
     const proxied = network === 'proxied' ? new ProxiedLinks() : undefined;
     const links = network === 'namespaces' ? new NamespaceLinks(count + clients) : proxied;
@@ -39,7 +41,10 @@ export class ServerCluster {
       const client = network === 'namespaces' ? { client_addr: place!.bind } : {};
       const role = i < count ? { server: true, bootstrap_expect: count } : {};
       const shape = { ...role, retry_join: advertised, retry_interval: '1s' };
-      const chosen = { ports: { ...port, serf_wan: -1, grpc: -1, grpc_tls: -1 }, log_level: 'info' };
+      const chosen = {
+        ports: { ...port, serf_wan: -1, grpc: hasGrpc ? port.grpc : -1, grpc_tls: -1 },
+        log_level: 'info',
+      };
       const agent = { ...shape, ...chosen, ...where, ...client, ...configuration };
       agents.push(
         await AgentProcess.create(i < count ? `s${i}` : `c${i - count}`, agent, port as AgentPorts, place?.prefix),

@@ -1,4 +1,5 @@
 import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,6 +7,7 @@ import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { Child, TRIBUNE } from '../../src/child';
 import { split } from '../../src/links/links';
+import { plainClient } from '../../src/plain-grpc';
 import { ServerCluster } from '../../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -18,7 +20,7 @@ async function withCluster(
   configuration: Record<string, unknown>,
   scene: (parts: { leader: AgentProcess; isolated: AgentProcess[]; cut: () => void }) => Promise<void>,
 ) {
-  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration });
+  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, hasGrpc: true, configuration });
   try {
     const leader = await cluster.leader();
     const follower = cluster.followersOf(leader)[0]!;
@@ -53,9 +55,22 @@ async function waitingReads(agent: AgentProcess) {
   };
 }
 
-test.concurrent('without ACLs, waiting reads of agents that are cut off fail, and stale reads go on', () =>
+/** Connects as an Envoy. The result checks that the server has sent it away after the cut. */
+async function connectedProxy({ http, ports }: AgentProcess) {
+  await http.put('/v1/agent/service/register', { Name: 'web', Port: 80, Connect: { SidecarService: {} } });
+  const service = 'envoy.service.discovery.v3.AggregatedDiscoveryService';
+  const client = plainClient('envoy/service/discovery/v3/ads.proto', service, ports.grpc);
+  const stream = client.deltaAggregatedResources();
+  const ended = once(stream, 'error').finally(() => client.close());
+  const node = { id: 'web-sidecar-proxy', cluster: 'web' };
+  stream.write({ node, typeUrl: 'type.googleapis.com/envoy.config.cluster.v3.Cluster' });
+  await once(stream, 'data');
+  return async () => expect((await ended)[0].message).toMatch(/RESOURCE_EXHAUSTED: this server has no leader/);
+}
+
+test.concurrent('without ACLs, waiting reads and proxy streams of agents that are cut off fail, and stale reads go on', () =>
   withCluster({}, async ({ isolated, cut }) => {
-    const ends = [];
+    const ends = [await connectedProxy(isolated[1])];
     for (const agent of isolated) ends.push(await waitingReads(agent));
     cut();
     for (const expectEnd of ends) await expectEnd();

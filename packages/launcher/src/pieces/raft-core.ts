@@ -15,6 +15,7 @@ import { InlineComponent } from '../components/component';
 import { enrolmentOf, type Enrolment } from '../enrolment/serve-enrolment';
 import { serverCertificate } from '../enrolment/server-certificate';
 import { trustIssued } from '../enrolment/trust-issued';
+import { LeaderlessDrain } from '../xds/leaderless-drain';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
 import { xdsElsewhere, type Xds } from './xds-elsewhere';
@@ -69,19 +70,21 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
         canCheckTokens: () => server.canCheckTokens,
         data,
       });
+  const drain = new LeaderlessDrain({ ...ports, status: () => state.status(), logger: ports.logger.child('xds') });
+  const discovery = xds.relay && drain.covering(xds.relay);
   const held = heldAccess(access, () => server.canCheckTokens, config.keys.performance.rpc_hold_timeout, ports.clock);
   const clients = {
     ...data,
     access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
-    discovery: xds.relay,
+    discovery,
     isStarting: () => !server.readiness().ready,
     gateways: federation?.routes,
   };
   /** Other agents are believed for whom they ask. */
   const relayProxies = (grpc: GrpcServer): void => {
-    if (!xds.relay) return;
+    if (!discovery) return;
     for (const name of PROXY_SERVICES)
-      addRelay(grpc, name, { ...xds.relay, sender: (one) => vouchedSender(one, config.nodeName, 'agents') });
+      addRelay(grpc, name, { ...discovery, sender: (one) => vouchedSender(one, config.nodeName, 'agents') });
   };
   const certificate = new InlineComponent('server-certificate', () =>
     serverCertificate(config, {
@@ -114,6 +117,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     },
     close() {
       consul?.close();
+      drain.close();
       xds.close();
     },
   };
