@@ -176,6 +176,8 @@ export {
 } from './grpc/peer-service';
 export { connectPeer, type PeerConnection } from './client/peer-client';
 export { status as RpcStatus } from '@grpc/grpc-js';
+export type { ResponseListener } from './client/short-connection';
+export { encodeShortRequest, type ShortResponse } from './client/short-message';
 export { TunnelAgent } from './client/tunnel-agent';
 export { connectTunnel, type Tunnel, type TunnelOptions } from './client/tunnel-client';
 export { connectAnsweringServers, type AnsweringServers } from './client/answering-servers';

@@ -1,6 +1,12 @@
-import { request, type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
+import { request, type Agent, type IncomingMessage } from 'node:http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
-import { httpErrorOfRpc } from '@tribune/protocol';
+import {
+  encodeShortRequest,
+  httpErrorOfRpc,
+  TunnelAgent,
+  type ResponseListener,
+  type ShortResponse,
+} from '@tribune/protocol';
 
 /** A request as a server gets it. */
 export interface Question {
@@ -15,6 +21,8 @@ export interface Question {
 export interface Listener {
   /** The server has begun to answer. */
   answered(answer: IncomingMessage): void;
+  /** Is called instead of `answered` if the response has arrived in one piece. */
+  answeredWhole(answer: ShortResponse): void;
   /** There is no answer. */
   failed(error: HttpError): void;
 }
@@ -24,32 +32,45 @@ const ATTEMPTS_MAX = 3;
 
 /** Asks a server. The result ends the question, also on the server. */
 export function askServer(agent: Agent, question: Question, listener: Listener): () => void {
-  const { method, path, headers, body } = question;
-  let sent: ClientRequest;
+  let cancel: () => void;
   let isOver = false;
   const attempt = (count: number): void => {
-    sent = request({ agent, method, path, setHost: false, headers: headers as never });
-    sent.once('response', (answer) => {
-      isOver = true;
-      listener.answered(answer);
+    cancel = send(agent, question, {
+      whole: (answer) => listener.answeredWhole(answer),
+      streamed: (answer) => {
+        isOver = true;
+        listener.answered(answer);
+      },
+      failed: (error, wasSent) => {
+        // What happens later, happens to the answer.
+        if (isOver) return;
+        // If no connection could be made, other servers have been tried already.
+        const unreachable = wasSent ? undefined : httpErrorOfRpc(error);
+        const isRepeatable = !unreachable && !question.body && question.method === 'GET';
+        // The next turn knows which other connections were lost at the same time.
+        if (isRepeatable && count < ATTEMPTS_MAX) return void setImmediate(() => isOver || attempt(count + 1));
+        isOver = true;
+        listener.failed(unreachable ?? serverError('rpc error making call: EOF'));
+      },
     });
-    sent.on('error', (error) => {
-      // What happens later, happens to the answer.
-      if (isOver) return;
-      // If no connection could be made, other servers have been tried already.
-      const unreachable = sent.socket === null ? httpErrorOfRpc(error) : undefined;
-      const isRepeatable = !unreachable && !body && method === 'GET';
-      // The next turn knows which other connections were lost at the same time.
-      if (isRepeatable && count < ATTEMPTS_MAX) return void setImmediate(() => isOver || attempt(count + 1));
-      isOver = true;
-      listener.failed(unreachable ?? serverError('rpc error making call: EOF'));
-    });
-    if (!body || Buffer.isBuffer(body)) sent.end(body);
-    else body.pipe(sent);
   };
   attempt(1);
   return () => {
     isOver = true;
-    sent.destroy();
+    cancel();
   };
+}
+
+function send(agent: Agent, { method, path, headers, body }: Question, listener: ResponseListener): () => void {
+  const isComplete = !body || Buffer.isBuffer(body);
+  if (isComplete && agent instanceof TunnelAgent) {
+    const bytes = encodeShortRequest({ method, path, headers, body });
+    if (bytes) return agent.short.send(bytes, listener);
+  }
+  const sent = request({ agent, method, path, setHost: false, headers: headers as never });
+  sent.once('response', (answer) => listener.streamed(answer));
+  sent.on('error', (error) => listener.failed(error, sent.socket !== null));
+  if (isComplete) sent.end(body);
+  else body.pipe(sent);
+  return () => sent.destroy();
 }

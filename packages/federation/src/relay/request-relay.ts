@@ -44,7 +44,7 @@ export interface RequestRelayOptions {
 /** Clients with the same question for a key that have a request each. Further ones share one. */
 const COUNTED_MAX = 16;
 
-/** A longer answer is passed on while it arrives. Bytes. */
+/** A longer body is passed on while it arrives. Bytes. */
 const SHORT_BYTES_MAX = 65_536;
 
 /** A longer answer cannot be rewritten. Bytes. */
@@ -99,6 +99,7 @@ export class RequestRelay {
   private send(relayed: RelayedRequest): void {
     const { request, response, failed } = relayed;
     if (request.headers.expect !== undefined) response.writeContinue();
+    else if (!relayed.body && hasShortBody(request)) return this.sendWithBody(relayed);
     const question = this.questionOf(relayed);
     const key = sharedKey(question, relayed);
     if (key === undefined || this.isCounted(key, relayed)) return this.ask(relayed, question);
@@ -108,6 +109,13 @@ export class RequestRelay {
       failed,
     });
     response.once('close', leave);
+  }
+
+  /** If the client goes before its body is complete, nothing is sent. */
+  private sendWithBody(relayed: RelayedRequest): void {
+    const chunks: Buffer[] = [];
+    relayed.request.on('data', (chunk: Buffer) => chunks.push(chunk));
+    relayed.request.once('end', () => sending(relayed, () => this.send({ ...relayed, body: Buffer.concat(chunks) })));
   }
 
   /** Servers tell who watches a key, so they must see the clients. */
@@ -125,24 +133,23 @@ export class RequestRelay {
 
   private questionOf({ request, body, origin, token, rewrite }: RelayedRequest): Question {
     const { datacenter } = this.options;
-    const hasBody = announcesBody(request);
+    const headers = passedOn(request.rawHeaders, rewrite ? 'accept-encoding' : undefined);
+    for (const [name, value] of Object.entries(senderHeaders(origin))) headers.push(name, headerValue(value));
+    if (token !== '') headers.push('X-Consul-Token', headerValue(token));
+    if (request.headers['transfer-encoding'] !== undefined) headers.push('Transfer-Encoding', 'chunked');
+    headers.push(FROM_DATACENTER, [...passedBy(request, datacenter), datacenter].join());
     return {
       method: request.method ?? 'GET',
       path: pathFor(request.url ?? '/', origin.node, this.options.locality),
-      headers: [
-        ...passedOn(request.rawHeaders, rewrite ? 'accept-encoding' : undefined),
-        ...Object.entries(senderHeaders(origin)).flat().map(headerValue),
-        ...(token === '' ? [] : ['X-Consul-Token', headerValue(token)]),
-        ...(request.headers['transfer-encoding'] === undefined ? [] : ['Transfer-Encoding', 'chunked']),
-        ...[FROM_DATACENTER, [...passedBy(request, datacenter), datacenter].join()],
-      ],
-      ...(hasBody && { body: body ?? request }),
+      headers,
+      ...(announcesBody(request) && { body: body ?? request }),
     };
   }
 
   private ask(relayed: RelayedRequest, question: Question, isRepeated = false): void {
     const { response, failed, rewrite } = relayed;
     const cancel = askServer(this.options.agent, question, {
+      answeredWhole: (answer) => this.give(relayed, answer),
       answered: (answer) => {
         if (rewrite) return void this.rewritten(relayed, answer);
         const isShort = Number(answer.headers['content-length']) <= (relayed.copy ? COPIED_BYTES_MAX : SHORT_BYTES_MAX);
@@ -228,6 +235,11 @@ function sending({ response, failed }: RelayedRequest, send: () => void): void {
   }
 }
 
+function hasShortBody({ headers }: IncomingMessage): boolean {
+  const length = Number(headers['content-length']);
+  return length > 0 && length <= SHORT_BYTES_MAX;
+}
+
 /** Headers that can change an answer. */
 const DECISIVE = ['accept-encoding', 'cache-control', 'x-consul-namespace', 'x-consul-partition'];
 
@@ -247,7 +259,7 @@ const pathFor = (url: string, node: string, locality: Locality | undefined): str
       (_, name: string) => name + (locality ? encodeURIComponent(localityText(locality)) : ''),
     );
 
-function passedOn(raw: readonly string[], except?: string): readonly string[] {
+function passedOn(raw: readonly string[], except?: string): string[] {
   const kept: string[] = [];
   for (let place = 0; place < raw.length; place += 2) {
     const name = raw[place]!.toLowerCase();

@@ -2,16 +2,10 @@ import type { Agent, IncomingMessage } from 'node:http';
 import { readLimited } from '@tribune/platform';
 import type { HttpError } from '@tribune/platform/http-error';
 import { askServer, type Question } from './ask-server';
-
-/** An answer that several clients get. */
-export interface SharedAnswer {
-  /** Its status and headers. */
-  readonly head: IncomingMessage;
-  readonly body: Buffer;
-}
+import type { KeptAnswer } from './outage-copy';
 
 export interface Waiter {
-  answered(answer: SharedAnswer): void;
+  answered(answer: KeptAnswer): void;
   /** The answer is too long to be kept for several clients, or incomplete: each must ask for itself. */
   unshared(): void;
   failed(error: HttpError): void;
@@ -66,11 +60,18 @@ export class SharedQuestions {
       this.forget(key, shared);
       for (const place of places) if (shared.places.delete(place)) each(place.waiter);
     };
+    const moveLatecomers = (): void => {
+      const later = [...shared.places].filter((place) => mayMissWrites(place, shared));
+      this.forget(key, shared);
+      if (later.length > 0) this.askAgain(key, question, later);
+    };
     shared.cancel = askServer(this.agent, question, {
+      answeredWhole: (answer) => {
+        moveLatecomers();
+        tell([...shared.places], (waiter) => waiter.answered(answer));
+      },
       answered: (answer) => {
-        const later = [...shared.places].filter((place) => mayMissWrites(place, shared));
-        this.forget(key, shared);
-        if (later.length > 0) this.askAgain(key, question, later);
+        moveLatecomers();
         void bodyOf(answer, BODY_BYTES_MAX).then((body) =>
           tell([...shared.places], (waiter) => (body ? waiter.answered({ head: answer, body }) : waiter.unshared())),
         );

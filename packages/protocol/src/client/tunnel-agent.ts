@@ -1,5 +1,6 @@
 import { Agent } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { ShortRequests } from './short-requests';
 import type { Tunnel } from './tunnel-client';
 
 type Connected = (error: Error | null, connection: Duplex) => void;
@@ -9,11 +10,19 @@ const IDLE_MS = 15_000;
 
 /** For `node:http`: requests to the HTTP API of a server. Connections are used again, as with a server that is reached directly. */
 export class TunnelAgent extends Agent {
+  readonly short: ShortRequests;
+
   constructor(
     private readonly tunnel: Tunnel,
     idleMs = IDLE_MS,
   ) {
     super({ keepAlive: true, timeout: idleMs });
+    this.short = new ShortRequests(tunnel, idleMs);
+  }
+
+  override destroy(): void {
+    super.destroy();
+    this.short.close();
   }
 
   /** Requests in progress can complete; `keepSocketAlive` closes their connections afterwards. */
