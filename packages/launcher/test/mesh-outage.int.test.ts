@@ -16,7 +16,14 @@ test('an application in the mesh gets its roots and current decisions from its a
   const server = new TestAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
   await server.agent.start();
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
-  const client = new TestAgent(acl(''), '-dev', '-server=false', '-node=client', join);
+  // The server's policy applies, during the outage as before it.
+  const client = new TestAgent(
+    `${acl('')} default_intention_policy = "allow"`,
+    '-dev',
+    '-server=false',
+    '-node=client',
+    join,
+  );
   await client.agent.start();
   const write = (path: string, body: object) => send(server, ROOT, path, 'PUT', body);
   const allow = (Name: string, ...sources: string[]) =>
@@ -45,6 +52,10 @@ test('an application in the mesh gets its roots and current decisions from its a
       await allow('api', source);
       expect(await authorize('web')).toBe(source === 'web');
     }
+    const served = async () =>
+      (await send(server, ROOT, '/../metrics')).text.match(/requests_total.*connect\/authorize.* (\d+)/)[1];
+    // Only the request with the narrow token was forwarded.
+    expect(await served()).toBe('1');
     await eventually('the roots', async () => (await roots()).status === 200);
     const before = await roots();
     await allow('api', 'cron');

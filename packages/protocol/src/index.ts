@@ -18,6 +18,7 @@ export {
   type FeedRequest,
   type FeedStream,
   type FenceResult,
+  type IntentionPolicy,
   type KeyRead,
   type KeyResult,
   type LeaderStatus,

@@ -30,6 +30,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     autopilot: config.autopilot,
     featureGates: config.featureGates,
     enablesTenancy: config.enablesTenancy,
+    intentionPolicy: config.certificateAuthority && (config.defaultIntentionPolicy ?? 'acl'),
     hasNamespaceMetrics: !config.keys.telemetry.disable_per_tenancy_usage_metrics,
     certificateAuthority: config.certificateAuthority,
     virtualNetwork: config.virtualNetwork,

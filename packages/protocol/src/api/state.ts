@@ -122,6 +122,8 @@ export type FeedEvent =
       readonly history?: string;
       /** Is in the first progress of a server that follows the tokens of clients. */
       readonly defaultPolicy?: string;
+      /** It comes with `defaultPolicy`, unless the server is older or has no service mesh. */
+      readonly intentionPolicy?: IntentionPolicy;
       /** `revision` includes everything that was committed before this `fence` request arrived. The first progress has 0. */
       readonly fenceId?: number;
     };
@@ -227,3 +229,7 @@ export interface StateApi {
   /** Key/value pairs for `/v1/agent/self` Stats and `tribune info`, in groups (`raft`, `consul`). */
   stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>>;
 }
+
+export const INTENTION_POLICIES = ['allow', 'deny', 'acl'] as const;
+/** This decides a connection that no intention matches. With `acl`, the default policy of the ACLs applies. */
+export type IntentionPolicy = (typeof INTENTION_POLICIES)[number];

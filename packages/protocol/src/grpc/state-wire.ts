@@ -13,6 +13,7 @@ import type {
   TermInfo,
   Topic,
 } from '../api/state';
+import { INTENTION_POLICIES } from '../api/state';
 import type { LeaseRenewal } from '@tribune/model';
 import type { Received, Sent, StateProto } from './messages';
 
@@ -159,9 +160,9 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
     case 'refused':
       return { refused: event };
     case 'progress': {
-      const { revision, history = '', defaultPolicy = '', fenceId } = event;
+      const { revision, history = '', defaultPolicy = '', intentionPolicy, fenceId } = event;
       const contact = lastContactMs && contactToWire(lastContactMs);
-      return { progress: { revision, history, defaultPolicy, fenceId, lastContactMs: contact } };
+      return { progress: { revision, history, defaultPolicy, intentionPolicy, fenceId, lastContactMs: contact } };
     }
   }
 }
@@ -172,7 +173,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    const { lastContactMs, history, defaultPolicy, fenceId } = wire.progress;
+    const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId } = wire.progress;
     const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
     return {
       kind: 'progress',
@@ -180,6 +181,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
       lastContactMs: lastContactMs && contactFromWire(lastContactMs),
       history: history || undefined,
       defaultPolicy: defaultPolicy || undefined,
+      intentionPolicy: INTENTION_POLICIES.find((known) => known === intentionPolicy),
       fenceId: fenceId === undefined ? undefined : indexFromWire(String(fenceId), 'progress.fence_id'),
     };
   }

@@ -2,7 +2,7 @@ import type { AuthorizerOptions } from '@tribune/acl';
 import { type Clock, CodedError, type Logger, type Metrics, type Random, type Security } from '@tribune/platform';
 import type { JournalOptions } from '@tribune/journal';
 import type { GateChoices } from '@tribune/model';
-import type { GrpcServer, MembershipApi } from '@tribune/protocol';
+import type { GrpcServer, IntentionPolicy, MembershipApi } from '@tribune/protocol';
 import type { SeedEntry } from '../leader-duties/seed-entries';
 import type { AutopilotSettings } from '../leader-duties/autopilot-settings';
 import type { CertificateAuthorityOptions } from '@tribune/authority';
@@ -58,6 +58,8 @@ export interface RaftServerOptions {
   readonly enablesTenancy?: boolean;
   /** Whether the metrics show the usage of each namespace. @default true */
   readonly hasNamespaceMetrics?: boolean;
+  /** Client agents are told this, so that they can authorize connections. @default they ask a server */
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   /** The certificate authority of the service mesh; undefined: none (Consul's `connect.enabled = false`). */
   readonly certificateAuthority?: CertificateAuthorityOptions;
   /** The network that virtual addresses of services are from, in CIDR notation. @default 240.0.0.0/4 */

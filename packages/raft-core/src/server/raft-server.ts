@@ -342,6 +342,7 @@ class Server implements RaftServer {
       clock: this.collaborators.clock,
       requests: this.metrics.requests,
       limits: this.limits,
+      intentionPolicy: this.options.intentionPolicy,
       get node() {
         return core().node;
       },

@@ -87,10 +87,14 @@ export class RequestAccess {
   }
 
   /** Undefined without access control. */
-  tokenSource(countsReads: TokenSource['countsReads']): TokenSource | undefined {
+  tokenSource(
+    countsReads: TokenSource['countsReads'],
+    intentionPolicy?: TokenSource['intentionPolicy'],
+  ): TokenSource | undefined {
     const { control, view } = this;
     if (!control.isEnabled) return undefined;
-    return { defaultPolicy: control.defaultPolicy, view, countsReads, grantOf: (secret) => this.grantOf(secret) };
+    const { defaultPolicy } = control;
+    return { defaultPolicy, intentionPolicy, view, countsReads, grantOf: (secret) => this.grantOf(secret) };
   }
 
   /** Undefined: everything. */

@@ -5,6 +5,7 @@ import { permissionDenied, rateLimited, RETRY_ELSEWHERE } from '@tribune/protoco
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
   FenceResult,
+  IntentionPolicy,
   KeyRead,
   KeyResult,
   LeaderStatus,
@@ -55,6 +56,7 @@ export interface StateBindingParts {
   readonly access: RequestAccess;
   readonly view: View;
   readonly limits: ServerLimits;
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renew: (id: string) => Promise<'renewed' | 'unknown' | undefined>;
   /** Undefined: no quorum confirms that this server leads. */
@@ -106,11 +108,11 @@ export class StateBinding implements StateApi {
   }
 
   feed(signal: AbortSignal, token = ''): ReturnType<StateApi['feed']> {
-    const { feed, access, limits } = this.parts;
+    const { feed, access, limits, intentionPolicy } = this.parts;
     return feed.open(
       signal,
       access.visibilityOf(token),
-      access.tokenSource((topic) => limits.countsReads(topic)),
+      access.tokenSource((topic) => limits.countsReads(topic), intentionPolicy),
       this.deferred.forStream(),
     );
   }

@@ -1,6 +1,6 @@
 import { decodeTerms, forbidden } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
-import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import { TokenLease, TopicLease, type Permit } from './permit';
 
@@ -22,6 +22,8 @@ export interface Applicant {
 export interface Permits {
   /** The current server follows the tokens of clients. */
   readonly areServed: boolean;
+  /** The latest server has announced this. It stays known during an outage. */
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   /**
    * While the permit is current, the view has all rows of the topic, and the token may read them. Undefined if only a server can
    * answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
@@ -59,6 +61,7 @@ type Lease = TokenLease | TopicLease;
 
 /** The tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
 export class TokenTopics implements Permits {
+  intentionPolicy: IntentionPolicy | undefined;
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
@@ -103,7 +106,7 @@ export class TokenTopics implements Permits {
 
   /** Must be called before the replica gets the event. */
   receive(event: FeedEvent): void {
-    if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event.defaultPolicy);
+    if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event);
     if (event.kind !== 'granted' && event.kind !== 'refused') return;
     const lease = this.leases.get(event.id);
     if (!lease) return;
@@ -142,7 +145,8 @@ export class TokenTopics implements Permits {
   private readonly isUsable = (expiresMs: number): boolean =>
     !this.isOffline && (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
 
-  private meet(defaultPolicy: string | undefined): void {
+  private meet({ defaultPolicy, intentionPolicy }: FeedEvent & { kind: 'progress' }): void {
+    this.intentionPolicy = intentionPolicy;
     this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
     for (const lease of this.leases.values()) {
       if (this.areServed) this.send(lease);

@@ -11,6 +11,8 @@ import {
 import { authorizeRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { identifiedService, localName, partitionOfName } from '@tribune/model';
+import type { IntentionPolicy } from '@tribune/protocol';
+import type { Permits } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Evaluated } from '../../http/answers/content';
@@ -21,14 +23,14 @@ import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBody } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS } from '../../http/tokens';
+import { OPTIONS, PERMITS } from '../../http/tokens';
 import { localTenant } from '../../http/local-tenant';
 import { connectDisabled } from './connect-disabled';
-import { isAllowedByDefault } from './default-intention';
 
 interface Connection {
   readonly source: string;
   readonly destination: string;
+  readonly policy: IntentionPolicy;
 }
 
 const NOT_EXPORTED = { Authorized: false, Reason: 'The service is not exported to the partition of the client' };
@@ -40,6 +42,7 @@ export class AuthorizeController {
     private readonly reads: Reads,
     private readonly tokens: RequestTokens,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    @Inject(PERMITS) private readonly permits?: Permits | null,
   ) {}
 
   @Serves('POST /v1/agent/connect/authorize')
@@ -59,16 +62,19 @@ export class AuthorizeController {
     if (source === undefined) throw badRequest('ClientCertURI not a valid Connect identifier');
     if (source === '') throw badRequest('ClientCertURI not a valid Service identifier');
     if (this.options.server && !this.options.connect) throw connectDisabled();
+    const policy = this.permits?.intentionPolicy ?? this.options.defaultIntentionPolicy ?? 'acl';
+    const connection = { source, destination, policy };
     return this.reads.serve(call, {
       topics: call.hasTenants ? ENTRY_TOPICS : INTENTION_TOPICS,
       access: needs('service', 'write', destination),
       family: 'plain',
       cacheable: true,
       alwaysCached: true,
-      // Servers can have another default intention policy than this agent.
-      needsServerSettings: (tables) => !this.decide(new StoredEntries(tables), { source, destination }).intention,
-      variant: JSON.stringify([source, destination]),
-      evaluate: (tables) => this.evaluate(tables, { source, destination }),
+      // An older server does not announce its policy, which can differ from this agent's.
+      needsServerSettings: (tables) =>
+        policy !== this.permits?.intentionPolicy && !this.decide(new StoredEntries(tables), connection).intention,
+      variant: JSON.stringify([source, destination, policy]),
+      evaluate: (tables) => this.evaluate(tables, connection),
     });
   }
 
@@ -76,20 +82,19 @@ export class AuthorizeController {
     const entries = new StoredEntries(tables);
     const { isAllowed, intention } = this.decide(entries, connection);
     const level = intention?.Permissions?.length ? 'L7' : 'L4';
-    const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : this.defaultReason;
+    const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : defaultReason(connection);
     const isExported = isUsableIn(entries, connection.destination, partitionOfName(connection.source));
     const content = { kind: 'json', value: isExported ? { Authorized: isAllowed, Reason } : NOT_EXPORTED } as const;
     return { index: entriesIndex(tables), watch: ENTRY_WATCHES, content };
   }
 
-  private decide(entries: StoredEntries, connection: Connection): ConnectionDecision {
+  private decide(entries: StoredEntries, { policy, ...connection }: Connection): ConnectionDecision {
     return decideConnection(entries.intentionsTo(connection.destination), connection, {
       ...externalIn(entries),
-      isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
+      isAllowedByDefault: (policy === 'acl' ? this.tokens.access.defaultPolicy : policy) === 'allow',
     });
   }
-
-  private get defaultReason(): string {
-    return this.options.defaultIntentionPolicy ? 'Default intention policy' : 'Default behavior configured by ACLs';
-  }
 }
+
+const defaultReason = ({ policy }: Connection): string =>
+  policy === 'acl' ? 'Default behavior configured by ACLs' : 'Default intention policy';

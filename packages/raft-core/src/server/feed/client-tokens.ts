@@ -1,12 +1,13 @@
 import { canReadCatalog, canReadRow, type Authorizer, type Grant } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
-import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 
 /** What a server with access control knows about the tokens of clients. */
 export interface TokenSource {
   readonly defaultPolicy: string;
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   readonly view: Pick<View, 'tables'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string): Grant | undefined;
@@ -39,6 +40,10 @@ export class ClientTokens {
 
   get defaultPolicy(): string {
     return this.source.defaultPolicy;
+  }
+
+  get intentionPolicy(): IntentionPolicy | undefined {
+    return this.source.intentionPolicy;
   }
 
   follow({ id, secret, node, address }: FeedRequest & { kind: 'token' }): FeedEvent {

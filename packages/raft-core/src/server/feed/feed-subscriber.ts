@@ -277,6 +277,7 @@ export class FeedSubscriber implements FeedStream {
       revision,
       history: history === this.sentHistory ? undefined : history,
       defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
+      intentionPolicy: this.hasSentProgress ? undefined : this.tokens?.intentionPolicy,
       fenceId: this.fences?.reportAt(revision),
     };
     this.sentHistory = history;
