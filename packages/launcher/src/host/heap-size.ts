@@ -11,6 +11,7 @@ import {
 } from '@tribune/platform';
 import { HeapPolicy } from './heap-policy';
 import { OptimiserPolicy } from './optimiser-policy';
+import { ReducerPolicy } from './reducer-policy';
 
 const CHECK_MS = 1_000;
 const IS_NODE_24 = Number.parseInt(process.versions.node) >= 24;
@@ -40,7 +41,7 @@ export function keepHeapSmall(): (options?: HeapOptions) => void {
 function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause = false }: HeapOptions): void {
   const optimise = flag(...OPTIMISERS);
   const reduceMemory = flag('--memory-reducer-gc-count=2', '--memory-reducer-gc-count=0');
-  const [heap, optimiser] = [new HeapPolicy(), new OptimiserPolicy()];
+  const [heap, optimiser, reducer] = [new HeapPolicy(), new OptimiserPolicy(), new ReducerPolicy()];
   const utilization = shareOfTime(() => performance.eventLoopUtilization().active);
   const processorShare = shareOfTime(processorMs);
   const check = (): void => {
@@ -51,7 +52,7 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     growYoungGeneration(growsYoungGeneration);
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
     const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
-    reduceMemory(!compacts);
+    reduceMemory(reducer.runs(!compacts, performance.now()));
     if (!collects) return;
     if (heap.hasCollected) collectGarbage();
     else collectUnusedCode({ compacts });
