@@ -20,6 +20,7 @@ const DEFAULT_FLAGS =
     : '--semi-space-growth-factor=2';
 
 const loaded = new Map();
+let writeTimer;
 
 /** What `<name>.js` exports. */
 exports.load = function load(name) {
@@ -33,13 +34,22 @@ exports.load = function load(name) {
 /** Keeps what V8 has compiled until now. */
 exports.writeCodeCaches = function writeCodeCaches() {
   // A cache is for the flags under which it is written, so those that the agent has changed by now get their defaults.
-  if (globalThis[Symbol.for('tribune.hasV8Flags')]) setFlagsFromString(DEFAULT_FLAGS);
-  for (const [name, { script, digest }] of loaded) {
-    const unfinished = `${codeCacheOf(name)}.${process.pid}`;
-    writeFileSync(unfinished, Buffer.concat([script.createCachedData(), digest]));
-    renameSync(unfinished, codeCacheOf(name));
+  const changedFlags = globalThis[Symbol.for('tribune.v8Flags')];
+  if (changedFlags) setFlagsFromString(DEFAULT_FLAGS);
+  try {
+    for (const [name, file] of loaded) writeCodeCache(name, file);
+  } finally {
+    for (const flag of changedFlags ?? []) setFlagsFromString(flag);
   }
 };
+
+function writeCodeCache(name, { script, digest }) {
+  const unfinished = `${codeCacheOf(name)}.${process.pid}`;
+  // The file is created first, because serialising takes memory that is wasted if the directory is read-only.
+  writeFileSync(unfinished, '');
+  writeFileSync(unfinished, Buffer.concat([script.createCachedData(), digest]));
+  renameSync(unfinished, codeCacheOf(name));
+}
 
 const codeCacheOf = (name) => join(CACHE_FOLDER, `${name}.code-cache`);
 
@@ -65,6 +75,7 @@ function readOnce(path) {
 }
 
 function writeIfAllowed() {
+  writeTimer = undefined;
   try {
     exports.writeCodeCaches();
   } catch {
@@ -78,7 +89,7 @@ function evaluate(name, filename) {
   const cachedData = readCodeCache(name, digest);
   // The file is ASCII: one byte for each character in memory, too.
   const script = new Script(source.latin1Slice(), { filename, cachedData });
-  if (!cachedData || script.cachedDataRejected) setTimeout(writeIfAllowed, WRITE_AFTER_MS).unref();
+  if (!cachedData || script.cachedDataRejected) writeTimer ??= setTimeout(writeIfAllowed, WRITE_AFTER_MS).unref();
   const module = { exports: {} };
   script.runInThisContext()(module.exports, require, module, filename, __dirname);
   return { script, digest: Buffer.from(digest), exports: module.exports };

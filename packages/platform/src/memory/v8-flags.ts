@@ -28,6 +28,9 @@ export const v8Tuning = v8TuningOf(process.env[V8_TUNING_VARIABLE], process.vers
 export function setV8Flag(flag: string): void {
   if (!v8Tuning.isOn) return;
   setFlagsFromString(flag);
-  // The loader of the bundle cannot import this module, and has to reset a flag before it writes a code cache.
-  Object.assign(globalThis, { [Symbol.for('tribune.hasV8Flags')]: true });
+  // The loader of the bundle cannot import this module. It resets flags while it writes a code cache, and then repeats these.
+  const changes = ((globalThis as Record<symbol, Set<string> | undefined>)[Symbol.for('tribune.v8Flags')] ??=
+    new Set());
+  changes.delete(flag);
+  changes.add(flag);
 }
