@@ -215,7 +215,7 @@ export { leaseService } from './grpc/lease-service';
 export { connectCatalog } from './client/catalog-client';
 export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';
-export { FeedServer } from './client/feed-server';
+export { FeedServer, isSameServer } from './client/feed-server';
 export { ServersChannel } from './client/servers-channel';
 export { connectPublicApi, latest, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';

@@ -130,8 +130,12 @@ test.concurrent('a client agent leaves a server that it still reaches but that h
     // One of the three is the agent's server.
     for (const lost of [0, 1, 2]) {
       const others = [0, 1, 2].filter((i) => i !== lost);
+      const index = (await http.decided('GET', '/v1/session/list')).headers['x-consul-index'];
+      const forwardedWait = http.send('GET', `/v1/session/list?stale&index=${index}&wait=10m`);
       split(cluster.links!, [lost], others);
       await reachesAgent(cluster.servers[others[0]!]!, `127.0.9.${lost + 1}`);
+      await http.put('/v1/session/create', { Name: `without-${lost}`, Node: 'n', Checks: [] });
+      expect((await forwardedWait).text).toContain(`without-${lost}`);
       cluster.links!.heal();
     }
     expect((await http.send('GET', '/v1/query/web/execute')).text).toContain('127.0.9.3');

@@ -35,7 +35,9 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
   let cancel: () => void;
   let isOver = false;
   const attempt = (count: number): void => {
+    const repeats = !question.body && question.method === 'GET' && count < ATTEMPTS_MAX;
     cancel = send(agent, question, {
+      repeats,
       whole: (answer) => listener.answeredWhole(answer),
       streamed: (answer) => {
         isOver = true;
@@ -46,9 +48,8 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
         if (isOver) return;
         // If no connection could be made, other servers have been tried already.
         const unreachable = wasSent ? undefined : httpErrorOfRpc(error);
-        const isRepeatable = !unreachable && !question.body && question.method === 'GET';
         // The next turn knows which other connections were lost at the same time.
-        if (isRepeatable && count < ATTEMPTS_MAX) return void setImmediate(() => isOver || attempt(count + 1));
+        if (repeats && !unreachable) return void setImmediate(() => isOver || attempt(count + 1));
         isOver = true;
         listener.failed(unreachable ?? serverError('rpc error making call: EOF'));
       },

@@ -1,5 +1,5 @@
 import type { Security } from '@tribune/platform';
-import { FeedServer, ServersChannel, type RelayOptions } from '@tribune/protocol';
+import { FeedServer, isSameServer, ServersChannel, type RelayOptions } from '@tribune/protocol';
 
 /** Carries the proxies of a client agent to one server, and changes to another when that one has too many, or no leader. */
 export class ProxyRoute {
@@ -28,7 +28,7 @@ export class ProxyRoute {
   }
 
   private avoid(address: string): void {
-    const server = this.servers().find((one) => withoutBrackets(one) === withoutBrackets(address));
+    const server = this.servers().find((one) => isSameServer(one, address));
     if (server !== undefined && this.servers().length > 1) this.reconnect(server);
   }
 
@@ -38,5 +38,3 @@ export class ProxyRoute {
     this.channel.reconnect();
   }
 }
-
-const withoutBrackets = (address: string): string => address.replace(/[[\]]/g, '');

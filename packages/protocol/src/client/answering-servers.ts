@@ -14,7 +14,11 @@ export interface AnsweringServers {
 export function connectAnsweringServers(options: TunnelOptions): AnsweringServers {
   const tunnel = connectTunnel(options);
   const agent = new TunnelAgent(tunnel);
-  options.feedServer?.follow(() => agent.closeOutdated());
+  options.feedServer?.follow((_, wasLeaderless) => {
+    agent.closeOutdated();
+    // A stale blocking query would miss all changes until its wait ends.
+    if (wasLeaderless) agent.short.repeatOutdated();
+  });
   const publicApi = connectPublicApi(options);
   return {
     agent,

@@ -17,6 +17,12 @@ export class FeedServer {
     return [address, ...servers.filter((one) => one !== address)];
   }
 
+  /** Returns whether the feed has a leader at another server than this one, whose address may be spelled as by gRPC. */
+  isBetterThan(leaderless: string): boolean {
+    const { address, wasLeaderless } = this;
+    return address !== undefined && !wasLeaderless && !isSameServer(address, leaderless);
+  }
+
   follow(moved: Moved): void {
     this.followers.push(moved);
   }
@@ -34,3 +40,6 @@ export class FeedServer {
     this.wasLeaderless = true;
   }
 }
+
+/** gRPC may name a peer without the brackets of its IPv6 address. */
+export const isSameServer = (a: string, b: string): boolean => a.replace(/[[\]]/g, '') === b.replace(/[[\]]/g, '');

@@ -1,9 +1,10 @@
 import { isIPv6 } from 'node:net';
 import { connectivityState, type Client } from '@grpc/grpc-js';
-import { splitHostPort, type Security } from '@tribune/platform';
+import { splitHostPort, systemClock, type Clock, type Security } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import { openClient } from '../grpc/channel';
 import type { FeedServer } from './feed-server';
+import { leaderlessPeer } from './leader-probe';
 import { CLIENT_KEEPALIVE } from './server-choice';
 
 export interface ServersChannelOptions {
@@ -12,11 +13,17 @@ export interface ServersChannelOptions {
   readonly security: Security;
   /** New connections try this server first, and the open one is closed when the feed has left a server without a leader. */
   readonly feedServer?: FeedServer;
+  /** @default the system's */
+  readonly clock?: Clock;
 }
+
+/** While calls are made, the connection's server is asked this often whether it has a leader. */
+const PROBE_MS = 5_000;
 
 /** One connection for all calls. When its server goes away, gRPC connects to the next one. */
 export class ServersChannel {
   private current: { readonly target: string; readonly client: Client } | undefined;
+  private probedMs: number | undefined;
 
   constructor(private readonly options: ServersChannelOptions) {
     options.feedServer?.follow((_, wasLeaderless) => wasLeaderless && this.reconnect());
@@ -32,7 +39,10 @@ export class ServersChannel {
   client(): Client {
     const { target, current } = this;
     // An open connection is kept, also when the list changes: closing it would break its streams.
-    if (current && (current.target === target || isConnected(current.client))) return current.client;
+    if (current && (current.target === target || isConnected(current.client))) {
+      if (this.isProbeDue()) void this.leaveIfLeaderless(current.client);
+      return current.client;
+    }
     current?.client.close();
     const { security } = this.options;
     const client = openClient('tribune.catalog.v1.Catalog', { address: target, security, keepalive: CLIENT_KEEPALIVE });
@@ -48,6 +58,21 @@ export class ServersChannel {
 
   close(): void {
     this.current?.client.close();
+  }
+
+  private isProbeDue(): boolean {
+    const { feedServer, clock = systemClock } = this.options;
+    const nowMs = clock.monotonicMs();
+    if (!feedServer || nowMs - (this.probedMs ??= nowMs) < PROBE_MS) return false;
+    this.probedMs = nowMs;
+    return true;
+  }
+
+  /** The connection may lead to another server than the feed does, and the feed notices only the state of its own. */
+  private async leaveIfLeaderless(client: Client): Promise<void> {
+    const peer = await leaderlessPeer(client).catch(() => undefined);
+    if (peer !== undefined && client === this.current?.client && this.options.feedServer?.isBetterThan(peer))
+      this.reconnect();
   }
 }
 

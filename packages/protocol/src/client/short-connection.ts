@@ -2,8 +2,10 @@ import { request, type IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { decodeShortResponse, type ShortResponse } from './short-message';
 
-/** One of these is called once, unless the request is cancelled first. */
+/** One of the methods is called once, unless the request is cancelled first. */
 export interface ResponseListener {
+  /** The request is sent again if it fails. @default false */
+  readonly repeats?: boolean;
   whole(response: ShortResponse): void;
   /** The response is long or has another form, and its body is still to be read. */
   streamed(response: IncomingMessage): void;
@@ -26,6 +28,11 @@ export class ShortConnection {
     socket.on('end', () => socket.destroy());
     // The event `close` follows each error.
     socket.on('error', () => undefined).on('close', () => this.closed());
+  }
+
+  /** Closing the connection would only make its request go to another server. */
+  get isRepeatable(): boolean {
+    return this.listener?.repeats === true && !this.parser;
   }
 
   send(bytes: Buffer, listener: ResponseListener): void {

@@ -7,7 +7,7 @@ const IDLE_MAX = 256;
 
 /** A connection pool for short requests. For these, the client of `node:http` would cost as much CPU time as all the rest. */
 export class ShortRequests {
-  private readonly sockets = new Set<Duplex>();
+  private readonly connections = new Set<ShortConnection>();
   /** The one that was used last is at the end. */
   private readonly idle: ShortConnection[] = [];
   /** This many connections at the start of `idle` were not needed since the last sweep. */
@@ -33,9 +33,15 @@ export class ShortRequests {
     return () => connection.cancel(listener);
   }
 
+  /** Moves the reads that wait at an earlier server to the current one. */
+  repeatOutdated(): void {
+    for (const { socket, isRepeatable } of this.connections)
+      if (isRepeatable && this.tunnel.isOutdated?.(socket)) socket.destroy();
+  }
+
   /** Requests in progress fail. */
   close(): void {
-    for (const socket of this.sockets) socket.destroy();
+    for (const { socket } of this.connections) socket.destroy();
   }
 
   private connectAndSend(bytes: Buffer, listener: ResponseListener): () => void {
@@ -55,7 +61,8 @@ export class ShortRequests {
 
   private adopt(socket: Duplex): ShortConnection {
     const connection = new ShortConnection(socket, () => this.keep(connection));
-    this.sockets.add(socket.once('close', () => this.sockets.delete(socket)));
+    this.connections.add(connection);
+    socket.once('close', () => this.connections.delete(connection));
     return connection;
   }
 
