@@ -105,6 +105,29 @@ test('a deleted token gets SERVFAIL until another one is set', async () => {
   expect(await lookUp('n8.node')).toBe('127.0.9.8');
 });
 
+test('with tenants, it follows the namespaces that the token may read without a stream, and shows no other', async () => {
+  await manage('PUT', '/operator/tenancy', { Enabled: true });
+  const registerIn = (Namespace, n) =>
+    manage('PUT', '/catalog/register', {
+      Node: `n${n}`,
+      Address: `127.0.9.${n}`,
+      Service: { Service: 'cart', Namespace },
+    });
+  for (const name of ['shop', 'bank']) await manage('PUT', `/namespace/${name}`, {});
+  await Promise.all([registerIn('default', 20), registerIn('shop', 21), registerIn('bank', 22)]);
+  const { change } = await useToken(`${ALL} namespace "shop" { service_prefix "" { policy = "read" } }`);
+  await resolves('cart.service', '127.0.9.20');
+  const before = await serverWatches();
+  await resolves('n21.node', '127.0.9.21');
+  await resolves('cart.service.shop.ns', '127.0.9.21');
+  await registerIn('shop', 23);
+  await resolves('cart.service.shop.ns', '127.0.9.21,127.0.9.23');
+  expect(await serverWatches()).toBeLessThanOrEqual(before);
+  expect(await lookUp('cart.service.bank.ns')).toBe('ENOTFOUND');
+  await change(ALL);
+  await resolves('cart.service.shop.ns', 'ENOTFOUND');
+});
+
 test('responses follow changes after the loss of each server, and go on without any', async () => {
   await useToken(ALL);
   const addresses = [];

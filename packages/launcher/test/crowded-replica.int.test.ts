@@ -115,3 +115,47 @@ describe('a transaction', () => {
     }
   });
 });
+
+describe('with tenants', () => {
+  const SHOP = '8e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
+  beforeAll(async () => {
+    await write('/operator/tenancy', { Enabled: true });
+    await write('/namespace/shop', {});
+    await write('/acl/policy?ns=shop', { Name: 'keys', Rules: 'key_prefix "" { policy = "write" }' });
+    await write('/acl/token?ns=shop', { SecretID: SHOP, Policies: [{ Name: 'keys' }] });
+    await write('/kv/app/color?ns=shop', 'red');
+    await write('/catalog/register', { Node: 'n', Address: '127.0.0.9', Check: { Name: 'disk' } });
+    await send(client, ROOT, '/namespaces');
+  });
+
+  test("each token reads its own namespace's key without the tunnel", async () => {
+    const before = await requestsTo('kv/');
+    const colors = await Promise.all([READER, SHOP].map((token) => send(client, token, '/kv/app/color?raw')));
+    expect(colors.map(({ text }) => text)).toEqual(['blue', 'red']);
+    expect(await requestsTo('kv/')).toBe(before);
+  });
+
+  const QUERIES = ['', '?ns=shop', '?ns=default', '?ns=missing', '?ns=*', '?partition=missing'];
+
+  test.each(QUERIES)("a read with '%s' gets the server's response", async (query) => {
+    for (const token of [READER, SHOP, ROOT, '', 'unknown'])
+      for (const path of [`/kv/app/color${query}`, `/kv/app/missing${query}`])
+        expect(await send(client, token, path)).toEqual(await send(server, token, path));
+  });
+
+  test.each([
+    ['keys', { KV: { Verb: 'get', Key: 'app/color' } }, 0],
+    ['a key of a named namespace', { KV: { Verb: 'get', Key: 'app/color', Namespace: 'shop' } }, 0],
+    ['a check', { Check: { Verb: 'get', Check: { Node: 'n', CheckID: 'disk' } } }, 1],
+  ])("a transaction on %s gets the server's response", async (_, operation, tunnelled) => {
+    const body = JSON.stringify([{ KV: { Verb: 'delete', Key: 'app/none' } }, operation]);
+    for (const query of QUERIES)
+      for (const token of [READER, SHOP, ROOT, 'unknown']) {
+        const expected = await send(server, token, `/txn${query}`, 'PUT', body);
+        expect(await send(client, token, `/txn${query}`, 'PUT', body)).toEqual(expected);
+      }
+    const before = await requestsTo('txn');
+    expect((await send(client, ROOT, '/txn?ns=shop', 'PUT', body)).status).toBe(200);
+    expect(await requestsTo('txn')).toBe(before + tunnelled);
+  });
+});

@@ -25,7 +25,7 @@ const isKeyWrite = ({ route, method }: Call): boolean =>
   route === '/v1/kv/' && (method === 'PUT' || method === 'DELETE');
 
 /** Such a request can be handed over after its body has been read, which is too late for `Expect`. */
-const mayHandOverLate = ({ hasTenants, headers }: Call): boolean => !hasTenants && headers.expect === undefined;
+const mayHandOverLate = ({ headers }: Call): boolean => headers.expect === undefined;
 
 /** Chooses the requests that a client agent with access control tries to answer in the place of its servers. */
 export class StandIn {
@@ -36,7 +36,7 @@ export class StandIn {
 
   accepts(call: Call): boolean {
     if (call.query.size > 0 && this.needsServers(call)) return false;
-    if (call.route === '/v1/agent/connect/authorize') return mayHandOverLate(call);
+    if (call.route === '/v1/agent/connect/authorize') return !call.hasTenants && mayHandOverLate(call);
     return call.method === 'GET' ? READS.has(call.route) : this.acceptsWrite(call);
   }
 

@@ -1,5 +1,4 @@
 import type { Authorizer } from '@tribune/acl';
-import { isQualified } from '@tribune/model';
 import type { CatalogApi, Sender, Topic, Watch, WatchEvent } from '@tribune/protocol';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
@@ -41,9 +40,7 @@ export function withReplicatedWatches(servers: CatalogApi, collaborators: Replic
   return Object.assign(Object.create(servers) as CatalogApi, watches);
 }
 
-/** What other tenants may see depends on exports, which only servers have. */
-const isOwn = (name: string, { datacenter }: { readonly datacenter?: string }): boolean =>
-  name !== '' && !isQualified(name) && !datacenter;
+const isOwn = (name: string, { datacenter }: { readonly datacenter?: string }): boolean => name !== '' && !datacenter;
 
 interface Wanted<Item, Key> {
   readonly topic: Topic;
@@ -59,7 +56,8 @@ async function* replicated<Item, Key>(
   const applicant = { token: token(), origin };
   // DNS clients choose the names, and must not take all of the room that HTTP reads need.
   const permit = view.isCrowdedFor?.(applicant.token, topic) ? undefined : await permits.get(applicant, topic, false);
-  yield* permit && !permit.tenant ? snapshots(view, permit, project(permit.authorizer), signal) : atServers();
+  // A token that reads a service only through another partition's exports gets no permit.
+  yield* permit ? snapshots(view, permit, project(permit.authorizer), signal) : atServers();
 }
 
 /** Ends with the permit; the caller then opens the watch again, and gets what the token may read by then. */

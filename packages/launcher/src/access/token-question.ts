@@ -29,7 +29,8 @@ export async function askForToken(
   const path: `${ApiPath}?expanded&tenants` = '/v1/acl/token/self?expanded&tenants';
   const { status, body } = await askJson(servers, { method: 'GET', path, token: secret || ANONYMOUS_SECRET });
   if (status === 401) return NOT_CONTROLLED;
-  if (status === 403) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, body);
+  // Only this route puts a prefix before the message that clients expect.
+  if (status === 403) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, body.replace(/^token does not exist: /, ''));
   if (status !== 200) throw new Error(body);
   const token = JSON.parse(body) as ExpandedToken;
   const policies = (token.ExpandedPolicies ?? [])

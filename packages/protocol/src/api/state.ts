@@ -40,6 +40,8 @@ export interface KeyRead extends Sender {
   readonly token: string;
   /** Otherwise the read is linearizable. */
   readonly stale: boolean;
+  /** The agent knows that tenancy is enabled, so `key` includes its tenant. @default false */
+  readonly hasTenant?: boolean | undefined;
 }
 
 export type KeyResult =

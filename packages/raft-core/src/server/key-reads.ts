@@ -15,7 +15,8 @@ const DECLINED: KeyResult = { kind: 'declined' };
 const VALUE_BYTES_MAX = 16 << 10;
 
 /** Reads one key for the client of an agent. Only the HTTP API knows the other responses, such as a denial. */
-export async function readKey({ key, token, stale, node, address }: KeyRead, parts: KeyReadParts): Promise<KeyResult> {
+export async function readKey(read: KeyRead, parts: KeyReadParts): Promise<KeyResult> {
+  const { key, token, stale, node, address, hasTenant = false } = read;
   const { view, access, limits } = parts;
   if (limits.countsReads({ kind: 'kvPrefix', prefix: key })) return DECLINED;
   if (!stale) {
@@ -24,10 +25,10 @@ export async function readKey({ key, token, stale, node, address }: KeyRead, par
     await view.atLeast(fence.revision);
   }
   const { tables, revision } = view;
-  if (revision === 0) return DECLINED;
+  if (revision === 0 || hasTenant !== hasTenants(tables)) return DECLINED;
   // The token is resolved after the fence, so that a deleted one reads nothing.
   const grant = access.grantOf(token);
-  if (!grant?.authorizer.allows('key', 'read', key) || hasTenants(tables) || hasStaged(tables, key)) return DECLINED;
+  if (!grant?.authorizer.allows('key', 'read', key) || hasStaged(tables, key)) return DECLINED;
   const { index, value: row } = kvGet(tables, key);
   if (row && row.value.length > VALUE_BYTES_MAX) return DECLINED;
   grant.usedFrom?.({ node, address });

@@ -30,8 +30,9 @@ export class KeyReads {
     { token, origin: { node, address } }: Applicant,
     key: string,
     stale: boolean,
+    hasTenant = false,
   ): Promise<Indexed<KvEntry | undefined> | undefined> {
-    const result = await this.hold.answer(() => this.state.readKey!({ key, token, stale, node, address }));
+    const result = await this.hold.answer(() => this.state.readKey!({ key, token, stale, hasTenant, node, address }));
     if (result.kind === 'noLeader') throw noLeader();
     if (result.kind === 'declined') return undefined;
     const [delta] = decodeDeltas(result.rows);

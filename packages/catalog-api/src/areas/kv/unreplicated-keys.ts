@@ -26,9 +26,9 @@ export class UnreplicatedKeys {
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
   ) {}
 
-  /** Blocking and cached reads need the replica, and so do `max_stale` and the choice of a tenant's rows. */
+  /** Blocking and cached reads need the replica, and so does `max_stale`. */
   accepts(call: Call, key: string): boolean {
-    if (call.hasTenants || !this.keys.suits(call.caller, key)) return false;
+    if (!this.keys.suits(call.caller, key)) return false;
     const { maxStaleMs, cached, index } = readOptions(call, 0);
     return maxStaleMs === Infinity && !cached && index === 0;
   }
@@ -38,7 +38,7 @@ export class UnreplicatedKeys {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const isStale = readOptions(call, 0).consistency === 'stale';
     const [found, freshness] = await Promise.all([
-      this.keys.read(call.caller, key, isStale),
+      this.keys.read(call.caller, key, isStale, call.hasTenants),
       isStale ? chain(this.status.recent(), freshnessOf) : FRESH,
     ]).catch((error: unknown) => fail('kv', error));
     if (!found) return undefined;

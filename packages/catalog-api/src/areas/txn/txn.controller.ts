@@ -47,7 +47,9 @@ export class TxnController {
     if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return askServers(call.url);
     const request = this.requestIn(body);
     const isReadOnly = !request.some(writes);
-    if (isReadOnly && this.permits) return askServers(call.url);
+    // With tenants, the stored ID of a check depends on the catalog.
+    const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
+    if (needsRows && this.permits) return askServers(call.url);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
     const operations = call.hasTenants
