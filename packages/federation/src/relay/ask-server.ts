@@ -1,4 +1,5 @@
 import { request, type Agent, type IncomingMessage } from 'node:http';
+import type { ApiPattern } from '@tribune/http-api';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import {
   encodeShortRequest,
@@ -30,12 +31,18 @@ export interface Listener {
 /** Servers that are asked in turn when the connection is lost during a read. */
 const ATTEMPTS_MAX = 3;
 
+const RENEWAL: ApiPattern = '/v1/session/renew/';
+
+/** Returns whether the request may be sent again after a lost connection. Consul repeats session renewals, too. */
+export const isRepeatable = ({ method, path, body }: Question): boolean =>
+  !body && (method === 'GET' || path.startsWith(RENEWAL));
+
 /** Asks a server. The result ends the question, also on the server. */
 export function askServer(agent: Agent, question: Question, listener: Listener): () => void {
   let cancel: () => void;
   let isOver = false;
   const attempt = (count: number): void => {
-    const repeats = !question.body && question.method === 'GET' && count < ATTEMPTS_MAX;
+    const repeats = isRepeatable(question) && count < ATTEMPTS_MAX;
     cancel = send(agent, question, {
       repeats,
       whole: (answer) => listener.answeredWhole(answer),

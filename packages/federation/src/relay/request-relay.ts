@@ -4,7 +4,7 @@ import { announcesBody, endBody, headerText, headerValue } from '@tribune/platfo
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
 import type { Sender } from '@tribune/protocol';
-import { askServer, type Question } from './ask-server';
+import { askServer, isRepeatable, type Question } from './ask-server';
 import { senderHeaders } from './origin';
 import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
 import { bodyOf, SharedQuestions } from './shared-questions';
@@ -169,8 +169,7 @@ export class RequestRelay {
     answer.once('close', () => {
       if (answer.complete) return this.give(relayed, { head: answer, body: Buffer.concat(chunks) });
       if (relayed.response.closed) return;
-      const isRepeatable = question.method === 'GET' && !question.body && !isRepeated;
-      if (isRepeatable) this.ask(relayed, question, true);
+      if (isRepeatable(question) && !isRepeated) this.ask(relayed, question, true);
       else relayed.failed(serverError('rpc error making call: EOF'));
     });
   }
