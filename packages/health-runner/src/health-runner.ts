@@ -13,7 +13,9 @@ import type {
   AgentTokenSecrets,
   AskedBy,
   LocalNode,
+  CheckSelector,
   LocalService,
+  ServiceSelector,
   Origin,
 } from '@tribune/protocol';
 import { hasTenants } from '@tribune/state-store';
@@ -201,16 +203,18 @@ export class HealthRunner implements AgentApi, Startable {
     return Promise.resolve(this.localNode);
   }
 
-  services(): Promise<readonly LocalService[]> {
-    const rows = this.local.services().map(({ service, fromFile }) => ({
+  services(wanted: ServiceSelector = () => true): Promise<readonly LocalService[]> {
+    const records = this.local.services().filter(({ service }) => wanted(service));
+    const rows = records.map(({ service, fromFile }) => ({
       service: { ...localInstance(service), weights: this.overrides.weights(service.id, service.weights) },
       fromFile,
     }));
     return Promise.resolve(rows);
   }
 
-  checks(): Promise<readonly HealthCheck[]> {
-    const own = this.local.checks().map((record) => checkRow(record, this.storedName));
+  checks(wanted: CheckSelector = () => true): Promise<readonly HealthCheck[]> {
+    const records = this.local.checks().filter(({ id, serviceId }) => wanted({ checkId: id, serviceId }));
+    const own = records.map((record) => checkRow(record, this.storedName));
     return Promise.resolve(this.overrides.adopt(own));
   }
 

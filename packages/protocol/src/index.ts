@@ -68,7 +68,15 @@ export {
   type ReceivedQuery,
   type UserEvent,
 } from './api/membership';
-export { type AgentApi, type AgentOutcome, type AskedBy, type LocalNode, type LocalService } from './api/agent';
+export {
+  type AgentApi,
+  type AgentOutcome,
+  type AskedBy,
+  type CheckSelector,
+  type LocalNode,
+  type LocalService,
+  type ServiceSelector,
+} from './api/agent';
 export { proxyOf } from '@tribune/http-api';
 export { ApiError, invalidArgument, type ApiErrorDetail } from './api/api-error';
 export {

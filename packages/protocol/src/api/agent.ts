@@ -36,11 +36,16 @@ export interface AskedBy {
   readonly origin?: Origin;
 }
 
+export type ServiceSelector = (service: { readonly id: string; readonly service: string }) => boolean;
+export type CheckSelector = (check: Pick<HealthCheck, 'checkId' | 'serviceId'>) => boolean;
+
 /** `agent.v1`: this agent's own services and checks. In-process object or {@link connectAgent}. */
 export interface AgentApi {
   node(): Promise<LocalNode>;
-  services(): Promise<readonly LocalService[]>;
-  checks(): Promise<readonly HealthCheck[]>;
+  /** The selector only saves work: the result may have other services, too. */
+  services(wanted?: ServiceSelector): Promise<readonly LocalService[]>;
+  /** The selector only saves work: the result may have other checks, too. */
+  checks(wanted?: CheckSelector): Promise<readonly HealthCheck[]>;
   /** Resolves when `services` or `checks` changed after `version` (0 returns at once); gives the new version. */
   changed(version: number, signal: AbortSignal): Promise<number>;
   registerService(

@@ -97,7 +97,7 @@ export class AgentChecksController {
   private async checkIdOf(call: Call): Promise<string> {
     const id = storedTail(call, this.options);
     if (!isQualified(id)) return id;
-    const checks = await this.agent.checks();
+    const checks = await this.agent.checks(({ checkId }) => checkId === id || checkId === call.tail);
     if (checks.some(({ checkId }) => checkId === id)) return id;
     return checks.some(({ checkId, serviceId }) => checkId === call.tail && serviceId === '') ? call.tail : id;
   }

@@ -36,10 +36,10 @@ export class AgentHealthController {
   async byId(call: Call): Promise<Reply> {
     if (call.tail === '') throw serverError('Missing serviceID');
     const id = storedTail(call, this.options);
-    const service = (await this.services.all()).find((entry) => entry.service.id === id);
+    const [service] = await this.services.all((one) => one.id === id);
     if (!service) return unknownId(call, call.tail);
     await call.caller.require('service', 'read', service.service.service);
-    const { status, entry } = aggregate(service, await this.agent.checks(), this.options.datacenter);
+    const { status, entry } = aggregate(service, await this.checksFor([service]), this.options.datacenter);
     return answer(call, status, entry);
   }
 
@@ -48,9 +48,9 @@ export class AgentHealthController {
     if (call.tail === '') throw serverError('Missing service Name');
     const name = storedTail(call, this.options);
     await call.caller.require('service', 'read', name);
-    const services = (await this.services.all()).filter(({ service }) => service.service === name);
+    const services = await this.services.all(({ service }) => service === name);
     if (services.length === 0) return unknownName(call, call.tail);
-    const checks = await this.agent.checks();
+    const checks = await this.checksFor(services);
     const results = services.map((service) => aggregate(service, checks, this.options.datacenter));
     const worst = RANK[Math.max(...results.map(({ status }) => RANK.indexOf(status)))]!;
     return answer(
@@ -58,6 +58,11 @@ export class AgentHealthController {
       worst,
       results.map(({ entry }) => entry),
     );
+  }
+
+  private checksFor(services: readonly LocalService[]): Promise<readonly HealthCheck[]> {
+    const ids = new Set(services.map(({ service }) => service.id));
+    return this.agent.checks(({ serviceId }) => serviceId === '' || ids.has(serviceId));
   }
 }
 

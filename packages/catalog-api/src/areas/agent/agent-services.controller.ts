@@ -49,7 +49,7 @@ export class AgentServicesController {
     const id = storedTail(call, this.options);
     const { datacenter } = this.options;
     const { entry, hash } = await this.blocking.until(call, async () => {
-      const found = (await this.services.all()).find(({ service }) => service.id === id);
+      const [found] = await this.services.all((service) => service.id === id);
       // The token may have changed while the request waited.
       call.caller.renew();
       if (found) await call.caller.require('service', 'read', found.service.service);

@@ -72,7 +72,7 @@ export class LocalAccess {
   async service(caller: Caller, id: string): Promise<void> {
     const { authorizer } = await caller.grant();
     if (authorizer.isUnlimited) return;
-    const known = (await this.agent.services()).find(({ service }) => service.id === id);
+    const known = (await this.agent.services((one) => one.id === id)).find(({ service }) => service.id === id);
     if (known) await caller.require('service', 'write', known.service.service);
   }
 
@@ -87,7 +87,7 @@ export class LocalAccess {
   async check(caller: Caller, id: string): Promise<void> {
     const { authorizer } = await caller.grant();
     if (authorizer.isUnlimited) return;
-    const known = (await this.agent.checks()).find(({ checkId }) => checkId === id);
+    const known = (await this.agent.checks((one) => one.checkId === id)).find(({ checkId }) => checkId === id);
     if (known?.serviceName) await caller.require('service', 'write', known.serviceName);
     else if (known) await this.requireNode(caller);
   }

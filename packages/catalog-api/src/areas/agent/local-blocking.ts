@@ -20,17 +20,18 @@ export class LocalBlocking {
     @Inject(RANDOM) private readonly random: Random,
   ) {}
 
-  until<T extends { readonly hash: string }>(call: Call, read: () => Promise<T>): Promise<T> {
+  async until<T extends { readonly hash: string }>(call: Call, read: () => Promise<T>): Promise<T> {
+    const knownHash = call.query.get('hash');
+    const waitMs = this.waitMs(call);
+    if (knownHash === '') return read();
     return this.services.follow(async () => {
-      const knownHash = call.query.get('hash');
-      const waitMs = this.waitMs(call);
       const over = new AbortController();
       call.onClose(() => over.abort());
-      const timer = knownHash === '' ? undefined : this.clock.setTimer(waitMs, () => over.abort());
+      const timer = this.clock.setTimer(waitMs, () => over.abort());
       try {
         return await this.untilOther(knownHash, read, over.signal);
       } finally {
-        timer?.cancel();
+        timer.cancel();
         over.abort();
       }
     });

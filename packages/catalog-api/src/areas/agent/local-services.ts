@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { proxyDefaults, serviceDefaults } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import type { AgentApi, LocalService } from '@tribune/protocol';
+import type { AgentApi, LocalService, ServiceSelector } from '@tribune/protocol';
 import { overrideOf, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition } from '@tribune/model';
 import { withProxySettings } from '../config-entry/central-config';
@@ -21,10 +21,10 @@ export class LocalServices {
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
-  all(): Promise<readonly LocalService[]> {
-    return this.follow(async () => {
-      const services = await this.agent.services();
-      if (!this.options.centralServiceConfig) return services;
+  async all(wanted: ServiceSelector = () => true): Promise<readonly LocalService[]> {
+    const services = (await this.agent.services(wanted)).filter(({ service }) => wanted(service));
+    if (!this.options.centralServiceConfig) return services;
+    return this.withEntriesFor(services, async () => {
       const entries = new StoredEntries(this.view.tables);
       return services.map((one) => ({ ...one, service: withProxySettings(one.service, entries) }));
     });
@@ -44,9 +44,12 @@ export class LocalServices {
 
   /** Keeps the entries current while `read` runs. Without a connection to a server it gets those that are here. */
   async follow<T>(read: () => Promise<T>): Promise<T> {
-    const isNeeded = this.options.centralServiceConfig && this.view.disconnectedMs === 0;
-    const hasProxy = isNeeded && (await this.agent.services()).some(({ service }) => service.kind !== '');
-    return hasProxy ? this.view.withTopics(TOPICS, read) : read();
+    return this.options.centralServiceConfig ? this.withEntriesFor(await this.agent.services(), read) : read();
+  }
+
+  private async withEntriesFor<T>(services: readonly LocalService[], read: () => Promise<T>): Promise<T> {
+    const isNeeded = this.view.disconnectedMs === 0 && services.some(({ service }) => service.kind !== '');
+    return isNeeded ? this.view.withTopics(TOPICS, read) : read();
   }
 
   /** Resolves when a service or check changed after `version`; gives the new version. */
