@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { GrpcServer } from '../grpc/server';
 import { tunnelService } from '../grpc/tunnel-service';
@@ -29,7 +29,7 @@ async function serve(handle) {
   return { address: `127.0.0.1:${grpc.port}`, connections, http };
 }
 
-function clientOf(servers, { idleMs = 60_000, feedServer = undefined } = {}) {
+function clientOf(servers, { idleMs = 60_000, feedServer } = {}) {
   const tunnel = connectTunnel({ ...ports, feedServer, servers: () => servers.map(({ address }) => address) });
   const pool = new ShortRequests(tunnel, idleMs);
   cleanups.push(() => (pool.close(), tunnel.close()));
@@ -76,7 +76,7 @@ test('each of many concurrent requests gets its own response while others are ca
   const { get, start } = clientOf([await serve(({ url }, response) => response.end(bodyOf(url)))]);
   const client = async (_, id) => {
     for (let i = 0; i < 30; i++) {
-      if (i % 7 === 0) setImmediate(start('/cancelled0').cancel);
+      if (i % 7 === 0) void nextTurn().then(start('/cancelled0').cancel);
       expect(await get(`/${id}/${i}`)).toBe(bodyOf(`/${id}/${i}`));
     }
   };
