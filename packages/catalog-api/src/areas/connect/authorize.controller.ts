@@ -26,6 +26,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, PERMITS } from '../../http/tokens';
 import { localTenant } from '../../http/local-tenant';
 import { connectDisabled } from './connect-disabled';
+import { isAllowedByDefault } from './default-intention';
 
 interface Connection {
   readonly source: string;
@@ -89,9 +90,10 @@ export class AuthorizeController {
   }
 
   private decide(entries: StoredEntries, { policy, ...connection }: Connection): ConnectionDecision {
+    const defaultIntentionPolicy = policy === 'acl' ? undefined : policy;
     return decideConnection(entries.intentionsTo(connection.destination), connection, {
       ...externalIn(entries),
-      isAllowedByDefault: (policy === 'acl' ? this.tokens.access.defaultPolicy : policy) === 'allow',
+      isAllowedByDefault: isAllowedByDefault({ defaultIntentionPolicy }, this.tokens.access),
     });
   }
 }
