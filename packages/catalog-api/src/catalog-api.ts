@@ -17,7 +17,7 @@ import {
   TokenLookup,
 } from '@tribune/federation';
 import { ClientLimits } from '@tribune/client-limits';
-import { askedState, Fence, serverRequests, TenancySwitch } from '@tribune/replica';
+import { askedState, Fence, RequestBudget, TenancySwitch } from '@tribune/replica';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import type { Caller } from './http/caller';
 import { RequestTokens } from './http/request-tokens';
@@ -74,11 +74,12 @@ const BACKGROUND_MS = 500;
 export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApiCollaborators): CatalogApi {
   const options = { ...settings, limits: { ...catalogApiDefaults.limits, ...settings.limits } };
   // As in Consul, only client agents count and limit what they ask.
-  const asked = options.server ? undefined : serverRequests(given.metrics);
   const rateNow = () => options.limits.rpcRate;
-  const limited = asked && askedState(given.state, asked, given.clock, rateNow, given.takeServerRequest);
-  const collaborators = limited
-    ? { ...given, state: limited }
+  const budget = options.server
+    ? undefined
+    : new RequestBudget(given.metrics, given.clock, rateNow, given.takeServerRequest);
+  const collaborators = budget
+    ? { ...given, state: askedState(given.state, budget) }
     : {
         ...given,
         clientLimits: given.clientLimits ?? new ClientLimits({ ...given, logger: given.logger.child('rate-limit') }),
@@ -120,7 +121,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         abortOnError: false,
       });
       if (!collaborators.tenancy) await context.get(TenancySwitch).start();
-      ({ server, relayed, guests } = serversOf(context, options, collaborators));
+      ({ server, relayed, guests } = serversOf(context, options, collaborators, budget));
       if (!collaborators.telemetry) await context.get<Telemetry>(TELEMETRY).start();
       await context.get(Parking).start();
       if (!collaborators.datacenters) await context.get(Datacenters).start();
@@ -180,6 +181,7 @@ function serversOf(
   context: INestApplicationContext,
   options: CatalogApiOptions,
   collaborators: CatalogApiCollaborators,
+  budget: RequestBudget | undefined,
 ): Servers {
   const logger = collaborators.logger.child('http');
   const metrics = context.get(CatalogApiMetrics);
@@ -218,6 +220,7 @@ function serversOf(
   const findToken = options.server ? (caller: Caller) => lookup.forCaller(caller) : undefined;
   const own = dispatcherOf(router, options, tokens, {
     findToken,
+    budget,
     senderOf: ({ socket }) => ({ node: options.nodeName, address: clientAddress(socket) }),
     ...(options.ui.enabled && { site: new Site(options.ui, pageSettings(options, tokens.access.isEnabled), logger) }),
     ...relaysOf(options, collaborators, datacenters),
@@ -238,6 +241,7 @@ function serversOf(
     {
       findToken,
       senderOf: relayedSender,
+      isForAgents: true,
       relayTo,
     },
   );
@@ -278,10 +282,7 @@ async function accessorOf(token: string, { access }: RequestTokens): Promise<str
   }
 }
 
-type Parts = Pick<
-  DispatcherCollaborators,
-  'findToken' | 'senderOf' | 'relay' | 'relayTo' | 'gateway' | 'audit' | 'site' | 'standIn' | 'outageCache'
->;
+type Parts = Omit<DispatcherCollaborators, 'metrics' | 'logger' | 'shortcut' | 'tokens' | 'tenancy'>;
 
 /** One relay for each connection to servers, which belong to this datacenter or to others. */
 function relaysOf(options: CatalogApiOptions, collaborators: CatalogApiCollaborators, datacenters: Datacenters) {

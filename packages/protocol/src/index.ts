@@ -166,6 +166,13 @@ export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
 export { ServerRotation } from './client/server-rotation';
 export { Coalesced } from './client/coalesced';
+export {
+  forwardedKeyLimits,
+  KEY_LIMITS_HEADER,
+  keyLimitHeaders,
+  LARGEST_SIZES,
+  type KeyLimits,
+} from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';
 export { statsOfServer } from './client/server-stats';
 export { RequiredServices } from './client/required-services';

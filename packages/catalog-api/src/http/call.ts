@@ -4,6 +4,7 @@ import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '
 import type { Grant } from '@tribune/acl';
 import { announcesBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
+import type { KeyLimits } from '@tribune/protocol';
 import { readBody } from './body';
 import type { Caller } from './caller';
 import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
@@ -34,6 +35,7 @@ export class Call {
     readonly layout: JsonLayout,
     /** The token of the request. */
     readonly caller: Caller,
+    readonly keyLimits: KeyLimits,
     /** Whether namespaces and admin partitions are enabled. */
     readonly hasTenants = false,
   ) {}

@@ -3,17 +3,19 @@ import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Re
 import { encodeJson } from '@tribune/http-api';
 import { Networks, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
-import { readMessage, type ReadMessage, type Sender } from '@tribune/protocol';
-import type { TenancySwitch } from '@tribune/replica';
+import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
+import type { RequestBudget, TenancySwitch } from '@tribune/replica';
 import type { RequestTokens } from './request-tokens';
 import { auditedRequest, type AuditLog } from './audit-log';
 import { BrowserRules, isBrowser } from './browser';
 import type { CachedResponse, HitListener, RequestHead, Shortcut } from './cached-response';
 import { Call } from './call';
 import { chain } from './chain';
+import { dropUnreadBody } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import type { Caller } from './caller';
 import { errorReply } from './error-reply';
+import { forwardedHeaders, forwardedTarget, keyLimitsOf, type KeyLimitOptions } from './forwarded-settings';
 import type { OutageCache } from './outage-cache';
 import { cleanPath, isPrintable } from './path';
 import { empty, ParkedReply, text, type Answering, type Reply } from './reply';
@@ -24,9 +26,10 @@ import type { Endpoint, Match, Router } from './router';
 import type { StandIn } from './stand-in';
 import { needsConfirmation } from './tenancy';
 
-export interface DispatcherOptions extends RelayOptions, ResponderOptions {
+export interface DispatcherOptions extends RelayOptions, ResponderOptions, KeyLimitOptions {
+  readonly limits: ResponderOptions['limits'] & KeyLimitOptions['limits'];
   readonly dev: boolean;
-  readonly disableHttpUnprintableCharFilter: boolean;
+  readonly discoveryMaxStaleMs: number;
   readonly blockEndpoints: readonly string[];
   readonly allowWriteFrom: readonly string[];
   readonly dnsDomains: readonly string[];
@@ -43,6 +46,10 @@ export interface DispatcherCollaborators extends Relays {
   /** Waits for a token that is unknown here and may be found elsewhere. Never rejects. */
   readonly findToken?: (caller: Caller) => Promise<void> | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
+  /** The requests come from other agents, which can raise the key limits. @default false */
+  readonly isForAgents?: boolean;
+  /** Only a client agent has one. */
+  readonly budget?: RequestBudget | undefined;
   /** On a client agent with access control. */
   readonly standIn?: StandIn;
   readonly outageCache?: OutageCache;
@@ -59,6 +66,10 @@ interface Site {
 const NO_REASON: ReadMessage = { message: '' };
 const isRead = (method: string): boolean => method === 'GET' || method === 'HEAD';
 
+/** Consul's agent responds to these without a request to a server, so they must not fail at the same `rpc_rate`. */
+const isCachedByConsul = ({ method, query, route }: Call): boolean =>
+  (method === 'GET' && query.has('cached')) || route.startsWith('/v1/agent/');
+
 /** Handles requests like Go's ServeMux and the handler that Consul puts around each endpoint; answers errors. */
 export class Dispatcher {
   private readonly withoutTenants: Router;
@@ -66,6 +77,7 @@ export class Dispatcher {
   private readonly writers: Networks | undefined;
   private readonly browsers: BrowserRules;
   private readonly relays: RelayChoice;
+  private readonly keyLimits: KeyLimits;
   private readonly metrics: RequestMetrics;
   private readonly logger: Logger;
 
@@ -80,6 +92,7 @@ export class Dispatcher {
     this.responses = new Responder(options, collaborators);
     this.browsers = new BrowserRules([...options.dnsDomains, ...options.allowedHosts], options.responseHeaders);
     this.relays = new RelayChoice(options, collaborators);
+    this.keyLimits = keyLimitsOf(options);
     this.writers = options.allowWriteFrom.length > 0 ? new Networks(options.allowWriteFrom) : undefined;
   }
 
@@ -141,7 +154,7 @@ export class Dispatcher {
     if (!decoded) return this.responses.close(response, text(400, '400 Bad Request'));
     if (!decoded.valid) return this.responses.plain(request, response, text(400, 'Request path is not valid UTF-8'));
     const path = decoded.text;
-    const isRefused = !this.options.disableHttpUnprintableCharFilter && !isPrintable(path);
+    const isRefused = !isPrintable(path) && !this.keyLimitsFor(request).allowsUnprintable;
     if (isRefused) return this.responses.plain(request, response, empty(400));
     // Only unencoded slashes and dots are normalized: an id may contain encoded ones.
     const cleaned = cleanPath(escapedPath);
@@ -203,6 +216,7 @@ export class Dispatcher {
       query,
       exchange.layout,
       caller,
+      this.keyLimitsFor(request),
       tenancy.isEnabled,
     );
     const lookup = findToken?.(caller);
@@ -213,6 +227,10 @@ export class Dispatcher {
         this.handle(exchange, call);
       }),
     );
+  }
+
+  private keyLimitsFor({ headers }: IncomingMessage): KeyLimits {
+    return this.collaborators.isForAgents ? forwardedKeyLimits(headers, this.keyLimits) : this.keyLimits;
   }
 
   /** Has the endpoint answer, or another agent. */
@@ -244,20 +262,34 @@ export class Dispatcher {
     );
   }
 
-  private pass(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
+  private pass(exchange: Exchange, call: Call, passing: Passing): void {
+    const allowed = isCachedByConsul(call) ? undefined : this.collaborators.budget?.take();
+    if (!allowed) return this.forward(exchange, call, passing);
+    allowed
+      .then(() => call.isOver || this.forward(exchange, call, passing))
+      .catch((error: unknown) => this.refuse(exchange, call, error));
+  }
+
+  private forward(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
     const { request, response, endpoint, layout, end } = exchange;
+    request.url = forwardedTarget(call, this.options.discoveryMaxStaleMs);
     to.pass({
       request,
       response,
       body: call.bodyRead,
+      headers: forwardedHeaders(call),
       origin: call.caller.origin,
       token: tokenOf(call.caller),
       hasWatchers: call.reach.hasWatchers,
       answered: (status) => {
+        dropUnreadBody(request, response, status);
         this.metrics.answered(endpoint.pattern, call.method, status, undefined);
         end?.(String(status));
       },
-      failed: (error) => this.refuse(exchange, call, error),
+      failed: (error) => {
+        this.collaborators.budget?.countFailure();
+        this.refuse(exchange, call, error);
+      },
       copy: this.collaborators.outageCache?.copyFor(call),
       ...(translates && { rewrite: (body) => encodeJson(withWanAddresses(JSON.parse(body)), layout) }),
     });

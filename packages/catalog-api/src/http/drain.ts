@@ -1,15 +1,27 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { announcesBody } from '@tribune/platform/http';
 
 /** After an early answer, the rest of the body is read and dropped up to this size. */
 const DRAIN_BYTES_MAX = 4 * 1_048_576;
 const DRAIN_MS = 2_000;
 
+/** Prepares a response that may precede the end of its request's body. Returns whether the connection will be closed. */
+export function dropUnreadBody(request: IncomingMessage, response: ServerResponse, status: number): boolean {
+  if (request.complete || !announcesBody(request)) return false;
+  // A forwarded body would stay paused when the server stops reading it.
+  request.unpipe();
+  drain(request, response);
+  if (status !== 413) return false;
+  closeAfterAnswer(request);
+  response.shouldKeepAlive = false;
+  return true;
+}
+
 /**
  * Reads and drops the rest of a body up to a limit, then releases the connection. A longer body stays unread until the client,
  * which can send no more, has read the answer.
  */
-export function drain(request: IncomingMessage, response: ServerResponse): void {
-  if (request.complete) return;
+function drain(request: IncomingMessage, response: ServerResponse): void {
   let left = DRAIN_BYTES_MAX;
   const { socket } = request;
   const timer = setTimeout(() => socket.destroy(), DRAIN_MS);
@@ -31,7 +43,7 @@ export function drain(request: IncomingMessage, response: ServerResponse): void 
  * client that is still sending could get the reset before the answer. So the server sends a FIN and waits for that of the client
  * (Go: `closeWriteAndWait`).
  */
-export function closeAfterAnswer({ socket }: IncomingMessage): void {
+function closeAfterAnswer({ socket }: IncomingMessage): void {
   socket.destroySoon = () => {
     socket.end();
     const timer = setTimeout(() => socket.destroy(), DRAIN_MS);

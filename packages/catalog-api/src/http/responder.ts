@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { formatGoDuration, type JsonLayout } from '@tribune/http-api';
 import { messageOf, type Logger } from '@tribune/platform';
-import { announcesBody, STALLED_READER_MS } from '@tribune/platform/http';
+import { STALLED_READER_MS } from '@tribune/platform/http';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
-import { closeAfterAnswer, drain } from './drain';
+import { dropUnreadBody } from './drain';
 import { acceptsGzip } from './gzip';
 import { text, type Reply } from './reply';
 import type { RequestMetrics } from './request-metrics';
@@ -81,12 +81,7 @@ export class Responder {
     reply: Reply,
     headers: readonly string[],
   ): readonly string[] {
-    if (request.complete || !announcesBody(request)) return headers;
-    drain(request, response);
-    if (reply.status !== 413) return headers;
-    closeAfterAnswer(request);
-    response.shouldKeepAlive = false;
-    return [...headers, 'Connection', 'close'];
+    return dropUnreadBody(request, response, reply.status) ? [...headers, 'Connection', 'close'] : headers;
   }
 
   private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {

@@ -2,9 +2,13 @@ import { Agent, type IncomingMessage } from 'node:http';
 import type { Duplex, Readable } from 'node:stream';
 import { parseJson, type ApiPathParts } from '@tribune/http-api';
 import { sendRequest, type RequestBody } from '@tribune/platform/http';
+import { keyLimitHeaders, LARGEST_SIZES } from '@tribune/protocol';
 import type { ConsulAgent } from '../consul-agent';
 import { connectionPair } from './connection-pair';
 import { encodeBody } from './request-body';
+
+/** Consul's agents have applied their own size limits. */
+const KEY_LIMITS = keyLimitHeaders({ ...LARGEST_SIZES, allowsAnyKey: false, allowsUnprintable: false });
 
 /** A request to the HTTP API of this server. */
 export interface Question {
@@ -116,6 +120,7 @@ export class ServerApi {
     this.checkToken(token);
     const target = `/v1/${path.map(encodeURIComponent).join('/')}${queryText(query)}`;
     const headers = {
+      ...(method === 'PUT' && KEY_LIMITS),
       'x-tribune-agent': agent.node,
       'x-tribune-client': agent.address,
       ...(token !== '' && { 'x-consul-token': token }),

@@ -3,7 +3,7 @@ import { messageOf } from '@tribune/platform';
 import { announcesBody, endBody, headerText, headerValue } from '@tribune/platform/http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
-import type { Sender } from '@tribune/protocol';
+import { KEY_LIMITS_HEADER, type Sender } from '@tribune/protocol';
 import { askServer, isRepeatable, type Question } from './ask-server';
 import { senderHeaders } from './origin';
 import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
@@ -14,6 +14,8 @@ export interface RelayedRequest {
   readonly response: ServerResponse;
   /** The body of the request, if it has been read already. @default it is passed on as it arrives */
   readonly body?: Buffer | undefined;
+  /** These are added to the client's headers. Names and values alternate. */
+  readonly headers?: readonly string[] | undefined;
   readonly origin: Sender;
   /** The access token; '' for the anonymous one. */
   readonly token: string;
@@ -66,6 +68,7 @@ export const DATACENTERS_MAX = 2;
 const NOT_PASSED_ON = new Set([
   ...['connection', 'keep-alive', 'proxy-connection', 'te', 'trailer', 'transfer-encoding', 'upgrade', 'expect'],
   ...['origin', 'x-consul-token', 'authorization', 'x-tribune-agent', 'x-tribune-client', FROM_DATACENTER],
+  KEY_LIMITS_HEADER,
 ]);
 
 /**
@@ -131,10 +134,11 @@ export class RequestRelay {
     return true;
   }
 
-  private questionOf({ request, body, origin, token, rewrite }: RelayedRequest): Question {
+  private questionOf({ request, body, headers: added, origin, token, rewrite }: RelayedRequest): Question {
     const { datacenter } = this.options;
     const headers = passedOn(request.rawHeaders, rewrite ? 'accept-encoding' : undefined);
     for (const [name, value] of Object.entries(senderHeaders(origin))) headers.push(name, headerValue(value));
+    if (added) headers.push(...added);
     if (token !== '') headers.push('X-Consul-Token', headerValue(token));
     if (request.headers['transfer-encoding'] !== undefined) headers.push('Transfer-Encoding', 'chunked');
     headers.push(FROM_DATACENTER, [...passedBy(request, datacenter), datacenter].join());

@@ -1,56 +1,15 @@
-import { TokenBucket, type Clock, type Metrics, type Rate, type FastCounter } from '@tribune/platform';
-import { rateLimited, type StateApi } from '@tribune/protocol';
+import type { StateApi } from '@tribune/protocol';
+import type { RequestBudget } from './request-budget';
 
-/** Consul's sentence. */
-const EXCEEDED = 'RPC rate limit exceeded';
-
-/** What a client agent asks its servers. */
-export interface ServerRequests {
-  readonly sent: FastCounter;
-  readonly failed: FastCounter;
-  readonly refused: FastCounter;
-}
-
-export function serverRequests(metrics: Metrics): ServerRequests {
-  return {
-    sent: metrics.fastCounter('tribune_catalog_api_server_requests_total', 'Requests of this client agent to servers'),
-    failed: metrics.fastCounter(
-      'tribune_catalog_api_server_requests_failed_total',
-      'Requests of this client agent to which no server responded',
-    ),
-    refused: metrics.fastCounter(
-      'tribune_catalog_api_server_requests_refused_total',
-      'Requests of this client agent that were not sent because of rpc_rate',
-    ),
-  };
-}
-
-/**
- * The state that a client agent asks its servers for: counted, and with a limit for the number of requests (Consul's
- * `limits.rpc_rate`) if there is one. A new rate starts with a full burst.
- *
- * @param takeShared asks who keeps the rate for several processes whether a request may be sent
- */
-export function askedState(
-  state: StateApi,
-  requests: ServerRequests,
-  clock: Clock,
-  rateNow: () => Rate | undefined,
-  takeShared?: () => Promise<boolean>,
-): StateApi {
-  let rate: Rate | undefined;
-  let bucket: TokenBucket | undefined;
+/** The state that a client agent asks its servers for, within its budget of requests. */
+export function askedState(state: StateApi, budget: RequestBudget): StateApi {
   const ask = async <T>(request: () => T | Promise<T>): Promise<T> => {
-    if (rate !== rateNow()) bucket = (rate = rateNow()) && new TokenBucket(rate, clock);
-    if (bucket && !(takeShared ? await takeShared() : bucket.take())) {
-      requests.refused.count++;
-      throw rateLimited(EXCEEDED);
-    }
-    requests.sent.count++;
+    const allowed = budget.take();
+    if (allowed) await allowed;
     try {
       return await request();
     } catch (error) {
-      requests.failed.count++;
+      budget.countFailure();
       throw error;
     }
   };

@@ -75,7 +75,7 @@ export class KvController {
     }
     requireKey(key);
     checkConflicts(query, ['acquire', 'cas', 'release']);
-    const { kvMaxValueSize } = this.options.limits;
+    const { kvMaxValueSize } = call.keyLimits;
     const flags = query.has('flags') ? parseUint64(query.get('flags')) : 0n;
     const withValue = operationOf(key, query, flags);
     const value = await call.body(
@@ -120,7 +120,7 @@ export class KvController {
   }
 
   private keyOf(call: Call): string {
-    return call.qualify(kvKey(call.tail, !this.options.disableKvKeyValidation));
+    return call.qualify(kvKey(call.tail, !call.keyLimits.allowsAnyKey));
   }
 }
 

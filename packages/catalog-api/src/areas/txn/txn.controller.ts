@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
+import type { KeyLimits } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
@@ -45,7 +46,7 @@ export class TxnController {
     const body = await this.bodyOf(call);
     // With access control, a client agent lacks the rows. It only proposes transactions that write.
     if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return askServers(call.url);
-    const request = this.requestIn(body);
+    const request = this.requestIn(body, call.keyLimits);
     const isReadOnly = !request.some(writes);
     // With tenants, the stored ID of a check depends on the catalog.
     const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
@@ -75,7 +76,7 @@ export class TxnController {
   }
 
   private bodyOf(call: Call): Promise<Buffer> {
-    const { kvMaxValueSize, txnMaxReqLen } = this.options.limits;
+    const { kvMaxValueSize, txnMaxReqLen } = call.keyLimits;
     const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen);
     return call.body(
       bytesMax,
@@ -83,26 +84,25 @@ export class TxnController {
     );
   }
 
-  private requestIn(body: Buffer): TxnRequest {
+  private requestIn(body: Buffer, { allowsAnyKey, kvMaxValueSize }: KeyLimits): TxnRequest {
     const request = decodeBytes(body, txnRequest, true, 'Failed to parse body: ') ?? [];
     if (request.length > OPERATIONS_MAX) {
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);
     }
     for (const op of request) {
       if (!op?.KV) continue;
-      if (STORES.has(op.KV.Verb)) this.checkKey(op.KV.Key);
-      this.checkValueSize(op.KV.Key, op.KV.Value?.length ?? 0);
+      if (!allowsAnyKey && STORES.has(op.KV.Verb)) this.checkKey(op.KV.Key);
+      this.checkValueSize(op.KV.Key, op.KV.Value?.length ?? 0, kvMaxValueSize);
     }
     return request;
   }
 
   private checkKey(key: string): void {
-    const problem = this.options.disableKvKeyValidation ? undefined : storedKeyProblem(key);
+    const problem = storedKeyProblem(key);
     if (problem !== undefined) throw badRequest(`Invalid key in transaction: ${problem}`);
   }
 
-  private checkValueSize(key: string, bytes: number): void {
-    const { kvMaxValueSize } = this.options.limits;
+  private checkValueSize(key: string, bytes: number, kvMaxValueSize: number): void {
     if (bytes <= kvMaxValueSize) return;
     throw new HttpError(413, `Value for key ${JSON.stringify(key)} is too large (${bytes} > ${kvMaxValueSize} bytes)`);
   }

@@ -107,7 +107,7 @@ export class KeyChangesController {
   @Serves('PUT /v1/key-change/propose/{key}')
   async propose(call: Call): Promise<Reply> {
     const key = this.keyOf(call);
-    const { kvMaxValueSize } = this.options.limits;
+    const { kvMaxValueSize } = call.keyLimits;
     const options = optionsOf(call);
     const body = await call.body(kvMaxValueSize);
     const value = call.query.has('delete') ? undefined : body;
@@ -168,7 +168,7 @@ export class KeyChangesController {
 
   private keyOf(call: Call): string {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    return call.qualify(kvKey(call.requiredTail('Missing key name'), !this.options.disableKvKeyValidation));
+    return call.qualify(kvKey(call.requiredTail('Missing key name'), !call.keyLimits.allowsAnyKey));
   }
 }
 

@@ -1,0 +1,85 @@
+import { eventually } from '@tribune/testkit';
+import { ServerCluster } from '../src/server-cluster';
+
+const ROOT = '11111111-2222-3333-4444-555555555555';
+const LARGE = 'x'.repeat(600_000);
+const CHUNKED = { 'Transfer-Encoding': 'chunked' };
+
+let cluster;
+let server;
+let client;
+
+const ask = (agent, line, body, headers = {}) =>
+  agent.http.send(line.split(' ')[0], `/v1${line.split(' ')[1]}`, body, { 'X-Consul-Token': ROOT, ...headers });
+const statusOf = async (...request) => (await ask(...request)).status;
+
+async function restartClient(settings) {
+  await client.kill();
+  await client.start(`-hcl=${settings}`).ready();
+  await eventually('the client agent serves', async () => (await statusOf(client, 'GET /session/list')) === 200);
+}
+
+beforeAll(async () => {
+  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
+  cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl } });
+  [server, client] = [cluster.servers[0], cluster.clients[0]];
+});
+afterAll(() => cluster.dispose());
+
+test('a client cannot choose its own limits', async () => {
+  const headers = { ...CHUNKED, Connection: 'x-tribune-key-limits', 'X-Tribune-Key-Limits': '900000,900000,1,1' };
+  for (const agent of [server, client]) expect(await statusOf(agent, 'PUT /kv/a', LARGE, headers)).toBe(413);
+});
+
+test.each([
+  ['PUT /kv/a', 413],
+  ['PUT /snapshot', 403],
+])('after a server has refused the upload of %s, the next request gets its response', async (line, status) => {
+  for (let round = 0; round < 3; round++) {
+    expect(await statusOf(client, line, LARGE, { 'X-Consul-Token': '' })).toBe(status);
+    expect(await statusOf(client, 'GET /status/leader')).toBe(200);
+  }
+});
+
+describe('settings that only the client agent has hold for the requests that it forwards', () => {
+  beforeAll(() =>
+    restartClient(`limits { kv_max_value_size = 700000 txn_max_req_len = 900000 } discovery_max_stale = "1m"
+      disable_kv_key_validation = true disable_http_unprintable_char_filter = true`),
+  );
+
+  test('sizes', async () => {
+    const txn = JSON.stringify([{ KV: { Verb: 'set', Key: 'large', Value: Buffer.from(LARGE).toString('base64') } }]);
+    expect(await statusOf(client, 'PUT /txn', txn)).toBe(200);
+    expect((await ask(server, 'GET /kv/large?raw')).text).toBe(LARGE);
+    expect(await statusOf(client, 'PUT /kv/large', LARGE, CHUNKED)).toBe(200);
+    expect(await statusOf(server, 'PUT /kv/large', LARGE)).toBe(413);
+    expect((await ask(client, 'PUT /kv/large', 'x'.repeat(700_001))).text).toContain('max size: 700000 bytes');
+  });
+
+  test.each([
+    ['a%20', 500],
+    ['a%01', 400],
+  ])('the key %s', async (key, refusal) => {
+    expect(await statusOf(client, `PUT /kv/${key}`, 'x', CHUNKED)).toBe(200);
+    expect(await statusOf(server, `PUT /kv/${key}`, 'x')).toBe(refusal);
+  });
+
+  test.each([
+    ['', 'stale'],
+    ['?passing', 'stale'],
+    ['?leader', 'leader'],
+    ['?consistent', 'consistent'],
+  ])('discovery_max_stale makes a read with "%s" %s', async (query, consistency) => {
+    const { headers } = await ask(client, `GET /health/ingress/web${query}`);
+    expect(headers['x-consul-effective-consistency']).toBe(consistency);
+  });
+});
+
+test('rpc_rate limits forwarded requests, except cached reads', async () => {
+  await restartClient('limits { rpc_rate = 0.001 rpc_max_burst = 200 }');
+  for (let sent = 0; sent < 200; sent++) await ask(client, 'GET /session/list');
+  expect(await ask(client, 'GET /session/list')).toMatchObject({ status: 429, text: 'RPC rate limit exceeded' });
+  expect(await statusOf(client, 'GET /health/ingress/web?cached')).toBe(200);
+  const { Counters } = JSON.parse((await ask(client, 'GET /agent/metrics')).text);
+  expect(Counters.find(({ Name }) => Name === 'tribune_catalog_api_server_requests_total').Count).toBe(200);
+});
