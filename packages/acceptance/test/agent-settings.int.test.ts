@@ -26,6 +26,12 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.dispose());
 
+test('a client agent does not report the statistics of its server as its own', async () => {
+  const { Stats } = JSON.parse((await ask(client, 'GET /agent/self')).text);
+  expect(Stats.consul).toEqual({ acl: 'enabled', known_servers: '1', server: 'false' });
+  expect(Object.keys(Stats)).toEqual(['agent', 'build', 'consul', 'runtime', 'serf_lan']);
+});
+
 test('a client cannot choose its own limits', async () => {
   const headers = { ...CHUNKED, Connection: 'x-tribune-key-limits', 'X-Tribune-Key-Limits': '900000,900000,1,1' };
   for (const agent of [server, client]) expect(await statusOf(agent, 'PUT /kv/a', LARGE, headers)).toBe(413);

@@ -10,16 +10,7 @@ export function failWithoutServers(
   hasServers: () => boolean,
 ): DataPlane {
   const renewals = ['renewSession', 'renewLeases'] as const;
-  const questions = [
-    'propose',
-    'readFence',
-    'readKey',
-    'status',
-    'raftConfiguration',
-    'terms',
-    ...renewals,
-    'stats',
-  ] as const;
+  const questions = ['propose', 'readFence', 'readKey', 'status', 'raftConfiguration', 'terms', ...renewals] as const;
   const changes = ['removePeer', 'transferLeadership'] as const;
   return {
     state: checked(state, [...questions, ...changes], hasServers),

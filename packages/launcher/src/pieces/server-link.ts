@@ -4,6 +4,7 @@ import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
 import type { CompositionInput } from '../composition/composition';
+import { withClientStats } from './client-stats';
 import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
@@ -49,9 +50,11 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   };
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
   const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer);
+  const serverCount = (): number => servers.addresses().length;
+  const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(
-    isEnabled ? { ...data, state: withRecentStatus(state, ports.clock) } : data,
-    () => servers.addresses().length > 0,
+    { ...data, state: isEnabled ? withRecentStatus(own, ports.clock) : own },
+    () => serverCount() > 0,
   );
   return {
     components: [

@@ -14,7 +14,7 @@ type Groups = Readonly<Record<string, Readonly<Record<string, string>>>>;
 /** The initial coordinate (Vivaldi with eight dimensions, Serf's defaults). */
 const INITIAL_COORDINATE = { vec: [0, 0, 0, 0, 0, 0, 0, 0], error: 1.5, adjustment: 0, height: 1e-5 };
 
-/** Programs ask whether their agent is alive, also while it reaches no server. The servers' figures are then left out. */
+/** Programs ask whether their agent is alive, also while its `raft-core` does not respond. Those figures are then left out. */
 const STATS_WAIT_MS = 1_000;
 
 /** `/v1/agent/self`, collected from the agent's services. Statistics of an unreachable service are left out. */
