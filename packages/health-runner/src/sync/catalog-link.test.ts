@@ -22,3 +22,20 @@ test('rejects the calls in progress and later ones when it is closed', async () 
   await expect(waiting).rejects.toThrow('the agent stops');
   await expect(link.withNode('a', never)).rejects.toThrow('the agent stops');
 });
+
+test.each([
+  ['ACL system must be bootstrapped before making any requests that require authorization: ACL not found', 1],
+  ['Permission denied', 0],
+])('after the refusal "%s" it asks for %i early retries', async (reason, retries) => {
+  const postponed = jest.fn();
+  link = new CatalogLink({
+    state: { propose: async () => ({ kind: 'refused', denied: true, reason }) },
+    node: () => ({ node: 'a' }),
+    origins: { of: () => undefined },
+    log: { refused: () => undefined },
+    tokens: { agent: 't' },
+    postponed,
+  });
+  await link.send([{ command: { type: 'deregister', node: 'a', serviceId: 'web' }, token: 't' }]);
+  expect(postponed).toHaveBeenCalledTimes(retries);
+});

@@ -5,7 +5,7 @@ import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/
 import { DONE, failed } from '../local/outcomes';
 import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';
-import type { SyncLog } from './sync-log';
+import { NO_TOKENS, type SyncLog } from './sync-log';
 import type { SyncTokens } from './sync-tokens';
 import { worseChecks } from './worse-checks';
 
@@ -152,6 +152,7 @@ export class CatalogLink {
             ? this.postpone(command, result.reason)
             : failed(result.reason);
         this.collaborators.log.refused(command, result.reason);
+        if (result.reason.startsWith(NO_TOKENS)) this.collaborators.postponed();
         return this.writeWorse(command, token);
       case 'unknown':
         return failed(result.reason);

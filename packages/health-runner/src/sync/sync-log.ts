@@ -5,7 +5,7 @@ import type { Command, RegisterCommand } from '@tribune/state-store';
 const REFUSALS_MAX = 4_096;
 
 /** A new datacenter: its first leader is about to make the tokens that its servers know from their configuration. */
-const NO_TOKENS = 'ACL system must be bootstrapped';
+export const NO_TOKENS = 'ACL system must be bootstrapped';
 
 type Line = readonly [subject: string, fields: Readonly<Record<string, string>>];
 
