@@ -108,6 +108,26 @@ test('reads and writes with the permission reach no HTTP API of a server', async
   expect(refusal).toMatchObject({ status: 403, text: (await ask(server, narrow, '/kv/app/a', 'DELETE')).text });
 });
 
+test.each([
+  ['GET /connect/ca/roots', 200],
+  ['GET /agent/connect/ca/roots', 200],
+  ['GET /agent/service/none', 403],
+  ['GET /agent/health/service/id/none', 403],
+])('%s with an unknown token gets %i', async (line, status) => {
+  const [method, path] = line.split(' ');
+  for (const agent of [server, client]) expect((await ask(agent, randomUUID(), path!, method)).status).toBe(status);
+});
+
+test('the ingress gateways of a service need the permission to read it', async () => {
+  expect((await ask(client, narrow, '/health/ingress/web')).status).toBe(200);
+  expect((await ask(client, narrow, '/health/ingress/db')).status).toBe(403);
+});
+
+test('a cached read reports hidden rows', async () => {
+  const { headers } = await ask(client, narrow, '/catalog/services?cached');
+  expect(headers['x-consul-results-filtered-by-acls']).toBe('true');
+});
+
 test('a deleted token is refused by the next read, and its blocking query ends', async () => {
   const { SecretID, AccessorID } = await newToken(WIDE);
   for (let round = 0; round < 2; round++) await ask(client, SecretID, '/kv/app/a');

@@ -1,5 +1,13 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { denied, enforce, type AccessControl, type Grant, type Permission, type Resource } from '@tribune/acl';
+import {
+  AccessError,
+  denied,
+  enforce,
+  type AccessControl,
+  type Grant,
+  type Permission,
+  type Resource,
+} from '@tribune/acl';
 import { DEFAULT_TENANT, qualify } from '@tribune/model';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
@@ -28,6 +36,16 @@ export class Caller implements Requester {
     const { granted } = this;
     // The token may have been resolved before a read fence, which has since brought a change of it.
     return granted && (granted instanceof Promise || granted.isCurrent) ? granted : (this.granted = this.resolved());
+  }
+
+  /** Returns the anonymous token's grant instead of throwing for an unknown token. */
+  async grantOrAnonymous(): Promise<Grant> {
+    try {
+      return await this.grant();
+    } catch (error) {
+      if (error instanceof AccessError) return this.access.resolve('');
+      throw error;
+    }
   }
 
   private resolved(): Grant | Promise<Grant> {

@@ -37,6 +37,8 @@ export class AgentHealthController {
     if (call.tail === '') throw serverError('Missing serviceID');
     const id = storedTail(call, this.options);
     const [service] = await this.services.all((one) => one.id === id);
+    // An unknown token must not learn which services exist.
+    await call.caller.grant();
     if (!service) return unknownId(call, call.tail);
     await call.caller.require('service', 'read', service.service.service);
     const { status, entry } = aggregate(service, await this.checksFor([service]), this.options.datacenter);

@@ -79,6 +79,7 @@ export class AgentMembersController {
     await this.access.require(call.caller, 'write');
     if ((this.namedPartition(call) ?? this.ownPartition) !== this.ownPartition)
       throw badRequest('An agent joins only its own partition: send the request to the agent of that partition');
+    if (poolOf(call) === 'wan' && !this.options.server) throw serverError('Must be a server to join WAN cluster');
     const { joined, errors } = await this.membership.join(poolOf(call), [call.tail]);
     if (joined === 0) throw serverError(multiError(errors));
     return empty(200);

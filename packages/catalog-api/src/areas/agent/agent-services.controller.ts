@@ -53,6 +53,7 @@ export class AgentServicesController {
       // The token may have changed while the request waited.
       call.caller.renew();
       if (found) await call.caller.require('service', 'read', found.service.service);
+      else await call.caller.grant();
       const hash = found ? contentHash(found.service) : 'gone';
       return { hash, entry: found && serviceEntryJson(found.service, datacenter, hash) };
     });

@@ -56,6 +56,7 @@ export class CertificateRootsController {
     return this.reads.serve(call, {
       topics: TOPICS,
       access: PUBLIC,
+      acceptsAnyToken: true,
       family: 'session',
       evaluate: (tables) => this.evaluate(tables, contentOf),
       ...spec,

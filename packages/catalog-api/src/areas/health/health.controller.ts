@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { asksForPeer, checkRecord, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
-import { FILTERED } from '../../http/answers/read-access';
+import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { SingleReads } from '../../http/answers/single-reads';
 import { nodeMetaOf, tagsOf, topicsOfService, rowSelectionOf } from '../catalog/query-parameters';
@@ -57,7 +57,8 @@ export class HealthController {
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
     const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
-    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access: FILTERED, family: 'discovery', evaluate });
+    const access = { ...needs('service', 'read', name), isFiltered: true };
+    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', evaluate });
   }
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {

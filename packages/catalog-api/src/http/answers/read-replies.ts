@@ -26,9 +26,11 @@ function isSame(one: Freshness, other: Freshness): boolean {
   return one.knownLeader === other.knownLeader && one.lastContactMs === other.lastContactMs;
 }
 
-/** As in Consul, not with `?cached`. */
-function tellsFiltered({ grant, options }: GrantedRead, { isFiltered }: Answer): boolean {
-  return isFiltered && !options.cached && isToldOfHidden(grant);
+/** With `?cached`, Consul serves these routes from its streaming backend, which does not report hidden rows. */
+const STREAMED: ReadonlySet<string> = new Set(['/v1/health/service/', '/v1/health/connect/']);
+
+function tellsFiltered({ call, grant, options }: GrantedRead, { isFiltered }: Answer): boolean {
+  return isFiltered && !(options.cached && STREAMED.has(call.route)) && isToldOfHidden(grant);
 }
 
 function newReply(request: GrantedRead, answer: Answer, freshness: Freshness, ageMs = 0): Reply {

@@ -36,6 +36,8 @@ export interface ReadSpec {
    * request, and uses its own configuration only during an outage. If not, it responds itself, after a brief fence.
    */
   readonly needsServerSettings?: (tables: ReadTables) => boolean;
+  /** An unknown token counts as the anonymous one. */
+  readonly acceptsAnyToken?: boolean;
   /** Consul ignores `?dc` here. */
   readonly ignoresDatacenter?: boolean;
 }

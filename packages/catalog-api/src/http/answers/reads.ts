@@ -134,10 +134,10 @@ export class Reads {
   }
 
   private readFenced(request: ReadRequest): Answering | Promise<Answering> {
-    const { call, options, isHit } = request;
+    const { call, spec, options, isHit } = request;
     return chain(isHit ? FRESH : this.freshness(options), (freshness) =>
       // After the fence: a token that was just created is known.
-      chain(call.caller.grant(), (grant) => {
+      chain(spec.acceptsAnyToken ? call.caller.grantOrAnonymous() : call.caller.grant(), (grant) => {
         if (asksForPeer(call.reach, call.query)) checkImported(this.view.tables, call, grant);
         return this.find(grantedRead(request, grant, this.view.tables), freshness);
       }),
