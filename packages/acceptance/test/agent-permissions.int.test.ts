@@ -128,6 +128,25 @@ test('a cached read reports hidden rows', async () => {
   expect(headers['x-consul-results-filtered-by-acls']).toBe('true');
 });
 
+test("a renewal gets the server's response, and reaches its HTTP API only if it fails", async () => {
+  const renewals = () => metric(server, /^tribune_catalog_api_requests_total.*session\/renew/);
+  const renew = (agent: AgentProcess, token: string, id: string) =>
+    ask(agent, token, `/session/renew/${id}`, 'PUT').then(({ status, text }) => ({ status, text }));
+  const create = async (Name: string) => (await manage('PUT', '/session/create', { Name, TTL: '1h' })).ID;
+  const [id, large] = [await create('lock'), await create('x'.repeat(5_000))];
+  expect((await renew(client, ROOT, id)).text).toContain('"Name":"lock"');
+  expect(await renewals()).toBe(0);
+  expect(await metric(server, /^tribune_raft_core_session_renewal_seconds_count/)).toBe(1);
+  for (const [token, session, status] of [
+    [ROOT, id, 200],
+    [ROOT, large, 200],
+    [wide, id, 403],
+    [ROOT, randomUUID(), 404],
+    [randomUUID(), randomUUID(), 403],
+  ])
+    expect(await renew(client, token, session)).toEqual({ ...(await renew(server, token, session)), status });
+});
+
 test('a deleted token is refused by the next read, and its blocking query ends', async () => {
   const { SecretID, AccessorID } = await newToken(WIDE);
   for (let round = 0; round < 2; round++) await ask(client, SecretID, '/kv/app/a');

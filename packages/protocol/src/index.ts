@@ -12,7 +12,7 @@ export {
   type WatchCollaborators,
   type WatchHandler,
 } from './client/watched-items';
-export { COMMAND_BYTES_MAX, LEASES_PER_RENEWAL_MAX } from './api/state';
+export { COMMAND_BYTES_MAX, LEASES_PER_RENEWAL_MAX, renewAndRead } from './api/state';
 export {
   type FeedEvent,
   type FeedRequest,
@@ -26,6 +26,7 @@ export {
   type ProposeResult,
   type RaftConfigurationInfo,
   type RaftServerInfo,
+  type SessionRenewal,
   type TermInfo,
   type StateApi,
   type Topic,

@@ -37,6 +37,7 @@ export class StandIn {
   accepts(call: Call): boolean {
     if (call.query.size > 0 && this.needsServers(call)) return false;
     if (call.route === '/v1/agent/connect/authorize') return !call.hasTenants && mayHandOverLate(call);
+    if (call.route === '/v1/session/renew/') return !call.hasTenants && this.permits.areServed;
     return call.method === 'GET' ? READS.has(call.route) : this.acceptsWrite(call);
   }
 

@@ -9,7 +9,7 @@ export function failWithoutServers(
   { state, journal, authority, view }: DataPlane,
   hasServers: () => boolean,
 ): DataPlane {
-  const renewals = ['renewSession', 'renewLeases'] as const;
+  const renewals = ['renewSession', 'renewAndRead', 'renewLeases'] as const;
   const questions = ['propose', 'readFence', 'readKey', 'status', 'raftConfiguration', 'terms', ...renewals] as const;
   const changes = ['removePeer', 'transferLeadership'] as const;
   return {

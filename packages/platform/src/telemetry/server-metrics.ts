@@ -129,10 +129,15 @@ const WRITES = Object.entries(COMMANDS).map(([name, command]) =>
   sample(name, COMMAND, 'From the arrival of such a write at the leader to its result', of({ command })),
 );
 
+const RENEWALS = sample(
+  'session.renew',
+  'tribune_raft_core_session_renewal_seconds',
+  'Latency of a session renewal at the leader',
+);
+
 const HTTP = 'tribune_catalog_api_requests_total';
 /** What servers do for a request, and its route. */
 const REQUESTS: Readonly<Record<string, Labels>> = {
-  'session.renew': { route: '/v1/session/renew/' },
   'prepared-query.execute': { route: '/v1/query/', method: 'GET' },
   'discovery_chain.get': { route: '/v1/discovery-chain/' },
   'config_entry.get': { route: '/v1/config/', method: 'GET' },
@@ -236,6 +241,7 @@ export const SERVER_METRICS: readonly ConsulMetric[] = [
   ...RAFT,
   ...LEADER,
   ...WRITES,
+  RENEWALS,
   ...OPERATIONS,
   ...STATE,
   ...ACCESS,

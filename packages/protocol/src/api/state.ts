@@ -191,6 +191,16 @@ export interface TermInfo {
   readonly leaderlessMs?: number;
 }
 
+export interface SessionRenewal {
+  readonly outcome: 'renewed' | 'unknown' | 'noLeader';
+  /** This holds the renewed session (`encodeDeltas`). If it is absent, the caller reads the session in another way. */
+  readonly rows?: Uint8Array;
+}
+
+/** Renews a session at any implementation, and reads it if that can. */
+export const renewAndRead = (api: StateApi, id: string, token?: string): Promise<SessionRenewal> =>
+  api.renewAndRead?.(id, token) ?? api.renewSession(id, token).then((outcome) => ({ outcome }));
+
 /** Outcome of an operator's request; `reason` is the error message. */
 export type OperatorResult =
   | { readonly ok: true }
@@ -226,6 +236,8 @@ export interface StateApi {
   transferLeadership(id?: string, token?: string): Promise<OperatorResult>;
   /** A session's owner is alive: the leader restarts its TTL. Not replicated. */
   renewSession(id: string, token?: string): Promise<'renewed' | 'unknown' | 'noLeader'>;
+  /** Also returns the session, so that the caller needs neither a fence nor all sessions. */
+  renewAndRead?(id: string, token?: string): Promise<SessionRenewal>;
   /** The holders of these leases are alive: the leader restarts their time. Not replicated. The answers are in the same order. */
   renewLeases(leases: readonly LeaseKey[], token?: string): Promise<readonly LeaseRenewal[] | 'noLeader'>;
   /** Key/value pairs for `/v1/agent/self` Stats and `tribune info`, in groups (`raft`, `consul`). */

@@ -1,4 +1,4 @@
-import type { KeyRead, KeyResult, StateApi } from '../api/state';
+import type { KeyRead, KeyResult, SessionRenewal } from '../api/state';
 import type { Received, StateProto } from '../grpc/messages';
 import { keyResultFromWire, renewalFromWire } from '../grpc/state-wire';
 import type { BatchMethod } from './batch-lane';
@@ -18,7 +18,7 @@ interface Renewal {
 
 export const RENEW_SESSIONS: BatchMethod<
   Renewal,
-  Awaited<ReturnType<StateApi['renewSession']>> | 'declined',
+  SessionRenewal | 'declined',
   { renewals?: Renewal[] },
   Received<StateProto['SessionRenewalResults']>
 > = {
@@ -26,5 +26,5 @@ export const RENEW_SESSIONS: BatchMethod<
   requestOf: (renewals) => ({ renewals }),
   resultsIn: ({ results }) => results.map(({ response }) => (response ? renewalFromWire(response) : 'declined')),
   declined: 'declined',
-  unreachable: 'noLeader',
+  unreachable: { outcome: 'noLeader' },
 };

@@ -1,6 +1,6 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
-import type { FenceResult, OperatorResult, StateApi } from '../api/state';
+import type { FenceResult, OperatorResult, SessionRenewal, StateApi } from '../api/state';
 import { callUnary } from '../grpc/channel';
 import type { Ask, Received, StateProto } from '../grpc/messages';
 import { permissionDenied, permissionDeniedReason, PRINTABLE, withToken } from '../grpc/permission';
@@ -79,6 +79,13 @@ export function connectState(options: StateClientOptions): StateClient {
       return { ok: false, reason: messageOf(error), ...(denied && { denied }) };
     }
   };
+  const renewAndRead = async (id: string, token = ''): Promise<SessionRenewal> => {
+    const fitsBatch = id.length + token.length <= RENEWAL_LENGTH_MAX && PRINTABLE.test(token);
+    const batched = fitsBatch ? await lanes.renewals.send({ id, token }) : 'declined';
+    if (batched !== 'declined') return batched;
+    const response = await caller.ask('renewSession', { id }, 'repeatable', token).catch(noServer);
+    return response ? wire.renewalFromWire(response) : { outcome: 'noLeader' };
+  };
 
   return {
     propose: (command, token, origin) => lane.propose(command, token, origin),
@@ -97,13 +104,8 @@ export function connectState(options: StateClientOptions): StateClient {
     removePeer: (peer, token) =>
       operator(caller.ask('removePeer', { id: peer.id ?? '', address: peer.address ?? '' }, 'once', token)),
     transferLeadership: (id, token) => operator(caller.ask('transferLeadership', { id: id ?? '' }, 'once', token)),
-    async renewSession(id, token = '') {
-      const fitsBatch = id.length + token.length <= RENEWAL_LENGTH_MAX && PRINTABLE.test(token);
-      const batched = fitsBatch ? await lanes.renewals.send({ id, token }) : 'declined';
-      if (batched !== 'declined') return batched;
-      const response = await caller.ask('renewSession', { id }, 'repeatable', token).catch(noServer);
-      return response ? wire.renewalFromWire(response) : 'noLeader';
-    },
+    renewSession: async (id, token) => (await renewAndRead(id, token)).outcome,
+    renewAndRead,
     async renewLeases(leases, token) {
       const response = await caller.ask('renewLeases', { leases }, 'repeatable', token).catch(noServer);
       return response ? wire.leaseRenewalsFromWire(response, leases.length) : 'noLeader';

@@ -10,6 +10,7 @@ import { messageOf } from '@tribune/platform';
 import {
   BATCH_ITEMS_MAX,
   LEASES_PER_RENEWAL_MAX,
+  renewAndRead,
   type FeedStream,
   type KeyRead,
   type ProposeResult,
@@ -80,7 +81,7 @@ export class StateService {
         wire.operatorResultToWire(await this.apiFor(call).transferLeadership(id || undefined, tokenOf(call))),
       ),
       renewSession: unary(async ({ id }, call) =>
-        wire.renewalToWire(await this.apiFor(call).renewSession(id, tokenOf(call))),
+        wire.renewalToWire(await renewAndRead(this.apiFor(call), id, tokenOf(call))),
       ),
       renewSessions: (call) =>
         this.serve(call, () => this.inTurn(call, (batch) => renewSessions(this.apiFor(call), batch))),
@@ -228,7 +229,7 @@ async function renewSessions(
   { renewals }: Received<StateProto['SessionRenewals']>,
 ): Promise<Sent<StateProto['SessionRenewalResults']>> {
   const results = await eachOf(renewals, async ({ id, token }) => ({
-    response: await api.renewSession(id, token).then(wire.renewalToWire, () => undefined),
+    response: await renewAndRead(api, id, token).then(wire.renewalToWire, () => undefined),
   }));
   return { results };
 }

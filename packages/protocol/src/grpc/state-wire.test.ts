@@ -118,8 +118,13 @@ describe('state.v1 on the wire', () => {
     );
   });
 
-  it.each(['renewed', 'unknown', 'noLeader'] as const)('keeps a renewal %s', (renewal) => {
-    expect(wire.renewalFromWire(roundTrip('RenewSession', 'response', wire.renewalToWire(renewal)))).toBe(renewal);
+  it.each([
+    { outcome: 'renewed', rows: Buffer.from('row') },
+    { outcome: 'renewed' },
+    { outcome: 'unknown' },
+    { outcome: 'noLeader' },
+  ] as const)('keeps a renewal %j', (renewal) => {
+    expect(wire.renewalFromWire(roundTrip('RenewSession', 'response', wire.renewalToWire(renewal)))).toEqual(renewal);
   });
 
   it('keeps stats and configurations', () => {

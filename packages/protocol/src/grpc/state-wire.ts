@@ -10,6 +10,7 @@ import type {
   ProposeResult,
   RaftConfigurationInfo,
   RaftServerHealth,
+  SessionRenewal,
   TermInfo,
   Topic,
 } from '../api/state';
@@ -273,11 +274,12 @@ export const statsFromWire = (wire: Received<StateProto['StatsResponse']>): Stat
   Object.fromEntries(Object.entries(wire.groups).map(([group, { values }]) => [group, values]));
 
 const RENEWALS = { RENEWED: 'renewed', UNKNOWN_SESSION: 'unknown', NO_LEADER: 'noLeader' } as const;
-export type Renewal = (typeof RENEWALS)[keyof typeof RENEWALS];
 
-export const renewalFromWire = (wire: Received<StateProto['RenewSessionResponse']>): Renewal => RENEWALS[wire.result];
-export const renewalToWire = (renewal: Renewal): Sent<StateProto['RenewSessionResponse']> => ({
-  result: renewal === 'renewed' ? 'RENEWED' : renewal === 'unknown' ? 'UNKNOWN_SESSION' : 'NO_LEADER',
+export const renewalFromWire = ({ result, rows }: Received<StateProto['RenewSessionResponse']>): SessionRenewal =>
+  rows.length > 0 ? { outcome: RENEWALS[result], rows } : { outcome: RENEWALS[result] };
+export const renewalToWire = ({ outcome, rows }: SessionRenewal): Sent<StateProto['RenewSessionResponse']> => ({
+  result: outcome === 'renewed' ? 'RENEWED' : outcome === 'unknown' ? 'UNKNOWN_SESSION' : 'NO_LEADER',
+  rows,
 });
 
 const LEASE_RENEWALS = {

@@ -20,6 +20,10 @@ export function serverMetrics(metrics: Metrics) {
       'tribune_raft_core_command_seconds',
       'From the arrival of a command at the leader to its result, by what it does',
     ),
+    renewalSeconds: metrics.latency(
+      'tribune_raft_core_session_renewal_seconds',
+      'Latency of a session renewal at the leader',
+    ),
     fenceSeconds: metrics.latency(
       'tribune_raft_core_fence_seconds',
       'Time to ask a quorum whether this server may answer reads',

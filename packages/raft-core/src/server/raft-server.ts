@@ -361,6 +361,7 @@ class Server implements RaftServer {
       feed: this.replicated.feed,
       access: this.requestAccess,
       view: this.view,
+      renewalSeconds: this.metrics.renewalSeconds,
       renew: (id) => core().sessions.renew(id, () => indexOf(core().fence.getHere())),
       renewLeases: (leases) => core().leases.renew(leases, () => indexOf(core().fence.getHere())),
       nameOf: (id) => this.members.serverById(id)?.name ?? '',

@@ -1,7 +1,7 @@
 import { write } from '@tribune/acl';
-import { sleep, type Clock, type FastCounter } from '@tribune/platform';
+import { sleep, type FastCounter } from '@tribune/platform';
 import { leasedNodeOf } from '@tribune/model';
-import { permissionDenied, rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
+import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
   FenceResult,
@@ -14,10 +14,10 @@ import type {
   ProposeResult,
   RaftConfigurationInfo,
   RaftServerInfo,
+  SessionRenewal,
   StateApi,
   TermInfo,
 } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
 import type { ServerId } from '../core/message';
 import type { MembershipChange } from '../core/membership';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
@@ -26,12 +26,11 @@ import { Write } from './admission/write';
 import { DeferredFences } from './feed/deferred-fences';
 import type { FeedHub } from './feed/feed-hub';
 import { readKey } from './key-reads';
-import type { LeaderGate } from './leader-gate';
 import type { LeaderRouter } from './leader-router';
 import type { Proposer } from './proposer';
 import type { ReadFence } from './read-fence';
-import type { RequestAccess } from './request-access';
 import type { ServerLimits } from './server-limits';
+import { renewAtLeader, type RenewalParts } from './session-renewals';
 import { serverStats } from './stats';
 
 /** What operator requests need from consensus. */
@@ -43,22 +42,17 @@ export interface OperatorTarget {
   transferLeadership(target?: ServerId): Promise<TransferOutcome>;
 }
 
-export interface StateBindingParts {
-  readonly clock: Clock;
+export interface StateBindingParts extends RenewalParts {
   /** Of other agents. */
   readonly requests: FastCounter;
   readonly node: OperatorTarget;
   readonly router: LeaderRouter;
-  readonly gate: LeaderGate;
   readonly proposer: Proposer;
   readonly fence: ReadFence;
   readonly feed: FeedHub;
-  readonly access: RequestAccess;
-  readonly view: View;
   readonly limits: ServerLimits;
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
-  readonly renew: (id: string) => Promise<'renewed' | 'unknown' | undefined>;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
   /** Node name of a server, '' when gossip does not know it. */
@@ -195,26 +189,20 @@ export class StateBinding implements StateApi {
     );
   }
 
-  async renewSession(id: string, token = ''): Promise<'renewed' | 'unknown' | 'noLeader'> {
+  async renewSession(id: string, token = ''): Promise<SessionRenewal['outcome']> {
+    return (await this.renewAndRead(id, token)).outcome;
+  }
+
+  async renewAndRead(id: string, token = ''): Promise<SessionRenewal> {
     const result = await this.parts.router.route(
-      () => this.renewHere(id, token),
+      () => renewAtLeader(id, token, this.parts),
       async (leader) => {
-        const renewal = await leader.renewSession(id, token);
-        return renewal === 'noLeader' ? undefined : renewal;
+        const renewal = await renewAndRead(leader, id, token);
+        return renewal.outcome === 'noLeader' ? undefined : renewal;
       },
       { repeatable: true },
     );
-    return result ?? 'noLeader';
-  }
-
-  protected async renewHere(id: string, token: string): Promise<'renewed' | 'unknown' | undefined> {
-    const { gate, view, access, renew } = this.parts;
-    if (!(await gate.pass())) return undefined;
-    const session = view.tables.sessions.get(id);
-    const denial = session && access.denialOf(token, write('session', session.node));
-    if (denial === undefined) return renew(id);
-    if (await gate.confirm()) throw permissionDenied(denial);
-    return undefined;
+    return result ?? { outcome: 'noLeader' };
   }
 
   async renewLeases(leases: readonly LeaseKey[], token = ''): Promise<readonly LeaseRenewal[] | 'noLeader'> {
@@ -354,8 +342,8 @@ export class LeaderOnlyBinding extends StateBinding {
     return (await this.renewLeasesHere(leases, token)) ?? 'noLeader';
   }
 
-  override async renewSession(id: string, token = ''): Promise<'renewed' | 'unknown' | 'noLeader'> {
-    return (await this.renewHere(id, token)) ?? 'noLeader';
+  override async renewAndRead(id: string, token = ''): Promise<SessionRenewal> {
+    return (await renewAtLeader(id, token, this.parts)) ?? { outcome: 'noLeader' };
   }
 }
 

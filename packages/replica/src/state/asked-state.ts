@@ -1,4 +1,4 @@
-import type { StateApi } from '@tribune/protocol';
+import { renewAndRead, type StateApi } from '@tribune/protocol';
 import type { RequestBudget } from './request-budget';
 
 /** The state that a client agent asks its servers for, within its budget of requests. */
@@ -24,6 +24,7 @@ export function askedState(state: StateApi, budget: RequestBudget): StateApi {
     removePeer: (peer, token) => ask(() => state.removePeer(peer, token)),
     transferLeadership: (id, token) => ask(() => state.transferLeadership(id, token)),
     renewSession: (id, token) => ask(() => state.renewSession(id, token)),
+    renewAndRead: (id, token) => ask(() => renewAndRead(state, id, token)),
     renewLeases: (leases, token) => ask(() => state.renewLeases(leases, token)),
     stats: () => state.stats(),
   };

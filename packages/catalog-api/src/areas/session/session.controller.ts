@@ -1,14 +1,15 @@
 import { Controller, Inject } from '@nestjs/common';
 import { newSession } from '@tribune/http-api';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import type { Permits } from '@tribune/replica';
 import { FILTERED } from '../../http/answers/read-access';
 import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { json, type Answering, type Reply } from '../../http/reply';
+import { askServers, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS } from '../../http/tokens';
+import { OPTIONS, PERMITS } from '../../http/tokens';
 import { SessionService } from './session.service';
 
 @Controller()
@@ -19,6 +20,7 @@ export class SessionController {
     private readonly sessions: SessionService,
     private readonly reads: Reads,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    @Inject(PERMITS) private readonly permits: Permits | null,
   ) {
     this.request = newSession(options.nodeName, SERF_HEALTH_CHECK_ID);
   }
@@ -46,7 +48,9 @@ export class SessionController {
   async renew(call: Call): Promise<Reply> {
     const id = call.requiredTail('Missing session');
     this.checkLocal(call);
-    return json(await this.sessions.renew(id, call));
+    if (!this.permits) return json(await this.sessions.renew(id, call));
+    const renewed = await this.sessions.renewInPlaceOfServers(id, call);
+    return renewed ? json(renewed) : askServers(call.url);
   }
 
   @Serves('GET /v1/session/info/{id}')

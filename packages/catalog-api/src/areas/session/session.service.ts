@@ -9,9 +9,9 @@ import {
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
 import { DEFAULT_TENANT, isSameTenant, SERF_HEALTH_CHECK_ID } from '@tribune/model';
-import type { StateApi } from '@tribune/protocol';
+import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
-import { nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
+import { decodeDeltas, nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';
@@ -78,14 +78,35 @@ export class SessionService {
   /** A list with the renewed session. */
   async renew(id: string, call: Call): Promise<unknown> {
     const isForeign = call.hasTenants && (await this.isOfOtherTenant(id, call));
-    const renewed = isForeign ? 'unknown' : await this.state.renewSession(id, call.caller.token);
-    if (renewed === 'noLeader') throw noClusterLeader();
-    if (renewed === 'unknown') throw notFound(`Session id '${id}' not found`);
+    const renewal = isForeign ? undefined : await this.renewAtLeader(id, call);
+    if (renewal?.outcome !== 'renewed') {
+      await call.caller.grant();
+      throw notFound(`Session id '${id}' not found`);
+    }
+    if (renewal.rows) return sessionsIn(renewal.rows);
     return this.view.withTopics(TOPICS, async () => {
       await this.fence.pass();
       const row = this.view.tables.sessions.get(id);
       return row ? [sessionRecord.print(row)] : [];
     });
+  }
+
+  /** A client agent with ACLs has no sessions. Resolves with undefined if only a server's HTTP API knows the response. */
+  async renewInPlaceOfServers(id: string, call: Call): Promise<unknown[] | undefined> {
+    try {
+      const { rows } = await this.renewAtLeader(id, call);
+      return rows && sessionsIn(rows);
+    } catch (error) {
+      // A server may still find the token in the primary datacenter.
+      if (permissionDeniedReason(error) !== undefined) return undefined;
+      throw error;
+    }
+  }
+
+  private async renewAtLeader(id: string, { caller }: Call): Promise<SessionRenewal> {
+    const renewal = await renewAndRead(this.state, id, caller.token);
+    if (renewal.outcome === 'noLeader') throw noClusterLeader();
+    return renewal;
   }
 
   /** A session never changes its tenant, so only an unknown one needs a current view. */
@@ -107,6 +128,9 @@ export class SessionService {
     }
   }
 }
+
+const sessionsIn = (rows: Uint8Array): unknown[] =>
+  decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [sessionRecord.print(delta.row)] : []));
 
 /** Checks of the legacy `Checks` are added, unless they are its default. An empty list means no checks. */
 function nodeChecksOf({ olderChecks: older, nodeChecks: given }: SessionRequest): readonly string[] | null {

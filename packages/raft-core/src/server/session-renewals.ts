@@ -1,0 +1,43 @@
+import { write } from '@tribune/acl';
+import { permissionDenied, type SessionRenewal } from '@tribune/protocol';
+import { encodeDeltas, hasTenants, type View } from '@tribune/state-store';
+import type { Clock } from '@tribune/platform';
+import type { LeaderGate } from './leader-gate';
+import type { RequestAccess } from './request-access';
+
+export interface RenewalParts {
+  readonly clock: Clock;
+  readonly gate: LeaderGate;
+  readonly access: RequestAccess;
+  readonly view: View;
+  readonly renewalSeconds: { observe(seconds: number): void };
+  /** Resolves with undefined if no quorum confirms that this server leads. */
+  readonly renew: (id: string) => Promise<'renewed' | 'unknown' | undefined>;
+}
+
+/** A larger session is left out, which keeps batches small. */
+const ROW_BYTES_MAX = 4_096;
+
+/** Resolves with undefined if this server does not lead. */
+export async function renewAtLeader(
+  id: string,
+  token: string,
+  parts: RenewalParts,
+): Promise<SessionRenewal | undefined> {
+  const { gate, view, access, clock } = parts;
+  const startedMs = clock.monotonicMs();
+  if (!(await gate.pass())) return undefined;
+  const row = view.tables.sessions.get(id);
+  const denial = row && access.denialOf(token, write('session', row.node));
+  if (denial !== undefined) {
+    if (await gate.confirm()) throw permissionDenied(denial);
+    return undefined;
+  }
+  const outcome = await parts.renew(row?.id ?? id);
+  if (!outcome) return undefined;
+  parts.renewalSeconds.observe((clock.monotonicMs() - startedMs) / 1000);
+  // Only the HTTP API knows whether the session belongs to the tenant of the request.
+  if (outcome !== 'renewed' || !row || hasTenants(view.tables)) return { outcome };
+  const rows = encodeDeltas([{ table: 'sessions', op: 'put', row }]);
+  return rows.length <= ROW_BYTES_MAX ? { outcome, rows } : { outcome };
+}
