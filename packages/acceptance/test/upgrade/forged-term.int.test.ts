@@ -37,10 +37,11 @@ import { ServerCluster } from '../../src/server-cluster';
     await sendHeartbeat(Number.MAX_SAFE_INTEGER);
     await Promise.all(cluster.servers.map((server) => server.kill()));
 
-    for (const server of cluster.servers) {
-      await server.run(TRIBUNE).start().process.exited;
-      expect(server.process.output).toMatch(/the stored term \d+ is invalid.*write peers\.json/);
-    }
+    for (const server of cluster.servers) server.run(TRIBUNE);
+    // Only the recipient has certainly stored the term. Another server may have rejected every message with it.
+    const recipient = cluster.servers[1]!.start().process;
+    await recipient.exited;
+    expect(recipient.output).toMatch(/the stored term \d+ is invalid.*write peers\.json/);
     const peers = cluster.servers.map(({ dataFolder, ports }) => {
       return { id: idOf(dataFolder), address: `127.0.0.1:${ports.server}`, non_voter: false };
     });
