@@ -220,3 +220,10 @@ test('a full mirror reports a lost connection only when it had one', async () =>
   expect(logger.messages('warn')).toEqual(['catalog connection lost, answering from memory']);
   await mirror.stop();
 });
+
+test('an address is not reported as unknown because the list of nodes could not be fetched', async () => {
+  const catalog = { listNodes: () => Promise.reject(new Error('no server')) };
+  const ports = { catalog, clock: new ManualClock(), random: seededRandom(1), logger: silentLogger };
+  const mirror = new OnDemandMirror({}, ports, () => undefined);
+  await expect(known(() => mirror.nodeWithAddress(Uint8Array.of(10, 0, 0, 1)))).rejects.toThrow('unreachable');
+});

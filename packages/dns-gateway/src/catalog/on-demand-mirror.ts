@@ -20,6 +20,7 @@ interface NodeList {
   readonly byAddress: ReadonlyMap<string, Node>;
   /** All names above those of nodes. */
   readonly above: ReadonlySet<string>;
+  readonly hasFailed: boolean;
 }
 
 /**
@@ -65,7 +66,11 @@ export class OnDemandMirror implements CatalogMirror {
   }
 
   nodeWithAddress(address: Uint8Array): Lookup<Node | undefined> {
-    return this.inNodeList(({ byAddress }) => byAddress.get(addressKey(address)));
+    const list = this.inNodeList((whole) => whole);
+    if (list.kind !== 'known') return list;
+    // Resolvers would cache an NXDOMAIN for an address that exists.
+    if (list.value.hasFailed) return { kind: 'unreachable' };
+    return { ...list, value: list.value.byAddress.get(addressKey(address)) };
   }
 
   instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
@@ -98,7 +103,6 @@ export class OnDemandMirror implements CatalogMirror {
     return fetch.kind === 'awaited' ? fetch : { kind: 'known', value: find(fetch.value), sources: [] };
   }
 
-  /** After a failure the node is treated as unknown: the answer comes from the recursors, or is NXDOMAIN. */
   private async listNodes(): Promise<NodeList> {
     const byAddress = new Map<string, Node>();
     const above = new Set<string>();
@@ -114,9 +118,9 @@ export class OnDemandMirror implements CatalogMirror {
         if (key !== undefined && !byAddress.has(key)) byAddress.set(key, node);
       }
     } catch {
-      // No node is known.
+      return { byAddress, above, hasFailed: true };
     }
-    return { byAddress, above };
+    return { byAddress, above, hasFailed: false };
   }
 }
 
