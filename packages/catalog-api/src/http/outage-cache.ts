@@ -46,7 +46,7 @@ export class OutageCache {
     const key = JSON.stringify([...asker, call.hasTenants, path, query.canonical(NOT_IN_KEY), isGzipped]);
     const permit = this.permits.get(caller, undefined, true);
     return {
-      isPreferred: this.view.disconnectedMs > 0,
+      isPreferred: () => this.view.disconnectedMs > 0,
       keep: (answer) => void chain(permit, (granted) => granted && this.keep(key, answer, granted)),
       recall: () => this.recall(key, call),
     };

@@ -8,8 +8,8 @@ export interface KeptAnswer {
 
 /** The last successful answer to a request, for the time when no server gives one. */
 export interface OutageCopy {
-  /** The servers are known to be away, so the client need not wait for an attempt. */
-  readonly isPreferred: boolean;
+  /** Returns whether the servers are known to be away, so that the client need not wait for an attempt. */
+  isPreferred(): boolean;
   keep(answer: KeptAnswer): void;
   /** Undefined if there is no copy that this client accepts. */
   recall(): { readonly answer: KeptAnswer; readonly ageS: number } | undefined;

@@ -49,6 +49,8 @@ const COUNTED_MAX = 16;
 /** A longer body is passed on while it arrives. Bytes. */
 const SHORT_BYTES_MAX = 65_536;
 
+const OUTAGE_CHECK_MS = 250;
+
 /** A longer answer cannot be rewritten. Bytes. */
 const REWRITTEN_BYTES_MAX = 64 << 20;
 
@@ -88,12 +90,21 @@ export class RequestRelay {
   pass(relayed: RelayedRequest): void {
     const { copy, failed } = relayed;
     if (!copy) return this.send(relayed);
-    if (copy.isPreferred && this.giveCopy(relayed)) return;
+    if (copy.isPreferred() && this.giveCopy(relayed)) return;
+    if (copy.recall()) this.giveCopyOnceAway(relayed, copy);
     this.send({ ...relayed, failed: (error) => (this.giveCopy(relayed) ? undefined : failed(error)) });
+  }
+
+  /** The agent notices silent servers long before a request to them has timed out. */
+  private giveCopyOnceAway(relayed: RelayedRequest, copy: OutageCopy): void {
+    if (relayed.response.closed) return;
+    const timer = setInterval(() => copy.isPreferred() && this.giveCopy(relayed), OUTAGE_CHECK_MS);
+    relayed.response.once('close', () => clearInterval(timer));
   }
 
   /** False if there is none. */
   private giveCopy(relayed: RelayedRequest): boolean {
+    if (relayed.response.headersSent) return true;
     const answer = recalled(relayed.copy);
     if (answer && !relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
     return answer !== undefined;
@@ -230,6 +241,8 @@ export class RequestRelay {
 
 /** An answer that cannot be sent is an error for its client only: the events of a connection have nobody else who would catch it. */
 function sending({ response, failed }: RelayedRequest, send: () => void): void {
+  // The client may have got the outage copy meanwhile.
+  if (response.headersSent) return;
   try {
     send();
   } catch (error) {
