@@ -82,7 +82,8 @@ const entryWrite = ({ Op, Entry: entry }: ReturnType<typeof entryRequest.read>):
 });
 
 const entryDeletion = ({ Op, Entry: entry }: ReturnType<typeof entryRequest.read>): Question => ({
-  ...{ method: 'DELETE', path: ['config', entry.Kind, entry.Name] },
+  // Consul's structure of the mesh entry has no name.
+  ...{ method: 'DELETE', path: ['config', entry.Kind, entry.Kind === 'mesh' ? 'mesh' : entry.Name] },
   query: { cas: isCas(Op) && String(entry.ModifyIndex) },
 });
 
