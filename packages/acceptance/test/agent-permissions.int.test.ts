@@ -123,6 +123,22 @@ test('the ingress gateways of a service need the permission to read it', async (
   expect((await ask(client, narrow, '/health/ingress/db')).status).toBe(403);
 });
 
+test('the services behind a gateway do not depend on the permission for their nodes', async () => {
+  await manage('PUT', '/config', { Kind: 'terminating-gateway', Name: 'out', Services: [{ Name: '*' }] });
+  const { SecretID } = await newToken('service "out" { policy = "read" } service "db" { policy = "read" }');
+  const { text } = await ask(client, SecretID, '/catalog/gateway-services/out');
+  await manage('DELETE', '/config/terminating-gateway/out');
+  expect(JSON.parse(text)).toMatchObject([{ Service: { Name: 'db' } }]);
+});
+
+test('mesh gateways are listed for tokens that may read them', async () => {
+  const Service = { Service: 'gateway', Kind: 'mesh-gateway', Port: 8443 };
+  await manage('PUT', '/catalog/register', { Node: 'g', Address: '127.0.0.9', Service });
+  const listed = async (token: string) => (await ask(client, token, '/internal/federation-states/mesh-gateways')).text;
+  await eventually('the gateway', async () => (await listed(wide)).includes('8443'));
+  expect(JSON.parse(await listed(narrow))).toEqual({});
+});
+
 test('a cached read reports hidden rows', async () => {
   const { headers } = await ask(client, narrow, '/catalog/services?cached');
   expect(headers['x-consul-results-filtered-by-acls']).toBe('true');

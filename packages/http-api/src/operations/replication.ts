@@ -44,8 +44,8 @@ export const replication = operations(COMMON, {
     answer: json(schema.object({ State: federationState })),
   },
   'GET /v1/internal/federation-states/mesh-gateways': {
-    summary: 'The mesh gateways by datacenter',
-    needs: ['operator:read'],
+    summary: 'The mesh gateways by datacenter: all with `operator:read`, otherwise those that the token may read',
+    needs: 'varies',
     query: ['dc', 'index', 'wait'],
     answer: json(schema.map(schema.list(serviceHealthRecord.printedSchema()))),
   },

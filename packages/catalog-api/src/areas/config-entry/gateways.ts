@@ -1,4 +1,4 @@
-import type { Grant } from '@tribune/acl';
+import { VisibleTables, type Grant } from '@tribune/acl';
 import {
   apiGateway,
   gatewayServiceRecord,
@@ -42,18 +42,25 @@ export async function gatewayLinks(
   return links.flat();
 }
 
-export const gatewayServicesOf = (tables: ReadTables, gateway: string, { authorizer }: Grant): Evaluated => ({
-  index: entriesIndex(tables),
-  watch: [...ENTRY_WATCHES, 'services'],
-  content: {
-    kind: 'deferred',
-    make: async (run) => {
-      const links = await gatewayLinks(frozenTables(tables), run, gateway);
-      const visible = links.filter(({ Service }) => authorizer.allows('service', 'read', Service.Name));
-      return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one)) };
+export function gatewayServicesOf(tables: ReadTables, gateway: string, { authorizer }: Grant): Evaluated {
+  let hasHidden = false;
+  return {
+    isFiltered: () => hasHidden,
+    index: entriesIndex(tables),
+    watch: [...ENTRY_WATCHES, 'services'],
+    content: {
+      kind: 'deferred',
+      make: async (run) => {
+        // A wildcard also leads to services whose nodes the token may not read.
+        const all = tables instanceof VisibleTables ? tables.all : tables;
+        const links = await gatewayLinks(frozenTables(all), run, gateway);
+        const visible = links.filter(({ Service }) => authorizer.allows('service', 'read', Service.Name));
+        hasHidden = visible.length < links.length;
+        return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one)) };
+      },
     },
-  },
-});
+  };
+}
 
 /** Names of the gateways that lead to a service. Clients choose the name, so this never reads all services. */
 export function gatewaysTo(

@@ -1,8 +1,10 @@
 import { Controller } from '@nestjs/common';
+import { canReadRow, type Grant } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import { FEDERATION_STATE, type FederationState } from '@tribune/model';
-import { entries, type EntryRow } from '@tribune/state-store';
-import { needs } from '../../http/answers/read-access';
+import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import type { Evaluated } from '../../http/answers/content';
+import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { healthJson } from '../health/health.json';
 import type { Call } from '../../http/call';
@@ -10,7 +12,6 @@ import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 
 const TOPICS = [{ kind: 'entries', of: FEDERATION_STATE }] as const;
-/** Agents check it for themselves before they show what they know of mesh gateways. */
 const READS_OPERATOR = needs('operator', 'read');
 
 /** Where the mesh gateways of all datacenters are. */
@@ -25,9 +26,7 @@ export class FederationController {
 
   @Serves('GET /v1/internal/federation-states/mesh-gateways')
   gateways(call: Call): Answering | Promise<Answering> {
-    return this.serve(call, (rows) =>
-      Object.fromEntries(rows.map((row) => [row.name, stateOf(row).gateways.map(healthJson)])),
-    );
+    return this.reads.serve(call, { topics: TOPICS, access: FILTERED, family: 'session', evaluate: readableGateways });
   }
 
   @Serves('GET /v1/internal/federation-state/{datacenter}')
@@ -47,6 +46,25 @@ export class FederationController {
     };
     return this.reads.serve(call, { topics: TOPICS, access: READS_OPERATOR, family: 'session', evaluate });
   }
+}
+
+/** Consul's agents ask with the token of their mesh gateway, which may read services and nodes but is no operator. */
+function readableGateways(tables: ReadTables, { authorizer }: Grant): Evaluated {
+  const { index, watch, value: rows } = entries(tables, FEDERATION_STATE);
+  const isOperator = authorizer.allows('operator', 'read');
+  let hasHidden = false;
+  const datacenters = rows.flatMap((row) => {
+    const { gateways } = stateOf(row);
+    const visible = gateways.filter(({ service }) => isOperator || canReadRow(authorizer, 'services', service));
+    hasHidden ||= visible.length < gateways.length;
+    return isOperator || visible.length > 0 ? [[row.name, visible.map(healthJson)] as const] : [];
+  });
+  return {
+    index,
+    watch,
+    isFiltered: () => hasHidden,
+    content: { kind: 'json', value: Object.fromEntries(datacenters) },
+  };
 }
 
 const stateOf = ({ value }: EntryRow): FederationState => JSON.parse(value) as FederationState;
