@@ -71,6 +71,19 @@ test('a client agent follows services and nodes without a stream for each', asyn
   expect(await serverWatches()).toBe(before);
 });
 
+test('the ingress name of a service needs the permission to read that service', async () => {
+  const { change } = await useToken(ALL);
+  await manage('PUT', '/config', {
+    Kind: 'ingress-gateway',
+    Name: 'in',
+    Listeners: [{ Port: 80, Services: [{ Name: 'shop' }] }],
+  });
+  await register('in', 9);
+  await resolves('shop.ingress', '127.0.9.9');
+  await change(`${ALL} service "shop" { policy = "deny" }`);
+  expect(await resolves('shop.ingress', 'ENOTFOUND')).toBe(true);
+});
+
 test('responses follow the policy of the token, also where it hides some instances', async () => {
   const { change } = await useToken(ALL);
   await Promise.all([register('db', 3), register('db', 4)]);

@@ -117,8 +117,10 @@ export class PublicCatalog implements CatalogApi {
     if (isShared) return this.shared(query);
     const gateway = query.ingress ? 'ingress-gateway' : query.apiGateway ? 'api-gateway' : undefined;
     if (gateway)
-      return this.collaborators.state.read(GATEWAY_TOPICS, scope, (tables) =>
-        gatewaysTo(tables, service, gateway).flatMap((name) => instancesOf(tables, name, query)),
+      return this.collaborators.state.read(GATEWAY_TOPICS, scope, (tables, { authorizer }) =>
+        authorizer.allows('service', 'read', service)
+          ? gatewaysTo(tables, service, gateway).flatMap((name) => instancesOf(tables, name, query))
+          : [],
       );
     const topics: readonly Topic[] = service === '' ? CATALOG : [{ kind: 'service', service }];
     return this.collaborators.state.read(topics, scope, (tables, grant) =>
