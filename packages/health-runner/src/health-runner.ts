@@ -100,7 +100,11 @@ export class HealthRunner implements AgentApi, Startable {
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
     const { adopt } = this.overrides;
-    this.aliases = new AliasWatcher(this.storedName, { local, adopt, view, clock, random, logger, report });
+    this.aliases = new AliasWatcher(this.storedName, {
+      ...{ local, adopt, view, clock, random, logger, report },
+      viewOfToken: collaborators.viewOfToken ?? (() => undefined),
+      tokenOf: (checkId) => this.syncTokens.of(local.check(checkId)!),
+    });
     const reroute = (serviceId: string): void => this.registry.reroute(serviceId);
     this.exposingProxies = new ExposingProxies({ local, view, clock, logger, reroute });
     this.results = new LastResults(this.store.results, local, clock);
@@ -313,6 +317,7 @@ export class HealthRunner implements AgentApi, Startable {
 
   async syncNow(): Promise<AgentOutcome> {
     if (this.settings.awaitDefinitions && !this.hasDefinitions) return failed('definitions have not arrived yet');
+    this.aliases.reread();
     return this.syncer.syncNow();
   }
 

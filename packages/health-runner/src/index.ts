@@ -2,5 +2,6 @@
  * The local agent: service registrations, health checks and anti-entropy.
  * @packageDocumentation
  */
+export type { ViewOfToken } from './checks/alias/token-views';
 export { createHealthRunner, HealthRunner } from './health-runner';
 export type { HealthRunnerOptions } from './options';

@@ -3,6 +3,7 @@ import { CONSUL_VERSION, type Clock, type Logger, type Metrics, type Random } fr
 import { DEFAULT_NAME, type CheckDefinition, type ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import type { ViewOfToken } from './checks/alias/token-views';
 
 export interface HealthRunnerOptions {
   readonly node: LocalNode;
@@ -69,6 +70,8 @@ export interface HealthRunnerCollaborators {
   readonly tokens?: AgentTokens;
   /** Whether the view has only the rows that the agent's token may read. @default never */
   readonly isViewPartial?: () => boolean;
+  /** @default aliases of other nodes read `view` */
+  readonly viewOfToken?: ViewOfToken;
   /** Whether the cluster has namespaces and partitions. @default as the view says */
   readonly tenancy?: { readonly isEnabled: boolean };
   /** Number of members of the cluster, for the interval of full syncs. @default the nodes in the view */

@@ -1,6 +1,7 @@
 import type { Clock, Logger } from '@tribune/platform';
-import { ownTokenOf, permissionDeniedReason, type FeedEvent, type FeedStream, type StateApi } from '@tribune/protocol';
+import { ownTokenOf, type FeedStream, type StateApi } from '@tribune/protocol';
 import type { AgentTokenStore } from '../composition/agent-token-store';
+import { tokenFeed } from './token-feed';
 
 /** An unknown token is tried again after this time: it may have been created meanwhile. Milliseconds. */
 const RETRY_MS = 30_000;
@@ -26,22 +27,9 @@ export class AgentFeed implements Pick<StateApi, 'feed'> {
   feed(signal: AbortSignal): FeedStream {
     const token = ownTokenOf(this.tokens);
     const used = token === this.unknown ? '' : token;
-    const stream = this.state.feed(AbortSignal.any([signal, this.changed.signal]), used);
-    return {
-      send: (request) => stream.send(request),
-      close: () => stream.close(),
-      [Symbol.asyncIterator]: () => this.events(stream, used),
-    };
-  }
-
-  private async *events(stream: FeedStream, token: string): AsyncGenerator<FeedEvent> {
-    try {
-      yield* stream;
-    } catch (error) {
-      const reason = permissionDeniedReason(error);
-      if (reason !== undefined && token !== '') this.refuse(token, reason);
-      throw error;
-    }
+    return tokenFeed(this.state, AbortSignal.any([signal, this.changed.signal]), used, (reason) => {
+      if (used !== '') this.refuse(used, reason);
+    });
   }
 
   private refuse(token: string, reason: string): void {

@@ -89,6 +89,8 @@ export interface DataPlane {
   readonly view: View;
   /** Whether it has only the rows that the agent's token may read. @default never */
   readonly isViewPartial?: () => boolean;
+  /** This opens feeds besides that of `view`. @default `state` */
+  readonly otherFeeds?: Pick<StateApi, 'feed'>;
   /** What resolves the tokens of requests. @default no access control */
   readonly access?: AccessControl;
   /** The switch for namespaces and admin partitions. It is absent in processes that do not need it. */

@@ -1,6 +1,9 @@
 import { serverSecret } from '@tribune/acl';
-import { createHealthRunner, type HealthRunner } from '@tribune/health-runner';
+import { createHealthRunner, type HealthRunner, type ViewOfToken } from '@tribune/health-runner';
+import { Metrics } from '@tribune/platform';
 import { AgentService, FOR_SERVERS, refused, type AgentApi } from '@tribune/protocol';
+import { createReplica } from '@tribune/replica';
+import { tokenFeed } from '../access/token-feed';
 import type { CompositionInput, DataPlane } from '../composition/composition';
 import { healthOptionsOf } from '../options/health-options';
 import { InlineComponent } from '../components/component';
@@ -23,6 +26,7 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   const component = new InlineComponent('health-runner', () => {
     runner = createHealthRunner(given ?? healthOptionsOf(current, identity), {
       ...{ ...ports, ...data, agentTls, ...(given ? { logger: ports.logger.child('agent') } : { tokens }) },
+      viewOfToken: tokenViews(input, data),
       serverToken: () => serverSecret(data.view.tables) ?? config.pieces.token,
     });
     return proxy.set(runner);
@@ -39,5 +43,17 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
       current = next;
       if (runner) runner.discardsOutput = next.keys.discard_check_output;
     },
+  };
+}
+
+function tokenViews(
+  { config, ports }: CompositionInput,
+  { state, otherFeeds = state, isViewPartial }: DataPlane,
+): ViewOfToken {
+  return (token, onRefusal) => {
+    if (!config.accessControl.isEnabled && !isViewPartial?.()) return undefined;
+    const feeds = { feed: (signal: AbortSignal) => tokenFeed(otherFeeds, signal, token, onRefusal) };
+    // The agent's metrics describe its main replica.
+    return createReplica({ topics: 'on-demand' }, { ...ports, state: feeds, metrics: new Metrics() });
   };
 }

@@ -28,6 +28,8 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     feedServer,
     holdMs: config.keys.performance.rpc_hold_timeout,
   });
+  // Further feeds must not tell the agent's connections which server to follow.
+  const otherFeeds = connectState({ ...toServers, agentCount });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
   const { answers, close } = serverAnswers(input, servers, security.internalRpc, { feedServer, replica: () => view });
@@ -48,7 +50,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       servers.stop();
     },
   };
-  const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
+  const data = { state, journal, authority, view, otherFeeds, isViewPartial: () => servers.hasAccessControl };
   const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer);
   const serverCount = (): number => servers.addresses().length;
   const own = withClientStats(state, isEnabled, serverCount);
@@ -71,7 +73,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     close() {
       close();
       proxies.close();
-      for (const client of [state, journal, authority]) client.close();
+      for (const client of [state, otherFeeds, journal, authority]) client.close();
     },
   };
 }

@@ -7,12 +7,15 @@ import { critical } from '../probe';
 import type { Report } from '../check-runners';
 import { aliasStatus, type AliasTarget } from './alias-status';
 import { Pace } from './pace';
+import { TokenViews, type ViewOfToken } from './token-views';
 
 export interface AliasWatcherCollaborators {
   readonly local: LocalState;
   /** The rows as servers have changed them. */
   readonly adopt: (checks: readonly HealthCheck[]) => readonly HealthCheck[];
   readonly view: View;
+  readonly viewOfToken: ViewOfToken;
+  readonly tokenOf: (checkId: string) => string;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -33,11 +36,13 @@ export class AliasWatcher {
   private readonly paces = new Map<string, Pace>();
   /** Services whose aliases must be evaluated; '' (the node) includes all. */
   private readonly pending = new Set<string>();
+  private readonly views: TokenViews;
 
   constructor(
     private readonly nodeName: string,
     private readonly collaborators: AliasWatcherCollaborators,
   ) {
+    this.views = new TokenViews(collaborators.viewOfToken, (checkId, reason) => this.fail(checkId, reason));
     collaborators.local.follow((change) => this.handleChange(change));
   }
 
@@ -55,6 +60,12 @@ export class AliasWatcher {
     this.paces.delete(checkId);
     this.releases.get(checkId)?.();
     this.releases.delete(checkId);
+    this.views.release(checkId);
+  }
+
+  /** The agent's tokens may have changed, which checks without their own use. */
+  reread(): void {
+    for (const [checkId, target] of this.aliases) if (this.isRemote(target)) void this.watchRemote(checkId, target);
   }
 
   stop(): void {
@@ -119,24 +130,34 @@ export class AliasWatcher {
   }
 
   private async watchRemote(checkId: string, target: AliasTarget): Promise<void> {
-    const { view, logger, report } = this.collaborators;
-    const isCurrent = (): boolean => this.aliases.get(checkId) === target;
+    const view = this.views.use(checkId, this.collaborators.tokenOf(checkId)) ?? this.collaborators.view;
+    let isCurrent = true;
+    this.releases.get(checkId)?.();
+    this.releases.set(checkId, () => (isCurrent = false));
     try {
       await view.withTopics([{ kind: 'node', node: target.node }], () => {
-        if (isCurrent()) this.evaluateRemote(checkId, target);
+        if (isCurrent) this.evaluateRemote(checkId, target, view);
       });
     } catch (thrown) {
-      if (!isCurrent()) return;
-      const reason = messageOf(thrown);
-      logger.warn('aliased node cannot be read', { check: checkId, node: target.node, error: reason });
-      report(checkId, critical(`Failure checking aliased node or service: ${reason}`), true);
-      return this.readLater(checkId, target, RETRY_MS);
+      if (isCurrent) this.fail(checkId, messageOf(thrown));
     }
   }
 
-  private evaluateRemote(checkId: string, target: AliasTarget): void {
-    const { view, report, clock } = this.collaborators;
+  private fail(checkId: string, reason: string): void {
+    const { logger, report } = this.collaborators;
+    const target = this.aliases.get(checkId)!;
+    this.releases.get(checkId)?.();
+    this.views.release(checkId);
+    logger.warn('aliased node cannot be read', { check: checkId, node: target.node, error: reason });
+    report(checkId, critical(`Failure checking aliased node or service: ${reason}`), true);
+    this.readLater(checkId, target, RETRY_MS);
+  }
+
+  private evaluateRemote(checkId: string, target: AliasTarget, view: View): void {
+    const { report, clock, logger } = this.collaborators;
     const { node, serviceId } = target;
+    if (!view.tables.nodes.get(node))
+      logger.warn("aliased node does not exist, or the check's token may not read it", { check: checkId, node });
     const exists = serviceId === '' || view.tables.services.get(node, serviceId) !== undefined;
     const observed = aliasStatus(target, view.tables.checks.onNode(node), exists);
     const restMs = this.paces.get(checkId)!.take(observed.status, clock.monotonicMs());
