@@ -23,9 +23,21 @@ export interface TestAgent {
 const START_MS_MAX = 30_000;
 const POLL_MS = 10;
 const OUTPUT_MAX = 4_000;
+const ATTEMPTS_MAX = 3;
 
 /** Starts an agent with a cluster of its own, which is kept in memory. It ends with this process at the latest. */
-export async function startTribune({ binary = installed(), configuration }: AgentOptions = {}): Promise<TestAgent> {
+export async function startTribune(options: AgentOptions = {}): Promise<TestAgent> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await startOnFreePorts(options);
+    } catch (error) {
+      // Another process can take a port before the agent opens it.
+      if (attempt === ATTEMPTS_MAX || !String(error).includes('address already in use')) throw error;
+    }
+  }
+}
+
+async function startOnFreePorts({ binary = installed(), configuration }: AgentOptions): Promise<TestAgent> {
   const [http, grpc, server, serf_lan] = await freePorts(4);
   const ports = { http, grpc, server, serf_lan, serf_wan: -1, dns: -1, grpc_tls: -1 };
   const settings = JSON.stringify({
@@ -64,7 +76,7 @@ async function untilReady(address: string, child: ChildProcess): Promise<void> {
   for (const stream of [child.stdout!, child.stderr!])
     stream.on('data', (data: Buffer) => (output = `${output}${data.toString()}`.slice(-OUTPUT_MAX)));
   child
-    .once('exit', () => (isRunning = false))
+    .once('close', () => (isRunning = false))
     .once('error', (error) => ((isRunning = false), (output = error.message)));
   for (const endMs = performance.now() + START_MS_MAX; isRunning && performance.now() < endMs; await sleep(POLL_MS)) {
     // The index tells it also to those who may not read the nodes.
