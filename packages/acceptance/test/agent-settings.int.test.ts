@@ -1,3 +1,4 @@
+import { connect } from 'node:net';
 import { eventually } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
@@ -44,6 +45,19 @@ test.each([
   for (let round = 0; round < 3; round++) {
     expect(await statusOf(client, line, LARGE, { 'X-Consul-Token': '' })).toBe(status);
     expect(await statusOf(client, 'GET /status/leader')).toBe(200);
+  }
+});
+
+test.each([
+  ['GET /v1/status/leader', '', ''],
+  ['PUT /v1/session/create', 'Content-Length: 2\r\n', '{}'],
+  ['PUT /v1/session/create', 'Content-Length: 2\r\nExpect: 100-continue\r\n', '{}'],
+  ['PUT /v1/kv/a', 'Content-Length: 2\r\nExpect: 100-continue\r\n', '{}'],
+])('%s in HTTP/1.0 without a host, with %j, gets one successful response', async (line, headers, body) => {
+  for (const { ports, host } of [server, client]) {
+    const socket = connect(ports.http, host);
+    socket.write(`${line} HTTP/1.0\r\nX-Consul-Token: ${ROOT}\r\n${headers}\r\n${body}`);
+    expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 200 /);
   }
 });
 

@@ -4,6 +4,8 @@ import { answeringTo, escapedTarget, type InnerConnection } from './inner-connec
 
 /** A request line and any complete header lines, up to the first line that ends without a carriage return. */
 const BARE_LINE_FEED = /^[A-Z]+ \S+ HTTP\/1\.[01](?:\r\n(?:[^\r\n]+\r\n)*[^\r\n]*)?\n/;
+/** `revived` takes such a request only if it arrives in one piece. */
+const UNESCAPED_TARGET = /^[A-Z]+ \S*[\x80-\xff]/;
 
 /**
  * Go accepts header lines that end with a bare line feed, as `printf` and `nc` send them. A proxy in front may see other boundaries in such
@@ -16,7 +18,9 @@ export function withCarriageReturns(
   headerBytesMax: number,
 ): InnerConnection | undefined {
   const isFirst = rawPacket?.length === socket.bytesRead && !('_httpMessage' in socket && socket._httpMessage);
-  if (!code?.startsWith('HPE_') || !isFirst || !BARE_LINE_FEED.test(rawPacket.toString('latin1'))) return undefined;
+  if (!code?.startsWith('HPE_') || !isFirst) return undefined;
+  const start = rawPacket.toString('latin1');
+  if (!BARE_LINE_FEED.test(start) && !UNESCAPED_TARGET.test(start)) return undefined;
   const inner = answeringTo(socket);
   const head = new HeadLines(headerBytesMax);
   const take = (bytes: Buffer): void => void (inner.push(head.mended(bytes)) || socket.pause());

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { inviteBody } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 
 const NOTHING = Buffer.alloc(0);
@@ -18,7 +19,7 @@ export function readBody(
   if (announced === 0 || (Number.isNaN(announced) && request.headers['transfer-encoding'] === undefined)) {
     return Promise.resolve(NOTHING);
   }
-  if (request.headers.expect !== undefined) response.writeContinue();
+  inviteBody(request, response);
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let size = 0;

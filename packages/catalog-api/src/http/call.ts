@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
 import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '@tribune/http-api/tenant';
 import type { Grant } from '@tribune/acl';
-import { announcesBody, type Query } from '@tribune/platform/http';
+import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
 import { readBody } from './body';
@@ -136,7 +136,7 @@ export class Call {
 
   /** The body as a stream, for large uploads. */
   upload(): AsyncIterable<Uint8Array> {
-    if (this.request.headers.expect !== undefined) this.response.writeContinue();
+    inviteBody(this.request, this.response);
     return this.request;
   }
 

@@ -52,6 +52,14 @@ test.each([
   expect(seen).toEqual(['PUT /a']);
 });
 
+test.each([
+  ['Content-Length: 3', 'abc'],
+  ['Transfer-Encoding: chunked', '3\r\nabc\r\n0\r\n\r\n'],
+])('a target with unescaped UTF-8 is accepted when the body follows later (%s)', async (header, body) => {
+  expect(await exchange(`PUT /ü HTTP/1.1\r\nHost: x\r\n${header}\r\n\r\n`, body)).toMatch(/^HTTP\/1.1 200 [^]* abc\]$/);
+  expect(seen).toEqual(['PUT /%C3%BC']);
+});
+
 test.each(['\r\n', '\n'])('a blocking query with %j ends when its client leaves', async (end) => {
   expect(await exchange(`GET /a?index=5 HTTP/1.1${end}Host: x${end}${end}`)).toBe('');
   expect(await Promise.all(closed)).toHaveLength(1);
@@ -61,6 +69,7 @@ const HIDDEN = 'GET /hidden HTTP/1.1\nHost: x\n\n';
 
 test.each([
   [[`GET /a HTTP/1.1\nHost: x\nConnection: keep-alive\n\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /a']],
+  [['GET /ü HTTP/1.1\r\nHost: x\r\n', `\r\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /%C3%BC']],
   [[`GET /a HTTP/1.0\nConnection: keep-alive\n\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /a']],
   [[`GET /a HTTP/1.1\r\nHost: x\r\n\r\n${HIDDEN}`], ['GET /a']],
   [['GET /a HTTP/1.1\r\nHost: x\r\n\r\n', HIDDEN], ['GET /a']],

@@ -1,6 +1,6 @@
 import type { Agent, IncomingMessage, ServerResponse } from 'node:http';
 import { messageOf } from '@tribune/platform';
-import { announcesBody, endBody, headerText, headerValue } from '@tribune/platform/http';
+import { announcesBody, endBody, headerText, headerValue, inviteBody } from '@tribune/platform/http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
 import { KEY_LIMITS_HEADER, type Sender } from '@tribune/protocol';
@@ -112,7 +112,7 @@ export class RequestRelay {
 
   private send(relayed: RelayedRequest): void {
     const { request, response, failed } = relayed;
-    if (request.headers.expect !== undefined) response.writeContinue();
+    if (request.headers.expect !== undefined) inviteBody(request, response);
     else if (!relayed.body && hasShortBody(request)) return this.sendWithBody(relayed);
     const question = this.questionOf(relayed);
     const key = sharedKey(question, relayed);
@@ -149,6 +149,8 @@ export class RequestRelay {
     const { datacenter } = this.options;
     const headers = passedOn(request.rawHeaders, rewrite ? 'accept-encoding' : undefined);
     for (const [name, value] of Object.entries(senderHeaders(origin))) headers.push(name, headerValue(value));
+    // The request continues as HTTP/1.1, which requires this header. HAProxy's health checks use HTTP/1.0 without it.
+    if (request.headers.host === undefined) headers.push('Host', 'localhost');
     if (added) headers.push(...added);
     if (token !== '') headers.push('X-Consul-Token', headerValue(token));
     if (request.headers['transfer-encoding'] !== undefined) headers.push('Transfer-Encoding', 'chunked');
