@@ -16,7 +16,8 @@ abstract class Lease implements Permit {
   readonly decided: Promise<void>;
   /** It is kept for this long without use. */
   keepMs = 0;
-  private idleMs = 0;
+  /** It has not been used for this long. */
+  idleMs = 0;
   private readonly holders = new Set<() => void>();
   private decide = (): void => undefined;
 

@@ -49,6 +49,8 @@ export interface TokenFeed {
 const LEASES_MAX = 2_048;
 /** This much further room is for cached reads, on which clients rely during an outage. */
 const CACHED_RESERVE = 256;
+/** When the room is full, idle leases are evicted until this many are left. */
+const LEASES_AFTER_EVICTION = 1_536;
 const SECRET_LENGTH_MAX = 1_024;
 const KEEP_MS = 60_000;
 const CACHED_KEEP_MS = 3_600_000;
@@ -58,6 +60,8 @@ const REFUSED_MS = 30_000;
 const FIRST_ID = 2 ** 31;
 
 type Lease = TokenLease | TopicLease;
+
+const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
 
 /** The tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
 export class TokenTopics implements Permits {
@@ -132,10 +136,17 @@ export class TokenTopics implements Permits {
   /** Nothing is dropped during an outage, when it could not be fetched again. */
   dropIdle(passedMs: number): void {
     if (!this.areServed) return;
-    for (const lease of this.leases.values())
-      if (lease.age(passedMs) && (lease instanceof TopicLease || lease.topics.size === 0)) this.end(lease);
+    for (const lease of this.leases.values()) if (lease.age(passedMs) && !hasTopics(lease)) this.end(lease);
+    if (this.size >= LEASES_MAX) this.evict();
     const nowMs = this.feed.clock.monotonicMs();
     for (const [key, untilMs] of this.refused) if (untilMs <= nowMs) this.refused.delete(key);
+  }
+
+  /** Cached reads of short-lived names would otherwise keep all other reads out for an hour. */
+  private evict(): void {
+    const idle = [...this.leases.values()].filter((lease) => lease.idleMs > KEEP_MS && !hasTopics(lease));
+    idle.sort((a, b) => b.idleMs - a.idleMs);
+    for (const lease of idle.slice(0, this.size - LEASES_AFTER_EVICTION)) this.end(lease);
   }
 
   private get isOffline(): boolean {

@@ -230,6 +230,24 @@ test('an unused topic is dropped, one for cached reads later', async () => {
   expect(permits.map((one) => one!.isCurrent)).toEqual([false, true]);
 });
 
+test('when the replica is full, the topics of cached reads that were idle for longest make room', async () => {
+  const { view, permit, settle } = await scene();
+  const who = { token: APP, origin: { node: 'c', address: '' } };
+  const readCached = async (name, length) => {
+    const permits = Array.from({ length }, (_, n) => view.permits.get(who, prefix(`app/${name}-${n}`), true));
+    await settle(20_000);
+    return Promise.all(permits);
+  };
+  const held = await permit(prefix('app/held'), APP, true);
+  held.hold(() => undefined);
+  const [older, newer] = [await readCached('older', 600), await readCached('newer', 1_500)];
+  expect(await permit(prefix('app/a'))).toBeUndefined();
+  await settle(120_000);
+  expect((await permit(prefix('app/a'))).isCurrent).toBe(true);
+  const current = (permits) => permits.filter(({ isCurrent }) => isCurrent).length;
+  expect([held.isCurrent, current(older), current(newer)]).toEqual([true, 34, 1_500]);
+});
+
 test('a snapshot that has waited for its turn follows the permissions of that time', async () => {
   const { hub, access, put, setPolicy, settle } = await scene();
   let giveTurn = () => {};
