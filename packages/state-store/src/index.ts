@@ -114,7 +114,7 @@ export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';
 export { serviceEntries, topicSnapshot } from './view/topic-snapshot';
-export { isReadOnlyTxn, readTxn } from './commands/txn';
+export { isReadOnlyTxn, READ_VERBS, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
 export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch } from './view/row-watches';

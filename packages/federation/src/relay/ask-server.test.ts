@@ -33,10 +33,26 @@ test.each(['GET /v1/session/list', 'PUT /v1/session/renew/id'])('%s is tried at 
   expect(await ask(line, 3)).toEqual([EOF, 3]);
 });
 
+const READ = '{"KV":{"Verb":"get","Key":"set"}}';
+
+test('a transaction that only reads is tried again', async () => {
+  const body = Buffer.from(`[${READ}, {"kv": {"verb" : "check-index", "key": "a", "index": 3}}]`);
+  expect(await ask('PUT /v1/txn?stale', 2, body)).toEqual(['ok', 3]);
+});
+
+test.each([
+  '{"KV":{"Verb":"set","Key":"get"}}',
+  '{"KV":{"Verb":"get","VERB" :\n"delete","Key":"a"}}',
+  '{"KV":{"V\\u0065rb":"set","Key":"a"}}',
+  '{"Node":{"Verb":"get-or-create"}}',
+])('a transaction with %s is never sent twice', async (operation) => {
+  expect(await ask('PUT /v1/txn', 1, Buffer.from(`[${READ},${operation}]`))).toEqual([EOF, 1]);
+});
+
 test.each([
   ['PUT /v1/session/create', undefined],
   ['DELETE /v1/kv/v1/session/renew/', undefined],
-  ['PUT /v1/txn', Buffer.from('[]')],
+  ['PUT /v1/kv/v1/txn', Buffer.from('[]')],
 ])('%s is never sent twice', async (line, body) => {
   expect(await ask(line, 1, body)).toEqual([EOF, 1]);
 });

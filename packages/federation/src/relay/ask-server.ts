@@ -8,6 +8,7 @@ import {
   type ResponseListener,
   type ShortResponse,
 } from '@tribune/protocol';
+import { READ_VERBS } from '@tribune/state-store';
 
 /** A request as a server gets it. */
 export interface Question {
@@ -32,10 +33,16 @@ export interface Listener {
 const ATTEMPTS_MAX = 3;
 
 const RENEWAL: ApiPattern = '/v1/session/renew/';
+const TRANSACTION: ApiPattern = '/v1/txn';
 
-/** Returns whether the request may be sent again after a lost connection. Consul repeats session renewals, too. */
-export const isRepeatable = ({ method, path, body }: Question): boolean =>
-  !body && (method === 'GET' || path.startsWith(RENEWAL));
+/** Any verb but those that read could be a write, and so could an escape sequence, which can spell one. */
+const MAY_WRITE = new RegExp(`\\\\|"verb"\\s*:(?!\\s*"(?:${[...READ_VERBS].join('|')})")`, 'i');
+
+/** Returns whether the request may be sent again after a lost connection. Consul repeats the same ones. */
+export function isRepeatable({ method, path, body }: Question): boolean {
+  if (!body) return method === 'GET' || path.startsWith(RENEWAL);
+  return Buffer.isBuffer(body) && path.split('?')[0] === TRANSACTION && !MAY_WRITE.test(body.toString('latin1'));
+}
 
 /** Asks a server. The result ends the question, also on the server. */
 export function askServer(agent: Agent, question: Question, listener: Listener): () => void {

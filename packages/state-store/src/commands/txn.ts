@@ -88,7 +88,11 @@ function runOperation(txn: Transaction, operation: TxnOperation, rowsMax: number
   }
 }
 
-const READ_VERBS = new Set(['get', 'get-or-empty', 'get-tree', 'check-not-exists', 'check-index', 'check-session']);
+/** Operations with these verbs change nothing. */
+export const READ_VERBS: ReadonlySet<string> = new Set([
+  ...['get', 'get-or-empty', 'get-tree'],
+  ...['check-not-exists', 'check-index', 'check-session'],
+]);
 
 /** A read-only transaction needs no log entry: see {@link readTxn}. */
 export function isReadOnlyTxn(operations: readonly TxnOperation[]): boolean {
