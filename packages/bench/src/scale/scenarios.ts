@@ -29,6 +29,7 @@ export interface Scenario {
 }
 
 const WAVES = 5;
+const LOGINS = 500;
 const FAILING_ZONE = ZONES - 1;
 /** A server may have this many proxies more than its share before it moves some. */
 const balanced = (members: number): number => Math.max(100, Math.ceil(Math.ceil(members / 3) * 1.1));
@@ -49,6 +50,15 @@ async function deploy(run: Run): Promise<void> {
   for (let wave = 0; wave < WAVES; wave++) {
     run.zones.order({ kind: 'deploy', wave, waves: WAVES });
     await run.untilDone(0);
+  }
+}
+
+/** Nomad and Kubernetes create a token for each workload, and delete it when the workload ends. */
+async function logInAndOut({ datacenter: { api } }: Run): Promise<void> {
+  for (let login = 0; login < LOGINS; login++) {
+    const ServiceIdentities = [{ ServiceName: `job-${login}` }];
+    const { AccessorID } = await api.insist<{ AccessorID: string }>('PUT', '/acl/token', { ServiceIdentities });
+    await api.insist('DELETE', `/acl/token/${AccessorID}`);
   }
 }
 
@@ -107,6 +117,7 @@ export const SCENARIOS: readonly Scenario[] = [
   { name: 'idle', title: 'idle', play: ({ idleMs }) => pause(idleMs) },
   { name: 'change', title: 'one change reaches all', play: changeForAll },
   { name: 'deploy', title: 'rolling deploy', play: deploy },
+  { name: 'tokens', title: `${LOGINS} tokens are created and deleted`, play: logInAndOut },
   { name: 'leader', title: 'leader killed, until a change reaches all', losesLeader: true, play: killLeader },
   { name: 'return', title: 'that server returns and takes its share', play: returnServer },
   { name: 'cold', title: 'cold start of all servers, until a change reaches all', losesLeader: true, play: coldStart },

@@ -100,7 +100,7 @@ export class RequestAccess {
   /** Undefined: everything. */
   visibilityOf(token: string): FeedVisibility | undefined {
     if (!this.control.isEnabled) return undefined;
-    return new FeedVisibility(() => {
+    return new FeedVisibility(token, () => {
       try {
         return this.control.resolve(token);
       } catch (error) {

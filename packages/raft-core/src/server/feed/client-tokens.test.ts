@@ -191,6 +191,28 @@ test('a change visits only the subscriptions that it concerns', async () => {
   expect(new Set(nextChange.mock.calls.map(([key]) => key))).toEqual(new Set(['kvPrefix/app/k7/']));
 });
 
+test('a token that is created or deleted wakes only the feeds that use it', async () => {
+  const { permit, apply, deleteToken, hub, access } = await scene();
+  const granted = await permit(prefix('app/a'));
+  const feeds = [APP, ''].map((secret) => hub.open(new AbortController().signal, access.visibilityOf(secret)));
+  const woken = feeds.map((feed) => jest.spyOn(feed, 'wake'));
+  const entry = tokenEntry({ AccessorID: 'b', SecretID: 'other', Description: '', Local: false, CreateTime: '' });
+  await apply({ type: 'entry-set', ...entry });
+  await apply({ type: 'entry-delete', kind: entry.kind, name: entry.name });
+  expect([granted.isCurrent, ...woken.map(({ mock }) => mock.calls.length)]).toEqual([true, 0, 0]);
+  await deleteToken();
+  expect([granted.isCurrent, ...woken.map(({ mock }) => mock.calls.length)]).toEqual([false, 1, 0]);
+});
+
+test('a feed that has ended is no longer found by its tokens', async () => {
+  const { permit, hub, view } = await scene();
+  await permit(prefix('app/a'));
+  const users = () => [APP, 'anonymous'].flatMap((secret) => [...hub.tokenUsers.of(secretName(secret))]);
+  expect(users()).toHaveLength(2);
+  await view.stop();
+  expect(users()).toEqual([]);
+});
+
 test('nothing is resumed in another cluster', async () => {
   const { permit, reconnect, setCluster, receivedKeys } = await scene();
   await permit(prefix('app/a'));

@@ -19,6 +19,7 @@ interface FollowedToken {
   readonly secret: string;
   readonly place: Sender;
   readonly terms: string;
+  readonly unwatch: () => void;
   grant: Grant;
 }
 
@@ -36,7 +37,11 @@ const COPIED_KINDS: ReadonlySet<string> = new Set([CERTIFICATE_ROOT, ...INTENTIO
 export class ClientTokens {
   private readonly tokens = new Map<number, FollowedToken>();
 
-  constructor(private readonly source: TokenSource) {}
+  constructor(
+    private readonly source: TokenSource,
+    /** Has the feed woken when the token changes, until the returned function is called. */
+    private readonly watch: (secret: string) => () => void,
+  ) {}
 
   get defaultPolicy(): string {
     return this.source.defaultPolicy;
@@ -52,13 +57,18 @@ export class ClientTokens {
     if (!grant || terms === undefined) return { kind: 'refused', id };
     const place = { node, address };
     grant.usedFrom?.(place);
-    this.tokens.set(id, { secret, place, terms, grant });
+    this.tokens.set(id, { secret, place, terms, grant, unwatch: this.watch(secret) });
     return { kind: 'granted', id, terms };
   }
 
   /** False if the id is not that of a token. */
   drop(id: number): boolean {
+    this.tokens.get(id)?.unwatch();
     return this.tokens.delete(id);
+  }
+
+  dropAll(): void {
+    for (const id of this.tokens.keys()) this.drop(id);
   }
 
   /** The tokens that have been deleted, have expired or have other permissions. The others count as used. */

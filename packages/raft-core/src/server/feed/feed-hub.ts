@@ -1,4 +1,4 @@
-import { changesAccess } from '@tribune/acl';
+import { ACL_KINDS, changesAccess } from '@tribune/acl';
 import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
@@ -11,6 +11,7 @@ import { FeedSubscriber } from './feed-subscriber';
 import type { FeedVisibility } from './feed-visibility';
 import { MissedChanges } from './missed-changes';
 import { SnapshotQueue } from './snapshot-queue';
+import { TokenUsers } from './token-users';
 import { ALL, TopicRegistry, type TopicSource } from './topic-registry';
 
 /** What the feed needs from the state machine. */
@@ -45,6 +46,7 @@ export class FeedHub {
   private readonly awaiting = new Set<FeedSubscriber>();
   /** Those that see only what their token may read. */
   private readonly restricted = new Set<FeedSubscriber>();
+  private readonly tokenUsers = new TokenUsers<FeedSubscriber>();
   private pending: Revision[] = [];
   private pendingWeight = 0;
   private committed: number;
@@ -136,9 +138,13 @@ export class FeedHub {
       this.subscribers.delete(subscriber);
       this.awaiting.delete(subscriber);
       this.restricted.delete(subscriber);
+      unwatch?.();
+      followed?.dropAll();
     };
-    const followed = tokens && new ClientTokens(tokens);
+    const watch = (secret: string): (() => void) => this.tokenUsers.add(secret, subscriber);
+    const followed = tokens && new ClientTokens(tokens, watch);
     const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, followed, fences);
+    const unwatch = visibility && watch(visibility.secret);
     this.subscribers.add(subscriber);
     if (visibility) this.restricted.add(subscriber);
     this.history.hasSubscribers = true;
@@ -179,12 +185,24 @@ export class FeedHub {
       this.awaiting.delete(subscriber);
       concerned.add(subscriber);
     }
-    if (this.restricted.size > 0 && batch.some(({ deltas }) => deltas.some(mayEndSubscriptions)))
-      for (const subscriber of this.restricted) {
-        subscriber.expectReview();
-        concerned.add(subscriber);
-      }
+    if (this.restricted.size > 0) this.addReviewers(batch, concerned);
     return concerned;
+  }
+
+  /** Adds the subscribers that may have lost a permission or a topic. Tokens change with every login, the other entries rarely. */
+  private addReviewers(batch: readonly Revision[], concerned: Set<FeedSubscriber>): void {
+    let concernsAll = false;
+    for (const { deltas } of batch)
+      for (const delta of deltas) {
+        if (delta.table === 'entries' && delta.row.kind === ACL_KINDS.token)
+          for (const subscriber of this.tokenUsers.of(delta.row.name)) concerned.add(subscriber);
+        else concernsAll ||= mayEndSubscriptions(delta);
+      }
+    if (!concernsAll) return;
+    for (const subscriber of this.restricted) {
+      subscriber.expectReview();
+      concerned.add(subscriber);
+    }
   }
 
   private wake(concerned: ReadonlySet<FeedSubscriber>): void {

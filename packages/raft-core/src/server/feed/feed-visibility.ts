@@ -6,7 +6,10 @@ export class FeedVisibility {
   private grant: Grant;
 
   /** @param resolve throws when the token does not exist any more */
-  constructor(private readonly resolve: () => Grant) {
+  constructor(
+    readonly secret: string,
+    private readonly resolve: () => Grant,
+  ) {
     this.grant = resolve();
   }
 
