@@ -1,4 +1,12 @@
-import { entriesIn, storedOf, type Entries, type Entry, type Kind, type Stored } from '@tribune/config-entry';
+import {
+  entriesIn,
+  serviceIntentions,
+  storedOf,
+  type Entries,
+  type Entry,
+  type Kind,
+  type Stored,
+} from '@tribune/config-entry';
 import {
   CERTIFICATE_ROOT,
   DEFAULT_NAME,
@@ -14,6 +22,8 @@ import {
   latestEntryIndex,
   partitionOf,
   settingWatch,
+  sourceWatch,
+  sourceWatchesOf,
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
@@ -90,6 +100,13 @@ export class Configuration {
     return JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as string[];
   }
 
+  /** The entries that can have an intention from this source. Entries for other sources do not count as read. */
+  intentionsFrom(source: string): readonly EntryRow[] {
+    const watch = sourceWatch(source);
+    this.recorder.read(watch, intentionVersionsIn(this.tables, watch));
+    return intentionsBySource(this.tables).get(watch)?.rows ?? [];
+  }
+
   stored<E extends Entry>(kind: Kind<E>): readonly Stored<E>[] {
     return this.once(`stored ${kind.kind}`, () => this.rows(kind.kind).map((row) => storedOf<E>(row)));
   }
@@ -106,6 +123,26 @@ const rowIn = (tables: ReadTables, kind: string, name: string) => () => tables.e
 const indexIn = (tables: ReadTables, kind: string) => () => latestEntryIndex(tables, [kind]);
 const namesIn = (tables: ReadTables, kind: string, watch: string) => () =>
   JSON.stringify(namesByWatch(tables, kind).get(watch) ?? []);
+const intentionVersionsIn = (tables: ReadTables, watch: string) => () => {
+  const group = intentionsBySource(tables).get(watch);
+  return group && (group.version ??= JSON.stringify(group.rows.map(({ name, modifyIndex }) => [name, modifyIndex])));
+};
+
+interface SourceGroup {
+  readonly rows: EntryRow[];
+  version?: string;
+}
+
+function intentionsBySource(tables: ReadTables): ReadonlyMap<string, SourceGroup> {
+  const { configuration } = readingOf({ tables });
+  return configuration.once('intentions by source', () => {
+    const groups = new Map<string, SourceGroup>();
+    for (const row of configuration.rows(serviceIntentions.kind))
+      for (const watch of sourceWatchesOf(row))
+        if (!groups.get(watch)?.rows.push(row)) groups.set(watch, { rows: [row] });
+    return groups;
+  });
+}
 
 function namesByWatch(tables: ReadTables, kind: string): ReadonlyMap<string, readonly string[]> {
   const { configuration } = readingOf({ tables });

@@ -3,13 +3,14 @@ import {
   isUsableIn,
   matchIntentions,
   serviceIntentions,
+  storedOf,
   type Intention,
   type MatchOptions,
   type ServiceIntentions,
   type Stored,
 } from '@tribune/config-entry';
 import { intentionRecord } from '@tribune/http-api';
-import { movedTo, namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
+import { namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
 import type { Configuration } from './configuration';
 import type { Surroundings } from './surroundings';
 
@@ -46,17 +47,11 @@ function withService(name: string): readonly string[] {
   return port ? [name, ...withService(port.service)] : [name];
 }
 
-/** The entries with an intention whose source is this service, or all services. */
-export function entriesWithSource(service: string, configuration: Configuration): readonly Stored<ServiceIntentions>[] {
-  const bySource = configuration.once('intentions by source', () => {
-    const found = new Map<string, Stored<ServiceIntentions>[]>();
-    for (const stored of configuration.stored(serviceIntentions))
-      for (const { Name, SamenessGroup } of stored.entry.Sources ?? []) {
-        // The members of a group are not known here, so its source is listed as one of this partition.
-        const source = SamenessGroup === '' ? Name : movedTo(configuration.partition, Name);
-        if (!found.get(source)?.push(stored)) found.set(source, [stored]);
-      }
-    return found;
-  });
-  return [...new Set([service, ...wildcardsOf(service)].flatMap((name) => bySource.get(name) ?? []))];
-}
+/** Returns at least the entries with an intention whose source is this service, or all services. */
+export const entriesWithSource = (
+  service: string,
+  configuration: Configuration,
+): readonly Stored<ServiceIntentions>[] =>
+  [...new Set([service, '*'].flatMap((source) => configuration.intentionsFrom(source)))].map((row) =>
+    storedOf<ServiceIntentions>(row),
+  );

@@ -117,7 +117,15 @@ export { serviceEntries, topicSnapshot } from './view/topic-snapshot';
 export { isReadOnlyTxn, READ_VERBS, readTxn } from './commands/txn';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
-export { entryWatch, instanceWatch, nodeRowWatch, serviceKindWatch, settingWatch } from './view/row-watches';
+export {
+  entryWatch,
+  instanceWatch,
+  nodeRowWatch,
+  serviceKindWatch,
+  settingWatch,
+  sourceWatch,
+  sourceWatchesOf,
+} from './view/row-watches';
 export {
   gossipPartitions,
   hasTenants,

@@ -126,6 +126,20 @@ describe('a sidecar in a mesh that denies by default', () => {
     expect(web.fullComputations).toBe(1);
   });
 
+  test('in transparent mode is woken only by the intentions that name it as a source, before or after', () => {
+    const { mesh, web } = follow({ Mode: 'transparent' });
+    const wakes = (entry) => {
+      const before = web.current();
+      mesh.entry(entry);
+      return [web.isWoken, web.current().length - before.length];
+    };
+    mesh.sidecar('job');
+    expect(wakes(allow('job', 'api'))).toEqual([false, 0]);
+    expect(wakes(allow('job', 'web'))).toEqual([true, 2]);
+    expect(wakes(allow('job', 'api'))).toEqual([true, -2]);
+    expect(wakes(allow('job', '*'))).toEqual([true, 2]);
+  });
+
   test('is not woken by the intentions of other services, nor by other instances of its own', () => {
     const { mesh, web } = follow(bound);
     const proxy = { DestinationServiceName: 'web' };
