@@ -54,7 +54,7 @@ export class RuleTable {
   private readonly prefixes = new Map<string, Decider>();
   /** Lengths of the prefixes, the longest first. */
   private readonly lengths: readonly number[];
-  private readonly remembered: Names = new Map();
+  private remembered: Names | undefined;
   private lowest: Decider | undefined;
   private highest: Decider | undefined;
 
@@ -113,12 +113,13 @@ export class RuleTable {
 
   private findPrefix(name: string): Decider | undefined {
     if (this.lengths.length <= LENGTHS_SEARCHED || name.length > REMEMBERED_LENGTH_MAX) return this.searchPrefix(name);
-    const known = this.remembered.get(name);
-    if (known !== undefined || this.remembered.has(name)) return known;
+    const remembered: Names = (this.remembered ??= new Map());
+    const known = remembered.get(name);
+    if (known !== undefined || remembered.has(name)) return known;
     const found = this.searchPrefix(name);
-    if (this.remembered.size === REMEMBERED_MAX) this.remembered.clear();
-    if (this.remembered.size === 0) admit(this.remembered);
-    this.remembered.set(name, found);
+    if (remembered.size === REMEMBERED_MAX) remembered.clear();
+    if (remembered.size === 0) admit(remembered);
+    remembered.set(name, found);
     return found;
   }
 

@@ -4,10 +4,14 @@ import { RuleTable, type Decider, type Policy } from './rule-table';
 
 export type RuleTables = Readonly<Record<Resource, RuleTable>>;
 
+/** Agents cache thousands of tokens, and most of them have rules for only a few resources. */
+const NO_RULES = new RuleTable([]);
+
 /** The rules of all policies by resource. */
 export function tablesOf(policies: readonly Policy[]): RuleTables {
   const deciders = groupBy(decidersOf(policies), ({ rule }) => rule.resource);
-  const table = (resource: Decider['rule']['resource']): RuleTable => new RuleTable(deciders.get(resource) ?? []);
+  const table = (resource: Decider['rule']['resource']): RuleTable =>
+    deciders.has(resource) ? new RuleTable(deciders.get(resource)!) : NO_RULES;
   const operator = table('operator');
   const service = table('service');
   return {
