@@ -60,6 +60,7 @@ export { isIncident, kindOf } from './journal/kind';
 export { recordedChange } from './journal/recorded-change';
 export { SETTING, subjectsOf } from './journal/subjects';
 
+export { tagsByService } from './tables/service-tags';
 export { kvGet, kvKeys, kvList, prefixWatch } from './queries/kv';
 export { coversKey, plainPrefixes, spansNamespaces } from './tables/key-prefix';
 export { isRowIn, isWithin, tenantOfRow, type TableRow } from './tenancy/row-tenant';
@@ -73,7 +74,6 @@ export {
   listServices,
   nodeServices,
   serviceInstances,
-  tagsByService,
   type InstanceFilter,
   type Meta,
   type NodeServices,

@@ -1,5 +1,5 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
-import { frozenTables, WrappedTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
+import { frozenTables, tagsByService, WrappedTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
 import type { Authorizer } from '../authorizer';
 import { canReadRow } from './row-access';
 
@@ -18,8 +18,8 @@ class Visibility {
 
   readonly node = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));
   readonly service = (row: ServiceInstance): boolean => this.tell(canReadRow(this.authorizer, 'services', row));
-  /** Who asks for the proxies of a service must be allowed to read it. */
-  readonly mesh = (name: string): boolean => this.tell(this.authorizer.allows('service', 'read', name));
+  /** Who asks for the proxies or the tags of a service must be allowed to read it. */
+  readonly serviceName = (name: string): boolean => this.tell(this.authorizer.allows('service', 'read', name));
   readonly check = (row: HealthCheck): boolean => this.tell(canReadRow(this.authorizer, 'checks', row));
   readonly key = (row: KvEntry): boolean => this.tell(canReadRow(this.authorizer, 'kv', row));
   readonly session = (row: Session): boolean => this.tell(canReadRow(this.authorizer, 'sessions', row));
@@ -97,12 +97,17 @@ function visibleServices(all: Services, visibility: Visibility): Services {
     find: (like) => one(all.find(like)),
     rows: (after) => visibility.each(all.rows(after), visibility.service),
     byName: (after) => visibility.each(all.byName(after), visibility.service),
+    // If no node is hidden, the name of a service decides about all its instances.
+    tags: () =>
+      visibility.authorizer.allowsAll('node', 'read')
+        ? new Map([...all.tags()].filter(([service]) => visibility.serviceName(service)))
+        : tagsByService(visibility.each(all.byName(), visibility.service)),
     get: (node, id) => one(all.get(node, id)),
     onNode: (node) => all.onNode(node).filter(visibility.service),
     named: (service) => all.named(service).filter(visibility.service),
     gateways: () => all.gateways().filter(visibility.service),
     connectFor: (service, gateways) =>
-      visibility.mesh(service) ? all.connectFor(service, gateways).filter(visibility.service) : [],
+      visibility.serviceName(service) ? all.connectFor(service, gateways).filter(visibility.service) : [],
     // Which gateways lead to a service is the same for all tokens.
     hasPlain: (service) => all.hasPlain(service),
     // These choose the index of an answer.

@@ -3,6 +3,7 @@ import { isIdPrefix } from '../tables/nodes';
 import { indexed, maxIndex, serviceIndex } from './indexed';
 import { linkedGateways, SERVICE_DEFAULTS, TERMINATING_GATEWAY, type LinkedGateways } from './linked-gateways';
 import { entryIndexName } from '../tables/indexes';
+import { tagsByService } from '../tables/service-tags';
 import type { ReadTables } from '../tables/tables';
 import type { Indexed, WatchKey } from '../view/view';
 
@@ -60,7 +61,7 @@ export function listServices(
 ): Indexed<ReadonlyMap<string, readonly string[]>> {
   const { nodeMeta } = filter;
   if (!nodeMeta || Object.keys(nodeMeta).length === 0)
-    return indexed(maxIndex(tables, 'services'), tagsByService(tables.services.byName()), ['services']);
+    return indexed(maxIndex(tables, 'services'), tables.services.tags(), ['services']);
   const { index, value, watch } = listInstances(tables, filter);
   return indexed(index, tagsByService(value.map(({ service }) => service)), watch);
 }
@@ -77,17 +78,6 @@ export function listInstances(
     if (node && fits(node.meta)) instances.push({ node, service });
   }
   return indexed(maxIndex(tables, 'services', 'nodes'), instances, ['services', 'nodes']);
-}
-
-/** The tags of all instances of each service, in order of appearance. */
-export function tagsByService(instances: Iterable<ServiceInstance>): ReadonlyMap<string, readonly string[]> {
-  const tagsOf = new Map<string, Set<string>>();
-  for (const instance of instances) {
-    let tags = tagsOf.get(instance.service);
-    if (!tags) tagsOf.set(instance.service, (tags = new Set()));
-    for (const tag of instance.tags ?? []) tags.add(tag);
-  }
-  return new Map([...tagsOf].map(([name, tags]) => [name, [...tags]]));
 }
 
 export function serviceInstances(

@@ -2,6 +2,7 @@ import { proxyDestination, qualify, qualifyLike, type ServiceInstance, type Tena
 import type { InstanceKey } from '@tribune/protocol';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
+import { TagCache, type TagsByService } from './service-tags';
 import type { ReadTable, Table } from './table';
 import { TenantIndex } from './tenant-index';
 import { tenantRanges } from './tenant-ranges';
@@ -36,11 +37,15 @@ export interface ReadServices extends ReadTable<ServiceInstance> {
   gateways(): ServiceInstance[];
   /** All instances ordered by service name, or those of the services behind the name `after`. */
   byName(after?: string): IterableIterator<ServiceInstance>;
+  /** The tags of all instances of each service, ordered by service name. */
+  tags(): TagsByService;
   /** All instances by node and id, or those behind the instance `after`. */
   rows(after?: InstanceKey): IterableIterator<ServiceInstance>;
 }
 
 export class ServiceTable implements ReadServices, Table<ServiceInstance> {
+  private readonly tagCache = new TagCache(this);
+
   constructor(
     private readonly byNode = new RowTree<ServiceInstance>(),
     private readonly byService = new RowTree<ServiceInstance>(),
@@ -110,6 +115,10 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.byNode.rows(after && nameKey(after.node) + SEPARATOR + nameKey(after.serviceId) + SEPARATOR);
   }
 
+  tags(): TagsByService {
+    return this.tagCache.all;
+  }
+
   rowsOf(scope: Tenant, after?: InstanceKey): IterableIterator<ServiceInstance> {
     if (!after) return this.byTenant.rows(scope);
     const { node, serviceId: id } = after;
@@ -130,6 +139,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     const before = this.byNode.get(key);
     // Most updates do not move the instance in any tree, and setting a key is cheaper than moving it.
     if (before && hasMoved(before, row)) this.remove(before);
+    this.tagCache.forget(row.service);
     this.byTenant.set(qualifierOf(row), key, row);
     this.byNode.set(key, row);
     this.byService.set(nameKey(row.service) + SEPARATOR + key, row);
@@ -143,6 +153,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     const key = nameKey(like.node) + SEPARATOR + nameKey(like.id);
     const before = this.byNode.get(key);
     if (!before) return undefined;
+    this.tagCache.forget(before.service);
     this.byNode.delete(key);
     this.byTenant.delete(qualifierOf(before), key);
     this.byService.delete(nameKey(before.service) + SEPARATOR + key);

@@ -103,6 +103,7 @@ const servicesIn = ({ services }: Tables, scope: Tenant): ReadTables['services']
   gateways: () => services.gateways().filter(({ service }) => isInTenant(scope, service)),
   rows: (after) => services.rowsOf(scope, after),
   byName: (after) => services.byNameOf(scope, after),
+  tags: () => new Map([...services.tags()].filter(([service]) => isInTenant(scope, service))),
   onNode: (node) =>
     scope.namespace === ANY_NAMESPACE
       ? services.onNode(node).filter(({ id }) => isInTenant(scope, id))

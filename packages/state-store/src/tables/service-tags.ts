@@ -1,0 +1,53 @@
+import type { ServiceInstance } from '@tribune/model';
+import { nameKey, SEPARATOR } from './order';
+import type { ReadServices } from './services';
+
+export type TagsByService = ReadonlyMap<string, readonly string[]>;
+
+/** The tags of all instances of each service, in order of appearance. */
+export function tagsByService(instances: Iterable<ServiceInstance>): TagsByService {
+  const tagsOf = new Map<string, Set<string>>();
+  for (const instance of instances) {
+    let tags = tagsOf.get(instance.service);
+    if (!tags) tagsOf.set(instance.service, (tags = new Set()));
+    for (const tag of instance.tags ?? []) tags.add(tag);
+  }
+  return new Map([...tagsOf].map(([name, tags]) => [name, [...tags]]));
+}
+
+/** The table lists a name that contains the separator under the part before it. */
+const stemOf = (service: string): string => service.split(SEPARATOR, 1)[0]!;
+
+/**
+ * Caches the tags of each service. Prometheus and load balancers watch the list of services, and get it again after each change of
+ * any instance. Only the instances of the changed service are then read.
+ */
+export class TagCache {
+  /** The keys are {@link nameKey}s, so a value has all spellings of a name. */
+  private readonly byName = new Map<string, TagsByService>();
+  private whole: TagsByService | undefined;
+
+  constructor(private readonly services: Pick<ReadServices, 'byName' | 'named'>) {}
+
+  get all(): TagsByService {
+    return (this.whole ??= new Map(this.entries()));
+  }
+
+  forget(service: string): void {
+    this.whole = undefined;
+    if (this.byName.size > 0) this.byName.delete(nameKey(stemOf(service)));
+  }
+
+  private *entries(): Generator<readonly [string, readonly string[]]> {
+    for (let name = this.nameAfter(undefined); name !== undefined; name = this.nameAfter(name)) {
+      const key = nameKey(name);
+      if (!this.byName.has(key)) this.byName.set(key, tagsByService(this.services.named(name)));
+      yield* this.byName.get(key)!;
+    }
+  }
+
+  private nameAfter(name: string | undefined): string | undefined {
+    const [first] = this.services.byName(name);
+    return first && stemOf(first.service);
+  }
+}
