@@ -258,7 +258,7 @@ test('when the replica is full, the topics of cached reads that were idle for lo
   const readCached = async (name, length) => {
     const permits = Array.from({ length }, (_, n) => view.permits.get(who, prefix(`app/${name}-${n}`), true));
     await settle(20_000);
-    return Promise.all(permits);
+    return Promise.all(permits.map(async (one) => one));
   };
   const held = await permit(prefix('app/held'), APP, true);
   held.hold(() => undefined);
