@@ -10,7 +10,8 @@ const UNESCAPED_TARGET = /^[A-Z]+ \S*[\x80-\xff]/;
 /**
  * Go accepts header lines that end with a bare line feed, as `printf` and `nc` send them. A proxy in front may see other boundaries in such
  * bytes, which is how requests are smuggled. So only the first request of a connection may have them, it is the last one there, and
- * Node's strict parser still decides about its headers and its body. Returns undefined for all other errors.
+ * Node's strict parser still decides about its headers and its body. A first request with unescaped UTF-8 in its target is read the same
+ * way, so that its body may arrive later. Returns undefined for all other errors.
  */
 export function withCarriageReturns(
   { code, rawPacket }: ParserError,
