@@ -18,6 +18,9 @@ describe('an agent with several instances of its front ends', () => {
     const limits = { http_max_conns_per_client: CONNECTIONS_MAX };
     agent = await AgentProcess.create('several', { server: true, bootstrap: true, pieces, limits });
     await agent.start().ready();
+    // The API responds as soon as one instance listens, but the tests need all of them.
+    await agent.process.prints(/agent running/);
+    await eventually('all instances have logged their start', async () => starts() > 3);
   });
   afterAll(() => agent.dispose());
 
@@ -33,11 +36,12 @@ describe('an agent with several instances of its front ends', () => {
     await progress();
     const before = instancesOf('catalog-api');
     expect(before).toHaveLength(3);
+    const startsBefore = starts();
     process.kill(before[0]!, 'SIGKILL');
     await progress();
     await eventually('a new instance', async () => {
       const now = instancesOf('catalog-api');
-      return now.length === 3 && !now.includes(before[0]!);
+      return now.length === 3 && !now.includes(before[0]!) && starts() > startsBefore;
     });
     await progress();
     await workload.stop();
