@@ -1,5 +1,6 @@
 import { Metrics } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
+import { exitError } from '../components/child-process';
 import type { Component } from '../components/component';
 import { Supervisor } from './supervisor';
 
@@ -11,13 +12,13 @@ class ScriptedComponent implements Component {
   constructor(
     readonly name: string,
     private readonly trace: string[],
-    private readonly script: ('ok' | string)[] = [],
+    private readonly script: (string | Error)[] = [],
   ) {}
 
   async start(failed: (reason: Error) => void): Promise<void> {
     const fate = this.script[this.starts++] ?? 'ok';
     this.trace.push(`start ${this.name}`);
-    if (fate !== 'ok') throw new Error(fate);
+    if (fate !== 'ok') throw typeof fate === 'string' ? new Error(fate) : fate;
     this.die = failed;
   }
 
@@ -58,6 +59,49 @@ test('a component that fails at the first start stops the agent with its name an
   );
   await expect(supervisor.start()).rejects.toThrow('b: port taken');
   expect(trace).toEqual(['start a', 'start b', 'stop b', 'stop a']);
+});
+
+describe('a process that ends during its first start', () => {
+  const killed = exitError('a', null, 'SIGKILL');
+
+  function begin(...script) {
+    const { supervise, trace, ...others } = fixture();
+    const supervisor = supervise(new ScriptedComponent('a', trace, script), new ScriptedComponent('b', trace));
+    const outcome = supervisor.start().then(
+      () => 'started',
+      ({ message }) => message,
+    );
+    return { ...others, supervisor, outcome, starts: () => trace.filter((step) => step.startsWith('start')) };
+  }
+
+  it('is restarted with backoff if it was killed, before later components start', async () => {
+    const { clock, outcome, starts, pauses } = begin(killed, killed);
+    await clock.elapse(1_000);
+    expect(await outcome).toBe('started');
+    expect(starts()).toEqual(['start a', 'start a', 'start a', 'start b']);
+    expect(pauses()).toEqual([100, 200]);
+  });
+
+  it.each([
+    ['is killed three times', [killed, killed, killed], 'was killed by SIGKILL'],
+    ['exits by itself', [exitError('a', 1, null)], 'exited with code 1'],
+    ['reports an error after a restart', [killed, 'port taken'], 'port taken'],
+  ])('stops the agent if it %s', async (_, script, reason) => {
+    const { clock, outcome, starts } = begin(...script);
+    await clock.elapse(1_000);
+    expect(await outcome).toContain(reason);
+    expect(starts()).toEqual(script.map(() => 'start a'));
+  });
+
+  it('is not restarted if the agent stops during the backoff', async () => {
+    const { clock, supervisor, starts, pauses } = begin(killed);
+    await clock.elapse(50);
+    expect(pauses()).toEqual([100]);
+    await supervisor.stop();
+    await clock.elapse(1_000);
+    expect(starts()).toEqual(['start a']);
+    expect(clock.pending).toBe(0);
+  });
 });
 
 test('a component that fails is restarted after 100 ms, the others continue', async () => {

@@ -9,6 +9,7 @@ import {
   type Readiness,
   type Startable,
 } from '@tribune/platform';
+import { ProcessKilledError } from '../components/child-process';
 import type { Component } from '../components/component';
 
 const FIRST_MS = 100;
@@ -17,6 +18,13 @@ const LONGEST_MS = 10_000;
 const HEALTHY_AFTER_MS = 30_000;
 /** For one component to stop. What it waits for, such as a machine that is gone, must not hold the agent. */
 const STOP_MAX_MS = 3_000;
+/** A process that is killed this many times before it is first ready probably cannot start, for example for lack of memory. */
+const STARTUP_ATTEMPTS_MAX = 3;
+
+interface Retry {
+  readonly attempt: number;
+  readonly pauseMs: number;
+}
 
 /** The delay before a restart: 100 ms, doubled up to 10 s. */
 class BackOff {
@@ -29,7 +37,7 @@ class BackOff {
     this.startedMs = this.clock.monotonicMs();
   }
 
-  next(): { readonly attempt: number; readonly pauseMs: number } {
+  next(): Retry {
     if (this.clock.monotonicMs() - this.startedMs >= HEALTHY_AFTER_MS) this.attempt = 0;
     this.attempt += 1;
     return { attempt: this.attempt, pauseMs: Math.min(LONGEST_MS, FIRST_MS * 2 ** (this.attempt - 1)) };
@@ -49,7 +57,8 @@ const partsOf = (step: Step): readonly Component[] => ('start' in step ? [step] 
 
 /**
  * Starts components in order, restarts failed ones with growing delays, and stops them in reverse order. If the first start of
- * a component fails, the agent stops with the reason, for example a port that is already in use.
+ * a component fails, the agent stops with the reason, for example a port that is already in use. A process that is
+ * killed during that start is restarted instead, because other components may already serve requests.
  */
 export class Supervisor implements Startable {
   private readonly started: (readonly Component[])[] = [];
@@ -118,13 +127,21 @@ export class Supervisor implements Startable {
     return Promise.race([work, late]).finally(() => done.abort());
   }
 
-  private startComponent(component: Component): Promise<void> {
+  private async startComponent(component: Component): Promise<void> {
     const backOff = new BackOff(this.collaborators.clock);
     const start = (): Promise<void> => {
       backOff.started();
       return component.start((reason) => this.scheduleRestart(component, reason, backOff, start));
     };
-    return start();
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await start();
+      } catch (error) {
+        const mayRetry = error instanceof ProcessKilledError && attempt < STARTUP_ATTEMPTS_MAX;
+        if (!mayRetry || this.stopping.signal.aborted) throw error;
+        if (!(await this.prepareRestart(component, error, backOff.next()))) throw error;
+      }
+    }
   }
 
   private scheduleRestart(component: Component, reason: Error, backOff: BackOff, start: () => Promise<void>): void {
@@ -139,31 +156,33 @@ export class Supervisor implements Startable {
     backOff: BackOff,
     start: () => Promise<void>,
   ): Promise<void> {
-    const { logger, clock } = this.collaborators;
-    const { signal } = this.stopping;
+    const { logger } = this.collaborators;
     let reason: unknown = failure;
-    while (!signal.aborted) {
-      const { attempt, pauseMs } = backOff.next();
-      logger.error('component failed, restarting', {
-        component: component.name,
-        reason: messageOf(reason),
-        attempt,
-        pauseMs,
-      });
-      await sleep(clock, pauseMs, signal);
-      if (signal.aborted) return;
-      this.restarts.inc({ component: component.name });
+    while (!this.stopping.signal.aborted) {
+      const retry = backOff.next();
+      if (!(await this.prepareRestart(component, reason, retry))) return;
       try {
-        await component
-          .stop()
-          .catch((error: unknown) =>
-            logger.warn('component did not stop cleanly', { component: component.name, reason: messageOf(error) }),
-          );
         await start();
-        return logger.info('component restarted', { component: component.name, attempt });
+        return logger.info('component restarted', { component: component.name, attempt: retry.attempt });
       } catch (error) {
         reason = error;
       }
     }
+  }
+
+  /** Logs the failure, waits, and cleans up after the component. Returns false if the supervisor was stopped meanwhile. */
+  private async prepareRestart(component: Component, reason: unknown, retry: Retry): Promise<boolean> {
+    const { logger, clock } = this.collaborators;
+    const { signal } = this.stopping;
+    logger.error('component failed, restarting', { component: component.name, reason: messageOf(reason), ...retry });
+    await sleep(clock, retry.pauseMs, signal);
+    if (signal.aborted) return false;
+    this.restarts.inc({ component: component.name });
+    await component
+      .stop()
+      .catch((error: unknown) =>
+        logger.warn('component did not stop cleanly', { component: component.name, reason: messageOf(error) }),
+      );
+    return !signal.aborted;
   }
 }
