@@ -1,6 +1,9 @@
-import { writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
+
+const KILL = `process.kill(process.pid, 'SIGKILL');`;
 
 let agent;
 afterEach(async () => {
@@ -8,18 +11,17 @@ afterEach(async () => {
   await agent.dispose();
 });
 
-/** Starts a server with two API workers. A preloaded script kills each worker for which `condition` holds, before it is ready. */
-async function startKillingWorkers(condition) {
+/** Starts a server with two API workers. Each runs `code` first, in which `worker.id` counts the starts of all workers. */
+async function startWithPreload(code) {
   const pieces = { 'catalog-api': { instances: 2 } };
   agent = await AgentProcess.create('startup', { server: true, bootstrap: true, pieces });
   const script = join(agent.folder, 'kill.cjs');
-  const kill = `if (worker && ${condition}) process.kill(process.pid, 'SIGKILL');`;
-  writeFileSync(script, `const { worker } = require('node:cluster');\n${kill}`);
+  writeFileSync(script, `const { worker } = require('node:cluster');\nif (worker) { ${code} }`);
   agent.surround({ NODE_OPTIONS: `--require=${JSON.stringify(script)}` }).start();
 }
 
 test('a worker that is killed during startup is restarted', async () => {
-  await startKillingWorkers('worker.id === 1');
+  await startWithPreload(`if (worker.id === 1) ${KILL}`);
   await agent.ready();
   await agent.process.prints(/agent running/);
   expect(await agent.http.put('/v1/kv/color', 'blue')).toBe('true');
@@ -28,8 +30,27 @@ test('a worker that is killed during startup is restarted', async () => {
   );
 });
 
+test('a killed worker is restarted even if the agent gets a write error before it learns of the exit', async () => {
+  // The worker pauses the agent and asks for its port, so that the reply goes to a closed pipe.
+  await startWithPreload(`
+    const send = process.send.bind(process);
+    process.send = (message, ...others) => {
+      if (worker.id !== 1 || message.act !== 'queryServer') return send(message, ...others);
+      require('node:fs').writeFileSync(__dirname + '/pid', String(process.pid));
+      process.kill(process.ppid, 'SIGSTOP');
+      send(message, ...others);
+      ${KILL}
+    };`);
+  await eventually('all threads of the worker have exited', async () => {
+    const pid = readFileSync(join(agent.folder, 'pid'), 'utf8');
+    return readdirSync(`/proc/${pid}/task`).length === 1;
+  }).finally(() => agent.process.signal('SIGCONT'));
+  await agent.process.prints(/agent running|Error starting agent/);
+  expect(agent.process.output).toMatch(/restarting: .* was killed by SIGKILL[^]*agent running/);
+});
+
 test('a worker that is killed at every start stops the agent, which names the signal', async () => {
-  await startKillingWorkers('worker.id !== 2');
+  await startWithPreload(`if (worker.id !== 2) ${KILL}`);
   expect(await agent.process.ended).toEqual({ code: 1, signal: null });
   expect(agent.process.output).toMatch(/Error starting agent: catalog-api 1: .* was killed by SIGKILL/);
 });

@@ -85,7 +85,8 @@ export class PieceProcess implements Component {
     });
     const { channel } = this;
     const exited = new Promise<Error>((resolve) => {
-      child.once('error', resolve);
+      // An error after a successful spawn means that the pipe is broken. The process cannot work without it, and its exit has the cause.
+      child.once('error', (error) => (child.pid === undefined ? resolve(error) : child.kill('SIGKILL')));
       child.once('exit', (code, signal) => resolve(reason ?? exitError(this.name, code, signal)));
     });
     void exited.then((why) => {
