@@ -1,4 +1,7 @@
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
@@ -53,4 +56,21 @@ test('a worker that is killed at every start stops the agent, which names the si
   await startWithPreload(`if (worker.id !== 2) ${KILL}`);
   expect(await agent.process.ended).toEqual({ code: 1, signal: null });
   expect(agent.process.output).toMatch(/Error starting agent: catalog-api 1: .* was killed by SIGKILL/);
+});
+
+test.each([
+  ['tcp', (port) => createServer().listen(port, '127.0.0.1')],
+  ['udp', (port) => createSocket('udp4').bind(port, '127.0.0.1')],
+])('a %s port that is in use stops the agent without a restart', async (network, occupy) => {
+  const pieces = { 'dns-gateway': { instances: 2 } };
+  agent = await AgentProcess.create('startup', { server: true, bootstrap: true, pieces });
+  const holder = occupy(agent.ports.dns);
+  await once(holder, 'listening');
+  const ending = await agent.start().process.ended;
+  holder.close();
+  expect(ending).toEqual({ code: 1, signal: null });
+  expect(agent.process.output).toContain(
+    `listen ${network} 127.0.0.1:${agent.ports.dns}: bind: address already in use`,
+  );
+  expect(agent.process.output).not.toContain('restarting');
 });

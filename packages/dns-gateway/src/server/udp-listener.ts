@@ -46,7 +46,8 @@ export class UdpListener implements Startable {
       await listening;
     } catch (thrown) {
       socket.close();
-      throw thrown;
+      // In a cluster worker, `listenErrorText` could not tell this error from that of the TCP port.
+      throw Object.assign(thrown as Error, { network: 'udp' });
     }
     try {
       socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);

@@ -55,3 +55,8 @@ test('a port that is taken', async () => {
   expect(listenErrorText(error)).toBe(`listen tcp 127.0.0.1:${port}: bind: address already in use`);
   expect(listenErrorText(new Error('odd'))).toBe('odd');
 });
+
+test('a Unix socket that is taken is named by its path, without the port -1 that Node reports', () => {
+  const error = thrown('EADDRINUSE', { syscall: 'listen', address: '/run/http.sock', port: -1 });
+  expect(listenErrorText(error)).toBe('listen unix /run/http.sock: bind: address already in use');
+});

@@ -1,3 +1,4 @@
+import type { Cluster } from 'node:cluster';
 import { isIP } from 'node:net';
 import { getServers } from 'node:dns';
 import { messageOf } from './coded-error';
@@ -18,6 +19,11 @@ interface DialFailure {
   readonly port?: number;
   readonly hostname?: string;
   readonly errors?: readonly unknown[];
+}
+
+interface ListenFailure extends DialFailure {
+  readonly syscall?: string;
+  readonly network?: 'tcp' | 'udp';
 }
 
 /** Certificate errors: OpenSSL's codes and the texts of Go's crypto/x509. */
@@ -90,13 +96,16 @@ export const joinHostPort = (host: string, port: number): string =>
 
 /** Error text for a listen address that is not available: `listen tcp 127.0.0.1:8500: bind: address already in use`. */
 export function listenErrorText(thrown: unknown): string {
-  const { code, syscall, address, port } = thrown as DialFailure & NodeJS.ErrnoException;
+  const { code, syscall, address = '', port = -1, network } = thrown as ListenFailure;
   const reason = BIND_TEXTS[code ?? ''];
   if (syscall === undefined || reason === undefined) return messageOf(thrown);
-  const network = syscall === 'bind' ? 'udp' : 'tcp';
-  const at = port === undefined ? (address ?? '') : joinHostPort(address ?? '', port);
-  return `listen ${port === undefined ? 'unix' : network} ${at}: bind: ${reason}`;
+  if (port < 0) return `listen unix ${address}: bind: ${reason}`;
+  return `listen ${network ?? networkOf(syscall)} ${joinHostPort(address, port)}: bind: ${reason}`;
 }
+
+/** Node reports `bind` for UDP, and in a cluster worker also for TCP. A worker's UDP listener therefore sets `network` on its error. */
+const networkOf = (syscall: string): 'tcp' | 'udp' =>
+  syscall === 'bind' && !(require('node:cluster') as Cluster).isWorker ? 'udp' : 'tcp';
 
 const BIND_TEXTS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
