@@ -10,5 +10,5 @@ test.each(['api-types', 'proto-types'])('what bin/%s.mjs makes is current', (nam
 });
 
 test('the API reference can be made', () => {
-  run('node_modules/typedoc/bin/typedoc', '--emit', 'none');
+  run('node_modules/typedoc/bin/typedoc', '--emit', 'none', '--disableSources');
 });

@@ -76,5 +76,7 @@ it('the application in the README works with the published packages', async () =
 });
 
 it('the API reference can be made', () => {
-  execFileSync(process.execPath, ['node_modules/typedoc/bin/typedoc', '--emit', 'none'], { cwd: PACKAGE });
+  execFileSync(process.execPath, ['node_modules/typedoc/bin/typedoc', '--emit', 'none', '--disableSources'], {
+    cwd: PACKAGE,
+  });
 });
