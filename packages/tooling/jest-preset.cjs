@@ -10,7 +10,7 @@ module.exports = (packageDir) => ({
   // The same for all, so that they share compiled files.
   id: 'tribune',
   rootDir: packageDir,
-  testEnvironment: 'node',
+  testEnvironment: require.resolve('./jest-environment.cjs'),
   // Only for tests that hang: on an overloaded machine a test can take twenty times as long. Longer than the limit of a
   // step (WAIT_MAX_MS of testkit), whose error is more specific.
   testTimeout: 240_000,
