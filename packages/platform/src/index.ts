@@ -1,6 +1,6 @@
 /**
  * Ports to the outside world and their Node implementations. The pure cores import only the port types,
- * `assert`, `CodedError` and `seededRandom` from here.
+ * `assert`, `BoundedMap`, `CodedError` and `seededRandom` from here.
  * @packageDocumentation
  */
 export { sleep, systemClock, untilBeat, type Clock, type Timer } from './clock/clock';
@@ -21,6 +21,7 @@ export {
 } from './errors/dial-error';
 export { fileErrorText } from './errors/file-error';
 export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './memory/owned-bytes';
+export { BoundedMap } from './limits/bounded-map';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
 export { CAN_SHARE_PORTS } from './network/shared-ports';

@@ -1,0 +1,144 @@
+export interface Bounds<K, V> {
+  /** The maximum number of entries. */
+  readonly sizeMax: number;
+  /** The maximum sum of the weights that were passed to `set`, such as bytes. @default no limit */
+  readonly weightMax?: number;
+  /** An entry that is in use becomes the newest instead of being evicted. If all are, the map exceeds its bounds. */
+  readonly isPinned?: (value: V, key: K) => boolean;
+  /** Is called after an entry was removed to make room, but not when one is deleted, replaced or cleared. */
+  readonly onEvict?: (value: V, key: K) => void;
+}
+
+interface Entry<K, V> {
+  readonly key: K;
+  value: V;
+  weight: number;
+  older: Entry<K, V> | undefined;
+  newer: Entry<K, V> | undefined;
+}
+
+/**
+ * A map that evicts its oldest entries when it exceeds its bounds. `set` and `use` make an entry the newest, and `get` does not:
+ * a cache that reads with `use` evicts the least recently used entry, and one that reads with `get` is first in, first out.
+ *
+ * The entries form a linked list, because the first key of a `Map` is found only by skipping all deleted ones before it.
+ * Iteration follows the order in which keys were added, and entries may be deleted or used meanwhile.
+ */
+export class BoundedMap<K, V> {
+  private readonly byKey = new Map<K, Entry<K, V>>();
+  private oldest: Entry<K, V> | undefined;
+  private newest: Entry<K, V> | undefined;
+  private totalWeight = 0;
+
+  constructor(private readonly bounds: Bounds<K, V>) {}
+
+  get size(): number {
+    return this.byKey.size;
+  }
+
+  get weight(): number {
+    return this.totalWeight;
+  }
+
+  has(key: K): boolean {
+    return this.byKey.has(key);
+  }
+
+  get(key: K): V | undefined {
+    return this.byKey.get(key)?.value;
+  }
+
+  /** Returns the value like `get`, and makes its entry the newest. */
+  use(key: K): V | undefined {
+    const entry = this.byKey.get(key);
+    if (entry) this.refresh(entry);
+    return entry?.value;
+  }
+
+  /** An entry that alone is heavier than the bound is evicted at once, and the others stay. */
+  set(key: K, value: V, weight = 0): void {
+    const { sizeMax, weightMax = Infinity, isPinned } = this.bounds;
+    const entry = this.byKey.get(key) ?? this.add(key, value);
+    this.totalWeight += weight - entry.weight;
+    entry.value = value;
+    entry.weight = weight;
+    this.refresh(entry);
+    if (weight > weightMax || sizeMax < 1) return this.evict(entry);
+    for (let others = this.size - 1; others > 0 && (this.size > sizeMax || this.weight > weightMax); others--) {
+      const oldest = this.oldest!;
+      if (oldest === entry || isPinned?.(oldest.value, oldest.key)) this.refresh(oldest);
+      else this.evict(oldest);
+    }
+  }
+
+  delete(key: K): boolean {
+    const entry = this.byKey.get(key);
+    if (entry) this.remove(entry);
+    return entry !== undefined;
+  }
+
+  /** Evicts the oldest entry even if it is pinned, for an owner that has a further bound. Returns false if the map is empty. */
+  evictOldest(): boolean {
+    if (!this.oldest) return false;
+    this.evict(this.oldest);
+    return true;
+  }
+
+  clear(): void {
+    this.byKey.clear();
+    this.oldest = this.newest = undefined;
+    this.totalWeight = 0;
+  }
+
+  keys(): IterableIterator<K> {
+    return this.byKey.keys();
+  }
+
+  *values(): IterableIterator<V> {
+    for (const { value } of this.byKey.values()) yield value;
+  }
+
+  *[Symbol.iterator](): IterableIterator<[K, V]> {
+    for (const { key, value } of this.byKey.values()) yield [key, value];
+  }
+
+  private add(key: K, value: V): Entry<K, V> {
+    const entry: Entry<K, V> = { key, value, weight: 0, older: undefined, newer: undefined };
+    this.byKey.set(key, entry);
+    this.append(entry);
+    return entry;
+  }
+
+  private evict(entry: Entry<K, V>): void {
+    this.remove(entry);
+    this.bounds.onEvict?.(entry.value, entry.key);
+  }
+
+  private remove(entry: Entry<K, V>): void {
+    this.byKey.delete(entry.key);
+    this.totalWeight -= entry.weight;
+    this.unlink(entry);
+  }
+
+  private refresh(entry: Entry<K, V>): void {
+    if (entry === this.newest) return;
+    this.unlink(entry);
+    this.append(entry);
+  }
+
+  private append(entry: Entry<K, V>): void {
+    entry.older = this.newest;
+    if (this.newest) this.newest.newer = entry;
+    else this.oldest = entry;
+    this.newest = entry;
+  }
+
+  private unlink(entry: Entry<K, V>): void {
+    const { older, newer } = entry;
+    if (older) older.newer = newer;
+    else this.oldest = newer;
+    if (newer) newer.older = older;
+    else this.newest = older;
+    entry.older = entry.newer = undefined;
+  }
+}
