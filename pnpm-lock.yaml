@@ -136,6 +136,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/authority:
     dependencies:
@@ -157,6 +160,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -251,6 +257,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       jose:
         specifier: 6.3.1
         version: 6.3.1
@@ -385,6 +394,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/cloud:
     dependencies:
@@ -409,6 +421,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/conformance:
     devDependencies:
@@ -442,6 +457,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/consul-rpc:
     dependencies:
@@ -475,6 +493,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -494,6 +515,9 @@ importers:
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -534,6 +558,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -553,6 +580,9 @@ importers:
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -578,12 +608,19 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
 
-  packages/http-api: {}
+  packages/http-api:
+    dependencies:
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/journal:
     dependencies:
@@ -602,6 +639,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       level:
         specifier: 10.0.0
         version: 10.0.0
@@ -669,6 +709,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       '@tribune/xds':
         specifier: workspace:*
         version: link:../xds
@@ -724,6 +767,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/model:
     dependencies:
@@ -733,6 +779,9 @@ importers:
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/nestjs:
     dependencies:
@@ -816,6 +865,9 @@ importers:
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       protobufjs:
         specifier: 7.6.6
         version: 7.6.6
@@ -855,6 +907,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       ajv:
         specifier: 8.20.0
         version: 8.20.0
@@ -895,6 +950,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
@@ -944,6 +1002,9 @@ importers:
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       msgpackr:
         specifier: 2.1.3
         version: 2.1.3
@@ -954,6 +1015,8 @@ importers:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+
+  packages/tenancy: {}
 
   packages/testkit:
     dependencies:
@@ -1063,6 +1126,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       protobufjs:
         specifier: 7.6.6
         version: 7.6.6

@@ -1,5 +1,5 @@
-import { localName, tenantOf } from '@tribune/model';
 import { CodedError } from '@tribune/platform';
+import { localName, tenantOf } from '@tribune/tenancy';
 import type { Requirement } from './authorizer';
 import type { Grant } from './grant';
 import { ANONYMOUS_ACCESSOR } from './kinds';

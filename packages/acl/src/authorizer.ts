@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 
 /** What a rule is about, as in Consul's rule language and error texts. */
 export const RESOURCES = [

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { UNLIMITED, type Authorizer, type Requirement } from './authorizer';
 import { denied } from './access-error';
 

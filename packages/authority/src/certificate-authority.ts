@@ -1,6 +1,6 @@
 import { write, type Grant, type Requirement } from '@tribune/acl';
 import type { Clock, Logger, Random, Security } from '@tribune/platform';
-import { localName, type AuthorityConfiguration } from '@tribune/model';
+import type { AuthorityConfiguration } from '@tribune/model';
 import {
   ApiError,
   type AuthorityApi,
@@ -13,6 +13,7 @@ import {
   type ShownConfiguration,
 } from '@tribune/protocol';
 import type { Command, View } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { CertificateSigner } from './certificate-signer';
 import { ConfigurationChanges } from './configuration-changes';
 

@@ -5,14 +5,9 @@ import type { CertificateContent } from '@tribune/platform/x509';
 import {
   agentIdentity,
   authoritySettings,
-  displayName,
   gatewayIdentity,
-  isQualified,
-  localName,
   partitionOfName,
-  qualify,
   serviceIdentity,
-  tenantOf,
   trustDomainOf,
   type AuthorityConfiguration,
   type AuthoritySettings,
@@ -27,6 +22,7 @@ import {
   type LeafRequest,
 } from '@tribune/protocol';
 import { hasTenants, namespaceOf, type View } from '@tribune/state-store';
+import { displayName, isQualified, localName, qualify, tenantOf } from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { isRoot } from './root-id';

@@ -1,5 +1,5 @@
-import { qualify, tenant } from '@tribune/model';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
+import { qualify, tenant } from '@tribune/tenancy';
 import { requestedIdentity } from './requested-identity';
 
 const key = newPrivateKey();

@@ -5,7 +5,6 @@ import {
   agentIdentity,
   gatewayIdentity,
   identifiedName,
-  isQualified,
   partitionOfName,
   readIdentity,
   serverIdentity,
@@ -13,6 +12,7 @@ import {
   type SpiffeId,
 } from '@tribune/model';
 import { ApiError } from '@tribune/protocol';
+import { isQualified } from '@tribune/tenancy';
 import type { MeshIdentity } from './mesh-certificate';
 
 export interface RequestedIdentity extends MeshIdentity {

@@ -1,4 +1,5 @@
-import { NAMESPACE, namespaceEntryName, PARTITION, tenant, TENANCY } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
+import { tenant } from '@tribune/tenancy';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';
 

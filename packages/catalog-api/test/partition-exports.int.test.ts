@@ -1,6 +1,7 @@
 import { TokenResolver } from '@tribune/acl';
-import { NAMESPACE, namespaceEntryName, PARTITION, qualify, tenant, TENANCY } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { qualify, tenant } from '@tribune/tenancy';
 import { publicApiDefaults } from '../src/areas/public-grpc/options';
 import { createPublicApi } from '../src/areas/public-grpc/public-api';
 import { startGuarded } from './harness/access';

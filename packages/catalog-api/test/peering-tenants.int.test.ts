@@ -1,4 +1,5 @@
-import { NAMESPACE, namespaceEntryName, PARTITION, qualify, tenant, TENANCY } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
 import { jsonOf, textOf } from './harness/ask';
 import { Cluster } from './harness/peered-cluster';

@@ -1,4 +1,5 @@
-import { LEVEL_SETTING, NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
+import { LEVEL_SETTING, NAMESPACE, TENANCY } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import { NODE_NAME, startHarness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf } from './harness/ask';
 

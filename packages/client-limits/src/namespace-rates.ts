@@ -1,5 +1,6 @@
-import { NAMESPACE, namespaceEntryName, TENANCY, type Namespace, type Tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, TENANCY, type Namespace } from '@tribune/model';
 import { hasTenants, type DeltaOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 
 /** The request rates in the quotas of namespaces. */
 export class NamespaceRates {

@@ -1,5 +1,6 @@
 import type { Type } from '@tribune/http-api';
-import { localName, namedPort, partitionOfName, portNameOf, qualifyLike, referredName, tenantOf } from '@tribune/model';
+import { namedPort, partitionOfName, portNameOf, referredName } from '@tribune/model';
+import { localName, qualifyLike, tenantOf } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { proxyDefaultsFor } from './kinds/proxy-defaults';
 import {

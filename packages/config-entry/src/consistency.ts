@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { displayName, inPartitionOf, isWildcard, localName, partitionOfName } from '@tribune/model';
+import { inPartitionOf, isWildcard, partitionOfName } from '@tribune/model';
+import { displayName, localName } from '@tribune/tenancy';
 import { ChainError, type DiscoveryChain } from './chain/chain';
 import { compileChain } from './chain/compile';
 import { isHttpLike } from './settings/protocol';

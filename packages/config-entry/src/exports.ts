@@ -1,4 +1,5 @@
-import { CONSUL_SERVICE_NAME, inPartition, isCoveredBy, isWildcard, namedPort, partitionOfName } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, isCoveredBy, isWildcard, namedPort, partitionOfName } from '@tribune/model';
+import { inPartition } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { exportedServices, type ExportedServices } from './kinds/exported-services';
 import type { ServiceIntentions } from './kinds/service-intentions';

@@ -1,5 +1,5 @@
 import { encodeJson } from '@tribune/http-api';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Entry, FilterProblem, Kind } from './kind';
 import { kindNamed } from './kinds';
 import { decodeEntry } from './schema/decode-entry';

@@ -1,4 +1,4 @@
-import { qualify, tenant } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import type { ResolverNode } from './chain/chain';
 import { compileChain } from './chain/compile';
 import { inconsistency } from './consistency';

@@ -1,4 +1,5 @@
-import { inPartition, partitionOfName } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
+import { inPartition } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { samenessGroup, type SamenessGroup } from './kinds/sameness-group';
 

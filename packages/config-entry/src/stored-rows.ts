@@ -1,5 +1,6 @@
 import { MapReading } from '@tribune/http-api';
-import { isQualified, QUALIFIED_RANGE, TENANCY } from '@tribune/model';
+import { TENANCY } from '@tribune/model';
+import { isQualified, QUALIFIED_RANGE } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import type { Entry, Kind, Stored } from './kind';
 import { kindNamed } from './kinds';

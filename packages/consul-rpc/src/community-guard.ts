@@ -1,8 +1,8 @@
 import { AccessError, tenantOfEntry, tokenWithSecret } from '@tribune/acl';
 import { communityEntry, hasMarkedName, namesOtherTenant } from '@tribune/consul-data/forms';
-import { isDefaultTenant } from '@tribune/model';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { hasTenants, type View } from '@tribune/state-store';
+import { isDefaultTenant } from '@tribune/tenancy';
 
 const ONLY_DEFAULT = 'Consul agents support only the default namespace and partition';
 

@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { Clock, Logger, Random, Startable } from '@tribune/platform';
-import { isDefaultTenant, tenant, type CheckServiceNode, type Tenant } from '@tribune/model';
+import type { CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi, type QueryResult } from '@tribune/protocol';
+import { isDefaultTenant, tenant, type Tenant } from '@tribune/tenancy';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
 import { WHOLE_CATALOG } from './catalog/catalog-reader';

@@ -8,7 +8,7 @@ import {
   type Startable,
 } from '@tribune/platform';
 import { invalidArgument, type CallSender, type CatalogApi, type DnsApi, type DnsTransport } from '@tribune/protocol';
-import { isSameTenant, tenant, tenantNameProblem, type Tenant } from '@tribune/model';
+import { isSameTenant, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import { Answers, type Tenancy } from './answers';
 import { dnsMetrics, type DnsMetrics } from './metrics';
 import { OptionsInvalid, validateDnsOptions, validateDnsSettings } from './options-validation';

@@ -1,4 +1,5 @@
-import { localName, type Locality } from '@tribune/model';
+import type { Locality } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 
 /** Values of the SOA record, in seconds. `minTtl` is the TTL of negative answers (RFC 2308). */
 export interface SoaSettings {

@@ -1,5 +1,6 @@
-import { checkIn, inPartition, instanceIn, qualify, tenant } from '@tribune/model';
+import { checkIn, instanceIn } from '@tribune/model';
 import { Metrics, seededRandom, silentLogger, systemClock } from '@tribune/platform';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { encode } from 'dns-packet';
 import { createDnsGateway, type DnsGateway } from './gateway';
 import { dnsGatewayDefaults, dnsSettingsDefaults } from './options';

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Answers } from './answers';
 import type { DnsSettings } from './options';
 

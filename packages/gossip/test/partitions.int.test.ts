@@ -1,4 +1,5 @@
-import { inPartition, nodeOfMember, partitionPool } from '@tribune/model';
+import { nodeOfMember, partitionPool } from '@tribune/model';
+import { inPartition } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
 import { addressOf, startAgent, stopAgents } from './pool-of-agents';
 

@@ -1,6 +1,5 @@
 import { messageOf, type Logger, type Startable } from '@tribune/platform';
 import {
-  inPartition,
   localInstance,
   maintenanceCheck,
   type CheckDefinition,
@@ -19,6 +18,7 @@ import type {
   Origin,
 } from '@tribune/protocol';
 import { hasTenants } from '@tribune/state-store';
+import { inPartition } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners, type Report } from './checks/check-runners';
 import { LeasedChecks } from './leased/leased-checks';

@@ -1,8 +1,9 @@
 import type { AgentTls } from './checks/probe';
 import { CONSUL_VERSION, type Clock, type Logger, type Metrics, type Random } from '@tribune/platform';
-import { DEFAULT_NAME, type CheckDefinition, type ServiceDefinition } from '@tribune/model';
+import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { ViewOfToken } from './checks/alias/token-views';
 
 export interface HealthRunnerOptions {

@@ -1,5 +1,5 @@
-import { readable } from '@tribune/model';
 import type { LogFields, Logger, LogLevel } from '@tribune/platform';
+import { readable } from '@tribune/tenancy';
 
 /** Returns a logger that writes the stored IDs of services and checks as `namespace/id`. */
 export function readableLog(logger: Logger): Logger {

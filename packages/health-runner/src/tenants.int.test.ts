@@ -1,8 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inPartition, qualify, readable, serviceDefinitionIn, tenant, TENANCY } from '@tribune/model';
+import { serviceDefinitionIn, TENANCY } from '@tribune/model';
 import { encodeCommand } from '@tribune/state-store';
+import { inPartition, qualify, readable, tenant } from '@tribune/tenancy';
 import { RunnerFixture, service } from './testing/runner-fixture';
 
 const team = tenant('', 'team');

@@ -1,7 +1,7 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
-import { localName } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { Database } from './database/database';
 import { journalMetrics } from './metrics';
 import { assertJournalOptions, type JournalOptions } from './options';

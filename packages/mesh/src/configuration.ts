@@ -9,7 +9,6 @@ import {
 } from '@tribune/config-entry';
 import {
   CERTIFICATE_ROOT,
-  DEFAULT_NAME,
   FEATURE_GATE_SETTING,
   gateChoices,
   PARTITION,
@@ -27,6 +26,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { Recorder, SharedResults, type Condition, type ReadSources, type ResultKey } from './results';
 
 /** Reads everything that is not about single instances: configuration entries, trusted certificates and virtual addresses. */

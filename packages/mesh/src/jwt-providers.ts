@@ -1,5 +1,5 @@
 import { jwtProvider, type JwtProvider } from '@tribune/config-entry';
-import { isQualified, localName } from '@tribune/model';
+import { isQualified, localName } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
 
 /** Returns the providers of the proxy's partition with local names, by which intentions and routes refer to them. */

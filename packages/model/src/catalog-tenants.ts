@@ -7,7 +7,7 @@ import {
   tenant,
   tenantOf,
   type Tenant,
-} from '@tribune/http-api/tenant';
+} from '@tribune/tenancy';
 import type { HealthCheck, JsonObject, JsonValue, ServiceInstance } from './catalog';
 import type { CheckDefinition, ServiceDefinition } from './service-definition';
 

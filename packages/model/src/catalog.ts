@@ -1,5 +1,5 @@
 import { type JsonObject } from '@tribune/http-api';
-import { localName, qualifyLike } from '@tribune/http-api/tenant';
+import { localName, qualifyLike } from '@tribune/tenancy';
 import type { Lease } from './lease';
 
 /**

@@ -1,13 +1,5 @@
 // Not from the index of the package: each sidecar without Envoy is a process that loads this file.
-import {
-  DEFAULT_NAME,
-  isQualified,
-  localName,
-  qualify,
-  tenant,
-  tenantNameProblem,
-  tenantOf,
-} from '@tribune/http-api/tenant';
+import { DEFAULT_NAME, isQualified, localName, qualify, tenant, tenantNameProblem, tenantOf } from '@tribune/tenancy';
 
 /** The name in the certificate of a service of the mesh (SPIFFE). `service` is its stored name. */
 export function serviceIdentity(trustDomain: string, datacenter: string, service: string): string {

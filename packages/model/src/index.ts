@@ -228,29 +228,6 @@ export {
 } from './definitions/metadata-rules';
 export { AI_ROLE_KEY } from './definitions/service-role';
 export {
-  ANY_NAMESPACE,
-  DEFAULT_NAME,
-  DEFAULT_TENANT,
-  displayName,
-  inPartition,
-  isDefaultTenant,
-  isInTenant,
-  isQualified,
-  isSameTenant,
-  isUnder,
-  localName,
-  partitionPrefix,
-  QUALIFIED_RANGE,
-  qualify,
-  qualifyLike,
-  readable,
-  tenant,
-  tenantNameProblem,
-  tenantOf,
-  withLocalNames,
-  type Tenant,
-} from '@tribune/http-api/tenant';
-export {
   NAMESPACE,
   namespaceEntryName,
   namespaceOfEntry,

@@ -1,4 +1,4 @@
-import { inPartition, localName, tenantOf } from '@tribune/http-api/tenant';
+import { inPartition, localName, tenantOf } from '@tribune/tenancy';
 import { derivedCheckId, type HealthCheck, type Node, type Unindexed } from './catalog';
 
 /**

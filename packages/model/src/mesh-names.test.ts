@@ -1,4 +1,4 @@
-import { qualify, tenant } from '@tribune/http-api/tenant';
+import { qualify, tenant } from '@tribune/tenancy';
 import { agentIdentity, gatewayIdentity, identifiedService, serviceIdentity } from './identity';
 import {
   chainTargetId,

@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, isQualified, localName, tenantOf } from '@tribune/http-api/tenant';
+import { DEFAULT_NAME, isQualified, localName, tenantOf } from '@tribune/tenancy';
 import { hostNameOf } from './discovery/named-port';
 
 /*

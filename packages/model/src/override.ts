@@ -1,4 +1,4 @@
-import { localName, qualifyLike } from '@tribune/http-api/tenant';
+import { localName, qualifyLike } from '@tribune/tenancy';
 import {
   derivedCheckId,
   isMaintenance,

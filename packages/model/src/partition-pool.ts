@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, inPartition } from '@tribune/http-api/tenant';
+import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { Member } from './member';
 
 /** A client agent outside the default partition has its partition in this gossip tag. */

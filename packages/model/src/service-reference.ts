@@ -9,7 +9,7 @@ import {
   qualifyLike,
   tenant,
   tenantOf,
-} from '@tribune/http-api/tenant';
+} from '@tribune/tenancy';
 
 /** The tenant that a reference names. An empty part is that of the object which contains the reference. */
 export interface ReferredTenant {

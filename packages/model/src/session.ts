@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 
 export interface SessionServiceCheck {
   /** The stored id of the check, which includes its tenant. */

@@ -1,4 +1,4 @@
-import { inPartition, localName, tenantOf, type Tenant } from '@tribune/http-api/tenant';
+import { inPartition, localName, tenantOf, type Tenant } from '@tribune/tenancy';
 
 /** Namespaces and admin partitions are on while this entry exists. */
 export const TENANCY = { kind: 'tenancy', name: 'enabled' } as const;

@@ -121,13 +121,13 @@ function codeOf(exported) {
 
 /**
  * Lets the command take whole packages from the file of the services when it needs them. A package that this file does not export
- * would fail only at run time, so it fails the build. `http-api` has no side effects, so the command bundles what it uses of it.
+ * would fail only at run time, so it fails the build. `http-api` and `tenancy` have no side effects, so the command bundles what it uses.
  */
 export const sharedPackages = (exported) => ({
   name: 'shared-packages',
   setup(context) {
     context.onResolve({ filter: /^@tribune\/([^/]+|platform\/x509)$/ }, ({ path }) => {
-      if (path === '@tribune/http-api') return undefined;
+      if (path === '@tribune/http-api' || path === '@tribune/tenancy') return undefined;
       if (exported.includes(path)) return { path, namespace: 'shared' };
       return { errors: [{ text: `The command imports ${path}: add it to SHARED in bundle.mjs` }] };
     });

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/model';
 import { hasTenants, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { checkRules, hasBlocks } from '../rules/parse-rules';
 import { builtinPolicy, rulesWithAllTenants } from '../objects/builtin-policies';
 import { isUuid } from './ids';

@@ -1,5 +1,5 @@
-import { DEFAULT_NAME, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import { nodeIdentities, serviceIdentities, type GivenServiceIdentity, type Owner } from './identities';
 import { linksTo, POLICY, type GivenLink } from '../objects/links';
 import { ObjectError } from '../objects/object-error';

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { isUuid } from './ids';
 import { roleNamed, roleWithId } from '../objects/lookup';
 import { ObjectError } from '../objects/object-error';

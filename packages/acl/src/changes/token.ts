@@ -1,6 +1,6 @@
 import { formatGoDuration, formatTime, parseTime, quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { checkTokenId, isUuid } from './ids';
 import { linksTo, ROLE, type GivenLink } from '../objects/links';
 import { tokenWithAccessor, tokenWithSecret } from '../objects/lookup';

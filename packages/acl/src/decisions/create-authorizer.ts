@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT } from '@tribune/model';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { policiesIn } from './layers';
 import { PolicyAuthorizer, type AuthorizerOptions } from './policy-authorizer';

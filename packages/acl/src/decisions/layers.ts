@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, DEFAULT_TENANT, type Tenant } from '@tribune/model';
+import { DEFAULT_NAME, DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { groupBy } from '../rules/group-by';
 import { reachProblem, scopeOf, selects } from '../rules/reach';
 import type { Rule, Scope, Selector } from '../rules/rule';

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Access, PolicyRules, Rule } from '../rules/rule';
 
 export interface Policy {

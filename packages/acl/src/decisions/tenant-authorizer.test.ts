@@ -1,5 +1,5 @@
-import { DEFAULT_TENANT, qualify, tenant, type Tenant } from '@tribune/model';
 import { seededRandom } from '@tribune/platform';
+import { DEFAULT_TENANT, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import { RESOURCES } from '../authorizer';
 import { BUILTIN_POLICIES } from '../objects/builtin-policies';
 import { authorizerOf, flatRules } from '../resolution/policy-text';

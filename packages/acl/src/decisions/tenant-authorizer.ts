@@ -6,7 +6,7 @@ import {
   localName,
   tenantOf,
   type Tenant,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 import {
   UNLIMITED,
   type Authorizer,

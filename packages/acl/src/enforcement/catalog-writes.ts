@@ -1,9 +1,7 @@
 import {
-  isSameTenant,
   leasedNode,
   leasedNodeOf,
   proxyDestination,
-  tenantOf,
   type HealthCheck,
   type Node,
   type ServiceInstance,
@@ -19,6 +17,7 @@ import {
   type ReadTables,
   type RegisterCommand,
 } from '@tribune/state-store';
+import { isSameTenant, tenantOf } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import type { Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';

@@ -1,17 +1,6 @@
-import {
-  ANY_NAMESPACE,
-  CONFIG_ENTRY_KINDS,
-  entryKind,
-  localName,
-  NAMESPACE,
-  namespaceOfEntry,
-  qualify,
-  qualifyLike,
-  tenant,
-  tenantOf,
-  type EntryKind,
-} from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, type EntryKind } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { ANY_NAMESPACE, localName, qualify, qualifyLike, tenant, tenantOf } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';

@@ -1,4 +1,4 @@
-import { qualifyLike } from '@tribune/model';
+import { qualifyLike } from '@tribune/tenancy';
 import { AccessError, denied } from '../access-error';
 import type { Grant } from '../grant';
 import { write } from './requirement';

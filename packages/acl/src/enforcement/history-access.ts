@@ -1,5 +1,6 @@
-import { entryKind, qualify } from '@tribune/model';
+import { entryKind } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
+import { qualify } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { tenantOfEntry } from '../objects/ownership';
 import { canReadEntry, queryName } from './entry-access';

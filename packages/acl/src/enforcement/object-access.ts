@@ -1,13 +1,6 @@
-import {
-  ACL_KINDS,
-  isDefaultTenant,
-  isSameTenant,
-  qualify,
-  tenantNameProblem,
-  tenantOf,
-  type Tenant,
-} from '@tribune/model';
+import { ACL_KINDS } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { isDefaultTenant, isSameTenant, qualify, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import { isUuid } from '../changes/ids';
 import { enforce, type Grant } from '../grant';

@@ -1,4 +1,4 @@
-import { localName, qualify, type Tenant } from '@tribune/model';
+import { localName, qualify, type Tenant } from '@tribune/tenancy';
 import type { Requirement, Resource } from '../authorizer';
 
 export const read = (resource: Resource, name = ''): Requirement => ({ resource, permission: 'read', name });

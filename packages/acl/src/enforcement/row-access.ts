@@ -1,4 +1,4 @@
-import { OVERRIDE_KINDS, tenantOf } from '@tribune/model';
+import { OVERRIDE_KINDS } from '@tribune/model';
 import {
   decodeDeltas,
   encodeDeltas,
@@ -8,6 +8,7 @@ import {
   type EntryRow,
   type TableName,
 } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadEntry } from './entry-access';
 import { sessionName } from './requirement';

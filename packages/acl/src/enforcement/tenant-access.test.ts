@@ -1,5 +1,6 @@
-import { DEFAULT_TENANT, NAMESPACE, namespaceEntryName, PARTITION, qualify, TENANCY, tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
 import { encodeCommand, StateMachine } from '@tribune/state-store';
+import { DEFAULT_TENANT, qualify, tenant } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { MANAGEMENT_POLICY } from '../objects/builtin-policies';
 import { policyEntry, tokenEntry } from '../objects/entries';

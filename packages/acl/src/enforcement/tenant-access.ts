@@ -1,4 +1,5 @@
-import { ANY_NAMESPACE, DEFAULT_TENANT, inPartition, qualify, type Namespace, type Tenant } from '@tribune/model';
+import type { Namespace } from '@tribune/model';
+import { ANY_NAMESPACE, DEFAULT_TENANT, inPartition, qualify, type Tenant } from '@tribune/tenancy';
 import type { Authorizer, Resource } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';

@@ -1,5 +1,6 @@
-import { qualify, tenant, type JsonObject } from '@tribune/model';
+import type { JsonObject } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { qualify, tenant } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import type { Owned, TemplateVariables, Token } from './objects';
 import { ownerOf } from './ownership';

@@ -1,5 +1,5 @@
-import { tenant, type Tenant } from '@tribune/model';
 import { hasTenants, namespaceOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { tenant, type Tenant } from '@tribune/tenancy';
 import { policyWithId, roleWithId } from './lookup';
 import { linksOf } from './namespace-objects';
 import { roleOf, type Link, type Owned, type Policy, type Privileges } from './objects';

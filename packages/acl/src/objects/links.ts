@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import type { Tenant } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { policyNamed, policyWithId, roleNamed, roleWithId } from './lookup';
 import { ObjectError } from './object-error';
 import { policyOf, roleOf, type Link } from './objects';

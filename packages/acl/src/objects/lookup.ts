@@ -1,5 +1,5 @@
-import { DEFAULT_TENANT } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { AccessorIndex } from './accessor-index';
 import { secretName } from './hash';

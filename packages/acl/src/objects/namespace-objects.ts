@@ -1,5 +1,6 @@
-import { tenant, type Namespace, type Tenant } from '@tribune/model';
+import type { Namespace } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { tenant, type Tenant } from '@tribune/tenancy';
 import { namespaceRules } from './builtin-policies';
 import { policyEntry, type ObjectEntry } from './entries';
 import { linksTo, namedLinks, POLICY, ROLE, type GivenLink } from './links';

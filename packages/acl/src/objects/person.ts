@@ -1,5 +1,5 @@
-import { displayName } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { displayName } from '@tribune/tenancy';
 import { methodOfToken } from './auth-methods';
 import { tokenWithAccessor } from './lookup';
 import { tokenOf } from './objects';

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Policy, Privileges } from './objects';
 import { nodePolicy, servicePolicy, syntheticPolicy } from './templates';
 

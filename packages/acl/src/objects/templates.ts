@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { NodeIdentity, Policy, ServiceIdentity, TemplatedPolicy } from './objects';
 import { policyHash } from './content-hashes';
 import { contentHash } from './hash';

@@ -1,4 +1,4 @@
-import { isDefaultTenant, type Tenant } from '@tribune/model';
+import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
 import { authorizerOf, type PolicyText } from './policy-text';

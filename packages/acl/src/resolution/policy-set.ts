@@ -1,5 +1,6 @@
-import { isDefaultTenant, NAMESPACE, namespaceEntryName } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName } from '@tribune/model';
 import { hasTenants, type ReadTables } from '@tribune/state-store';
+import { isDefaultTenant } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { builtinPolicy } from '../objects/builtin-policies';
 import { linkedObjects, namespaceDefaults, type LinkedPrivileges } from '../objects/linked-objects';

@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/model';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { createAuthorizer, type AuthorizerOptions } from '../decisions/create-authorizer';
 import type { Authorizer } from '../authorizer';
 import { policiesIn } from '../decisions/layers';

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
-import { localName } from '@tribune/model';
 import type { AgentTokens } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { AccessControl, Grant } from '../grant';
 

@@ -1,5 +1,6 @@
-import { DEFAULT_TENANT, isDefaultTenant, NAMESPACE, TENANCY, type Tenant } from '@tribune/model';
+import { NAMESPACE, TENANCY } from '@tribune/model';
 import { hasTenants, type Delta, type EntryRow, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { unknownToken } from '../access-error';
 import { UNLIMITED, type Authorizer } from '../authorizer';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';

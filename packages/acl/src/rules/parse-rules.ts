@@ -1,5 +1,5 @@
-import type { Tenant } from '@tribune/http-api/tenant';
 import { hclItems, HclError, jsonItems, placeOf, type HclItem } from '@tribune/platform';
+import type { Tenant } from '@tribune/tenancy';
 import { needsTenants, scopedDrafts } from './blocks';
 import { draftsOf } from './drafts';
 import { reachProblem } from './reach';

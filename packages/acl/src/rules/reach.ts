@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 import type { Resource } from '../authorizer';
 import type { Rule, Scope, Selector } from './rule';
 

@@ -8,9 +8,9 @@ import {
   type Permission,
   type Resource,
 } from '@tribune/acl';
-import { DEFAULT_TENANT, qualify } from '@tribune/model';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
+import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
 import { chain } from './chain';
 
 /** Who asks: the token of a request, what it may do, and where the request comes from. */

@@ -1,5 +1,5 @@
-import { readable, withLocalNames } from '@tribune/http-api/tenant';
 import { messageOf, type Logger } from '@tribune/platform';
+import { readable, withLocalNames } from '@tribune/tenancy';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
 import { text, type Reply } from './reply';

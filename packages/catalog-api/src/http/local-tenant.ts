@@ -1,5 +1,5 @@
-import { DEFAULT_NAME, type Tenant } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Call } from './call';
 import type { CatalogApiOptions } from './options';
 import { namedTenant, type NamedTenant } from './request-tenant';

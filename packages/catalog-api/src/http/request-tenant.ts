@@ -1,10 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { quoteGo } from '@tribune/http-api';
-import { ANY_NAMESPACE, DEFAULT_NAME, tenantNameProblem } from '@tribune/http-api/tenant';
 import type { KnownReach } from '@tribune/http-api';
-import type { Tenant } from '@tribune/http-api/tenant';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, type HttpError } from '@tribune/platform/http-error';
+import { ANY_NAMESPACE, DEFAULT_NAME, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 
 /** The parts of a tenant that a request names. An empty part is not named. */
 export interface NamedTenant {

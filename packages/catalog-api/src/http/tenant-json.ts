@@ -1,5 +1,5 @@
 import { showsTenants } from '@tribune/http-api';
-import { type Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 
 /** The members that name the tenant of an object in a response. There are none while tenants are off. */
 export const tenantJson = ({ partition, namespace }: Tenant): { Partition?: string; Namespace?: string } =>

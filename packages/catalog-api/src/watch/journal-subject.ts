@@ -1,8 +1,8 @@
 import { serverSecret, visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { JournalApi, JournalEntry, JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change as RecordedChange } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { watchKeysOf } from './watch-keys';
 import { BackgroundSubject, type Evaluation } from './background-subject';
 import type { Change } from './change-log';

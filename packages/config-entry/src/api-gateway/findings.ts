@@ -1,5 +1,5 @@
 import type { ValueOf } from '@tribune/http-api';
-import { readable } from '@tribune/model';
+import { readable } from '@tribune/tenancy';
 import { reference, type Reference, type status } from '../settings/resource';
 
 export type Status = ValueOf<typeof status>;

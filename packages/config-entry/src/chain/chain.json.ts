@@ -1,5 +1,5 @@
 import { formatGoDuration, showsTenants, type Type } from '@tribune/http-api';
-import { localName, tenantOf } from '@tribune/model';
+import { localName, tenantOf } from '@tribune/tenancy';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
 import { route } from '../kinds/service-router';

@@ -1,5 +1,6 @@
 import { MapReading } from '@tribune/http-api';
-import { chainNodeName, movedTo, partitionOfName, tenantOf } from '@tribune/model';
+import { chainNodeName, movedTo, partitionOfName } from '@tribune/model';
+import { tenantOf } from '@tribune/tenancy';
 import { isHashBased } from '../kinds/load-balancer';
 import { protocolOf } from '../gateway-services';
 import { isHttpLike } from '../settings/protocol';

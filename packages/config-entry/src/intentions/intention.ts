@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { intentionRecord, MapReading, showsTenants, type ValueOf } from '@tribune/http-api';
-import { DEFAULT_NAME, displayName, isQualified, localName, partitionOfName, tenantOf } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
+import { DEFAULT_NAME, displayName, isQualified, localName, tenantOf } from '@tribune/tenancy';
 import type { Stored } from '../kind';
 import type { ServiceIntentions, Source } from '../kinds/service-intentions';
 

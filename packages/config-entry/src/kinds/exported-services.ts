@@ -1,5 +1,6 @@
 import { list, omitEmpty, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
-import { localName, partitionOfName } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import { firstProblem, head, listOf, meta, metaProblems, WILDCARD, type Kind } from '../kind';
 import { tenantProblem } from '../tenancy/qualified-entry';
 

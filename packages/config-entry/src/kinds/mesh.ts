@@ -1,5 +1,5 @@
 import { bool, list, omitEmpty, optional, record, text, type Type, type ValueOf } from '@tribune/http-api';
-import { inPartition } from '@tribune/model';
+import { inPartition } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { firstProblem, listOf, meta, metaProblems, type Kind } from '../kind';
 import { tlsProblem, curvesProblem } from '../settings/tls';

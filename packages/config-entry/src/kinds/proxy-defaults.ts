@@ -1,5 +1,6 @@
 import { anything, list, map, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
-import { inPartitionOf, localName } from '@tribune/model';
+import { inPartitionOf } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { extensionProblems } from './envoy-extensions';

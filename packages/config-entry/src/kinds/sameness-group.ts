@@ -1,5 +1,5 @@
 import { bool, list, omitEmpty, record, text, type ValueOf } from '@tribune/http-api';
-import { localName, tenantNameProblem } from '@tribune/model';
+import { localName, tenantNameProblem } from '@tribune/tenancy';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 
 const type = record('SamenessGroupConfigEntry', {

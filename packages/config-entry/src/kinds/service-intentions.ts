@@ -12,7 +12,8 @@ import {
   time,
   type ValueOf,
 } from '@tribune/http-api';
-import { ANY_NAMESPACE, isWildcard, tenantOf } from '@tribune/model';
+import { isWildcard } from '@tribune/model';
+import { ANY_NAMESPACE, tenantOf } from '@tribune/tenancy';
 import { firstProblem, head, listOf, meta, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Kind } from '../kind';
 import { jwtProblem, permissionProblem } from '../settings/permission';
 

@@ -13,7 +13,8 @@ import {
   uint32,
   type ValueOf,
 } from '@tribune/http-api';
-import { DEFAULT_NAME, partitionOfName } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { firstProblem, head, listOf, meta, metaProblems, type FilterProblem, type Kind } from '../kind';
 import { loadBalancerProblem } from './load-balancer';
 

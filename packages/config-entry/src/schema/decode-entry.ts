@@ -1,5 +1,5 @@
 import { MapReading } from '@tribune/http-api';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { listOf, type Entry, type Kind } from '../kind';
 import { placedEntry, printedAsGiven } from '../tenancy/qualified-entry';
 import { TenantReading } from '../tenancy/tenant-reading';

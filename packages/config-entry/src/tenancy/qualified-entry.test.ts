@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, qualify, tenant } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, tenant } from '@tribune/tenancy';
 import { bindApiGateways } from '../api-gateway/controller';
 import { kindNamed, relatedServices } from '../kinds';
 import { readEntry } from '../read-entry';

@@ -1,16 +1,15 @@
 import { quoteGo, type Type } from '@tribune/http-api';
+import { referredName, type ReferredTenant } from '@tribune/model';
 import {
   ANY_NAMESPACE,
   DEFAULT_NAME,
   localName,
   qualify,
-  referredName,
   tenant,
   tenantNameProblem,
   tenantOf,
-  type ReferredTenant,
   type Tenant,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 import { WILDCARD, type Entry, type Kind } from '../kind';
 import { mapReferences, type Fields, type ReferenceRule } from './references';
 import { scopeProblem, storedEntryName } from './scope';

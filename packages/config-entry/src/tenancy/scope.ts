@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { ANY_NAMESPACE, DEFAULT_NAME, inPartition, isInTenant, qualify, type Tenant } from '@tribune/model';
+import { ANY_NAMESPACE, DEFAULT_NAME, inPartition, isInTenant, qualify, type Tenant } from '@tribune/tenancy';
 import type { Kind } from '../kind';
 
 /** Returns the stored name of an entry. Kinds that hold for a whole partition ignore the namespace. */

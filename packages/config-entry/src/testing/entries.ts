@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, type Tenant } from '@tribune/model';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import type { Entry, Kind } from '../kind';
 import { kindNamed } from '../kinds';

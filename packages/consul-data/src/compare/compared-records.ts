@@ -10,12 +10,12 @@ import {
   PARTITION,
   PEERING,
   PREPARED_QUERY,
-  readable,
   SIGNING_AUTHORITY,
   VIRTUAL_ADDRESS,
   type CertificateRoot,
 } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { readable } from '@tribune/tenancy';
 
 /** A record as users know it, without what each server derives on its own. */
 export interface ComparedRecord {

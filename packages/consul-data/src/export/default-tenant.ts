@@ -1,19 +1,6 @@
 import { ACL_KINDS, flatRules, methodOf, policyEntry, policyOf } from '@tribune/acl';
 import { entryOf, serviceIntentions, textOf } from '@tribune/config-entry';
-import {
-  ANY_NAMESPACE,
-  CONFIG_ENTRY_KINDS,
-  DEFAULT_NAME,
-  isDefaultTenant,
-  NAMESPACE,
-  PARTITION,
-  PREPARED_QUERY,
-  qualify,
-  TENANCY,
-  tenant,
-  type Namespace,
-  type Tenant,
-} from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, NAMESPACE, PARTITION, PREPARED_QUERY, TENANCY, type Namespace } from '@tribune/model';
 import {
   encodeChunks,
   hasTenants,
@@ -24,6 +11,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
+import { ANY_NAMESPACE, DEFAULT_NAME, isDefaultTenant, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import { communityEntry, namesOtherTenant } from '../forms/community-edition';
 import type { Omission } from './snapshot-record';
 

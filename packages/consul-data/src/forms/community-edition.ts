@@ -1,5 +1,5 @@
-import { ANY_NAMESPACE, DEFAULT_NAME, QUALIFIED_RANGE } from '@tribune/model';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { ANY_NAMESPACE, DEFAULT_NAME, QUALIFIED_RANGE } from '@tribune/tenancy';
 
 /*
  * Consul's community edition has no namespaces and partitions. It ignores these members, so it would take a reference to `team/web`

@@ -14,9 +14,9 @@ import {
   METHOD_TYPES,
 } from '@tribune/acl';
 import { authMethodRecord, bindingRuleRecord, givenPolicy, givenRole, givenToken, type Type } from '@tribune/http-api';
-import { isDefaultTenant, qualify } from '@tribune/model';
 import type { SettingRow } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { isDefaultTenant, qualify } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { bytesOf, indexOf, jsonOf, membersOf, readAs, textOf } from './consul-json';
 import { isOfEnterprise, tenantIn } from './consul-tenants';

@@ -1,11 +1,11 @@
 import { entryOf, kindNamed, textOf as entryText, type Entry } from '@tribune/config-entry';
 import { MapReading } from '@tribune/http-api';
-import { DEFAULT_NAME, isDefaultTenant, qualify, type Tenant } from '@tribune/model';
 import type { EntryRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import { unpackFirst } from '../archive/unpack';
 import { namesOtherTenant } from '../forms/community-edition';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { DEFAULT_NAME, isDefaultTenant, qualify, type Tenant } from '@tribune/tenancy';
 import { bytesOf, indexOf, membersOf, textOf } from './consul-json';
 import { isOfEnterprise, OTHER_TENANTS, tenantIn } from './consul-tenants';
 import { textOrTime } from './consul-time';

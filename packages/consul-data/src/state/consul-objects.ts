@@ -16,20 +16,16 @@ import {
 } from '@tribune/http-api';
 import {
   CHOSEN_ADDRESSES,
-  inPartition,
-  isDefaultTenant,
   PREPARED_QUERY,
-  qualify,
-  tenant,
   VIRTUAL_ADDRESS,
   VIRTUAL_ADDRESS_POOL,
   type KvEntry,
   type Session,
-  type Tenant,
 } from '@tribune/model';
 import type { CoordinateRow, EntryRow, SettingRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { inPartition, isDefaultTenant, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import { bytesOf, indexesOf, indexOf, jsonOf, membersOf, objectOf, readAs, textOf, uint64Of } from './consul-json';
 import { isOfEnterprise, tenantIn, validName } from './consul-tenants';
 import { namesOtherTenant } from '../forms/community-edition';

@@ -1,8 +1,9 @@
-import { inPartition, PEERING, tenant } from '@tribune/model';
+import { PEERING } from '@tribune/model';
 import { loadService } from '@tribune/protocol';
 import type { Command, Delta, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import { inPartition, tenant } from '@tribune/tenancy';
 import { OTHER_TENANTS, validName } from './consul-tenants';
 
 /** Types of records, and of requests in the log. */

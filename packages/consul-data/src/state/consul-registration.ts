@@ -1,13 +1,5 @@
 import { registerRequest, type ParsedObject } from '@tribune/http-api';
-import {
-  checkIn,
-  indexedCheck,
-  indexedNode,
-  indexedService,
-  inPartition,
-  instanceIn,
-  type HealthCheck,
-} from '@tribune/model';
+import { checkIn, indexedCheck, indexedNode, indexedService, instanceIn, type HealthCheck } from '@tribune/model';
 import {
   checkOf,
   instanceOf,
@@ -19,6 +11,7 @@ import {
   type Unindexed,
 } from '@tribune/state-store';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import { inPartition } from '@tribune/tenancy';
 import { membersOf, objectOf, readAs } from './consul-json';
 import { tenantIn } from './consul-tenants';
 

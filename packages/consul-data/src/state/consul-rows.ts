@@ -1,7 +1,7 @@
-import { isDefaultTenant, qualify } from '@tribune/model';
 import { encodeChunks, tenantOfRow, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import { isDefaultTenant, qualify } from '@tribune/tenancy';
 import { CHUNKING_STATE, partsIn, type RequestPart } from './request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
 import { CERTIFICATE_OBJECTS } from './consul-certificates';

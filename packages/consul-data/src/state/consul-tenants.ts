@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { ANY_NAMESPACE, DEFAULT_TENANT, tenant, tenantNameProblem, type Tenant } from '@tribune/model';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { ANY_NAMESPACE, DEFAULT_TENANT, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import { ArchiveError } from '../archive/archive-error';
 import { textOf } from './consul-json';
 

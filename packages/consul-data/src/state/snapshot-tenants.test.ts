@@ -1,8 +1,9 @@
 import { Readable } from 'node:stream';
 import { ACL_KINDS, policyOf } from '@tribune/acl';
 import { showTenants } from '@tribune/http-api';
-import { NAMESPACE, qualify, readable, tenant } from '@tribune/model';
+import { NAMESPACE } from '@tribune/model';
 import { hasTenants, namespaceOf, partitionOf, StateMachine } from '@tribune/state-store';
+import { qualify, readable, tenant } from '@tribune/tenancy';
 import { readConsulArchive } from '../archive/snapshot-archive';
 import { compareStates } from '../compare/compare-states';
 import { exportToConsul } from '../export/consul-export';

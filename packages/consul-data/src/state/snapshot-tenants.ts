@@ -1,17 +1,7 @@
 import { ACL_KINDS, policyOf } from '@tribune/acl';
-import {
-  ANY_NAMESPACE,
-  CONFIG_ENTRY_KINDS,
-  DEFAULT_NAME,
-  isDefaultTenant,
-  NAMESPACE,
-  namespaceEntryName,
-  PARTITION,
-  PREPARED_QUERY,
-  TENANCY,
-  type Tenant,
-} from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, NAMESPACE, namespaceEntryName, PARTITION, PREPARED_QUERY, TENANCY } from '@tribune/model';
 import { tenantOfRow, type Delta, type EntryRow } from '@tribune/state-store';
+import { ANY_NAMESPACE, DEFAULT_NAME, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { ArchiveError } from '../archive/archive-error';
 import type { ConsulRecord } from '../archive/consul-records';
 import { hasMarkedName, namesOtherTenant } from '../forms/community-edition';

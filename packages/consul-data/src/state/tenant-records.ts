@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { DEFAULT_NAME, NAMESPACE, namespaceEntryName, PARTITION, tenant, tenantNameProblem } from '@tribune/model';
-import type { Namespace, Partition, Tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION } from '@tribune/model';
+import type { Namespace, Partition } from '@tribune/model';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import type { EntryRow } from '@tribune/state-store';
+import { DEFAULT_NAME, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { tenantIn } from './consul-tenants';
 

@@ -7,8 +7,9 @@ import {
   type Proxy,
 } from '@tribune/config-entry';
 import { type Read, sealed } from '@tribune/consul-data/forms';
-import { isQualified, upstreamService, type JsonObject } from '@tribune/model';
+import { upstreamService, type JsonObject } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
+import { isQualified } from '@tribune/tenancy';
 import { serviceConfigRequest, serviceConfigResponse } from '../structures/mesh';
 import { method, type Methods } from './method';
 

@@ -1,5 +1,4 @@
 import { AccessError, enforce, VisibleTables, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
-import { DEFAULT_TENANT, isDefaultTenant } from '@tribune/model';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { LeaderHold, Writes } from '@tribune/replica';
@@ -14,6 +13,7 @@ import {
   type View,
   type WatchKey,
 } from '@tribune/state-store';
+import { DEFAULT_TENANT, isDefaultTenant } from '@tribune/tenancy';
 import { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import { NO_LEADER } from '../http/server-api';

@@ -1,7 +1,8 @@
 import { forbidden } from '@tribune/acl';
 import { namesOtherTenant } from '@tribune/consul-data/forms';
-import { DEFAULT_TENANT, PEER_ADDRESS } from '@tribune/model';
+import { PEER_ADDRESS } from '@tribune/model';
 import { latestEntryIndex } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { dcSpecificRequest, indexedServiceList } from '../structures/catalog';
 import {
   indexedExportedServiceList,

@@ -13,9 +13,10 @@ import {
 } from '@tribune/acl';
 import { flag, text, type Form } from '@tribune/consul-data/forms';
 import { decodeJson, importedHealthRecord, list } from '@tribune/http-api';
-import { DEFAULT_TENANT, FEDERATION_STATE, type FederationState } from '@tribune/model';
+import { FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { AuthorityApi } from '@tribune/protocol';
 import { healthOf, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { encodeBody } from '../http/request-body';
 import {
   aclPolicyBatchGetRequest,

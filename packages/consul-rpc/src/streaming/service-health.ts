@@ -1,7 +1,8 @@
 import { VisibleTables, type Grant } from '@tribune/acl';
 import { healthRecord } from '@tribune/consul-data/forms';
-import { isQualified, type CheckServiceNode } from '@tribune/model';
+import type { CheckServiceNode } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
+import { isQualified } from '@tribune/tenancy';
 import type { Asker, ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
 import type { InstanceRecord } from './subscription-events';

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
 import { AccessError, type Grant } from '@tribune/acl';
-import { isQualified } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { Received, SubscribeProto } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import { isQualified } from '@tribune/tenancy';
 import { markedName } from '../community-guard';
 import type { ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';

@@ -1,5 +1,5 @@
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
-import { readable } from '@tribune/model';
+import { readable } from '@tribune/tenancy';
 import { Fetched } from './fetched';
 
 /** Answers are kept for this time, so that the catalog is asked only a few times per second for each name. Milliseconds. */

@@ -1,4 +1,4 @@
-import { isQualified, type CheckServiceNode, type Node } from '@tribune/model';
+import type { CheckServiceNode, Node } from '@tribune/model';
 import {
   FirstSnapshot,
   keepWatching,
@@ -6,6 +6,7 @@ import {
   type WatchCollaborators,
   type WatchHandler,
 } from '@tribune/protocol';
+import { isQualified } from '@tribune/tenancy';
 import { WHOLE_CATALOG, type CatalogMirror, type Lookup } from './catalog-reader';
 import { Nodes } from './nodes';
 import { ServiceNames } from './service-names';

@@ -1,5 +1,6 @@
-import { localName, qualifyLike, type Node } from '@tribune/model';
+import type { Node } from '@tribune/model';
 import type { NodesWatchEvent } from '@tribune/protocol';
+import { localName, qualifyLike } from '@tribune/tenancy';
 import { addressBytes, addressKey } from '../wire/ip-address';
 
 /** The names above one with dots: `b.c` and `c` for `a.b.c`. */

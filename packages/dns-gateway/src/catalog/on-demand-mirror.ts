@@ -1,5 +1,6 @@
-import { isQualified, tenant, type CheckServiceNode, type Node } from '@tribune/model';
+import type { CheckServiceNode, Node } from '@tribune/model';
 import type { CatalogApi, ItemsDescription, WatchCollaborators } from '@tribune/protocol';
+import { isQualified, tenant } from '@tribune/tenancy';
 import { Fetched } from '../cache/fetched';
 import { addressBytes, addressKey } from '../wire/ip-address';
 import type { CatalogMirror, Lookup } from './catalog-reader';

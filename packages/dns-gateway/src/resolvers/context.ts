@@ -5,8 +5,9 @@ import { nameFromLabels, type Name } from '../wire/name';
 import { TYPE } from '../wire/codes';
 import type { ResourceRecord } from '../wire/record';
 import type { Random } from '@tribune/platform';
-import { DEFAULT_NAME, localName, tenantOf, type CheckServiceNode, type Node, type Tenant } from '@tribune/model';
+import type { CheckServiceNode, Node } from '@tribune/model';
 import type { InstancesQuery } from '@tribune/protocol';
+import { DEFAULT_NAME, localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { FetchLookup } from '../cache/catalog-fetch';
 import type { Resolution } from './resolution';
 

@@ -1,11 +1,4 @@
-import {
-  DEFAULT_TENANT,
-  indexedCheck,
-  indexedNode,
-  indexedService,
-  type CheckServiceNode,
-  type Node,
-} from '@tribune/model';
+import { indexedCheck, indexedNode, indexedService, type CheckServiceNode, type Node } from '@tribune/model';
 import type { Lookup } from '../catalog/catalog-reader';
 import { dnsSettingsDefaults, type DnsSettings } from '../options';
 import { readReply } from '../testing/dns-client';
@@ -16,6 +9,7 @@ import { TYPE } from '../wire/codes';
 import { nameFromText } from '../wire/name';
 import { parseQuery } from '../wire/query';
 import { seededRandom } from '@tribune/platform';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { ResolverContext } from './context';
 import { resolve } from './resolve';
 

@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, inPartition, isQualified, qualify } from '@tribune/model';
+import { DEFAULT_NAME, inPartition, isQualified, qualify } from '@tribune/tenancy';
 import { TYPE } from '../wire/codes';
 import { labelsOf, type Name } from '../wire/name';
 import { resolveAddr } from './addr/addr';

@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, localName, tenant, tenantNameProblem, tenantOf, type Tenant } from '@tribune/model';
+import { DEFAULT_NAME, localName, tenant, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { ResolverContext } from './context';
 import { parseLocality, type Locality } from './question';
 

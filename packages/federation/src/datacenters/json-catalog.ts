@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import { decodeJson, importedHealthRecord, list, parseJson, txnNode, type ApiPath } from '@tribune/http-api';
 import { withTimeLimit } from '@tribune/platform';
-import { indexedNode, isDefaultTenant, isQualified, type CheckServiceNode, type Node } from '@tribune/model';
+import { indexedNode, type CheckServiceNode, type Node } from '@tribune/model';
 import {
   ApiError,
   type CatalogApi,
@@ -18,6 +18,7 @@ import {
   type WatchEvent,
 } from '@tribune/protocol';
 import { healthOf, nodeOf } from '@tribune/state-store';
+import { isDefaultTenant, isQualified } from '@tribune/tenancy';
 import { askForWhole } from '../relay/whole-answer';
 
 const ANSWER_BYTES_MAX = 64 << 20;

@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, qualify, type Node } from '@tribune/model';
+import type { Node } from '@tribune/model';
 import {
   ApiError,
   INSTANCE_IDS,
@@ -11,6 +11,7 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
+import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
 import type { RemoteSubject, SharedWatches } from './shared-watches';
 
 /** The catalogs of other datacenters. */

@@ -1,8 +1,9 @@
 import { AccessError, secretName, type Authorizer, type Grant } from '@tribune/acl';
 import { isExported } from '@tribune/config-entry';
 import { EXPORT_KINDS, StoredEntries } from '@tribune/config-entry/stored-entries';
-import { isQualified, PEERING } from '@tribune/model';
+import { PEERING } from '@tribune/model';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import { isQualified } from '@tribune/tenancy';
 import { peeringOf, type Peering } from './peering';
 
 /** The peering with this secret. There are few of them. Hashes are compared, so that the time tells nothing about a secret. */

@@ -2,18 +2,17 @@ import { forbidden, type Authorizer } from '@tribune/acl';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { HttpError, serverError } from '@tribune/platform/http-error';
+import { inPartitionOf, type CheckServiceNode } from '@tribune/model';
+import type { View } from '@tribune/state-store';
 import {
   ANY_NAMESPACE,
   DEFAULT_TENANT,
-  inPartitionOf,
   isDefaultTenant,
   isQualified,
   localName,
   tenantOf,
-  type CheckServiceNode,
   type Tenant,
-} from '@tribune/model';
-import type { View } from '@tribune/state-store';
+} from '@tribune/tenancy';
 import type { Asker, PassedAnswer, PassedCall } from '../relay/passed-call';
 import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
 import { chosenHeaders } from '../relay/whole-answer';

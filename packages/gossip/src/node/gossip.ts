@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { join as joinPath } from 'node:path';
 import { untilBeat, type Clock, type Logger, type Metrics, type Random, type Startable } from '@tribune/platform';
-import { DEFAULT_NAME, localName, tenantNameProblem, tenantOf, type Member } from '@tribune/model';
+import type { Member } from '@tribune/model';
 import type {
   AnswerOutcome,
   Coordinate,
@@ -16,6 +16,7 @@ import type {
   QueryEvent,
   UserEvent,
 } from '@tribune/protocol';
+import { DEFAULT_NAME, localName, tenantNameProblem, tenantOf } from '@tribune/tenancy';
 import { validateOptions, type GossipOptions } from '../config/gossip-options';
 import { gossipMetrics, type GossipMetrics } from '../metrics';
 import type { KeyOperation, KeyStore } from '../serf/key-operations';

@@ -1,6 +1,7 @@
-import { DEFAULT_NAME, partitionOfMember } from '@tribune/model';
+import { partitionOfMember } from '@tribune/model';
 import type { Networks } from '@tribune/platform';
 import type { Pool } from '@tribune/protocol';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Alive } from '../core/messages';
 import { decodeTags, type Tags } from '../serf/tags-codec';
 

@@ -3,7 +3,6 @@ import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platfor
 import {
   aimedCheck,
   CONSUL_SERVICE_NAME,
-  inPartition,
   isLeasedNode,
   LEASED_NODE,
   leasedDefinitionFrom,
@@ -15,6 +14,7 @@ import {
 } from '@tribune/model';
 import { ownChange, type StateApi, type Topic } from '@tribune/protocol';
 import { encodeCommand, type Delta, type View } from '@tribune/state-store';
+import { inPartition } from '@tribune/tenancy';
 import type { CheckRunners } from '../checks/check-runners';
 import { initialState, observe, type CheckState, type Observation } from '../core/check-state';
 import { aliveServers, ownerOf } from './check-owner';

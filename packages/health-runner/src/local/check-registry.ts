@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Logger } from '@tribune/platform';
-import { localName, type CheckDefinition } from '@tribune/model';
+import type { CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';

@@ -1,7 +1,8 @@
 import { entryOf, nameKey, proxyDefaults, serviceDefaults, type ServiceDefaults } from '@tribune/config-entry';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
-import { inPartition, proxyDestination, tenantOf } from '@tribune/model';
+import { proxyDestination } from '@tribune/model';
+import { inPartition, tenantOf } from '@tribune/tenancy';
 import type { LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
 

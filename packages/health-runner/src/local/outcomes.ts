@@ -1,5 +1,5 @@
 import type { AgentOutcome } from '@tribune/protocol';
-import { localName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 
 export const DONE: AgentOutcome = { ok: true };
 export const failed = (reason: string): AgentOutcome => ({ ok: false, kind: 'failed', reason });

@@ -2,13 +2,13 @@ import { isIP } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import {
   derivedCheckId,
-  localName,
   proxyDestinationId,
   type CheckDefinition,
   type ServiceAddress,
   type ServiceDefinition,
 } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckOrigin, CheckRegistry } from './check-registry';
 import type { LocalServiceRecord } from './local-records';

@@ -1,7 +1,6 @@
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import {
   indexedCheck,
-  localName,
   overriddenWeights,
   overrideKind,
   overrideName,
@@ -13,6 +12,7 @@ import {
 } from '@tribune/model';
 import { ownChange, type AgentOutcome, type Origin, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, overridesOn, type View } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { DONE, failed } from './outcomes';
 import type { LocalState } from './local-state';
 

@@ -1,13 +1,13 @@
 import { ipVersion } from '@tribune/platform';
 import {
   EMPTY_CHECK_DEFINITION,
-  localName,
   type CheckDefinition,
   type JsonObject,
   type ServiceDefinition,
   type ServicePort,
 } from '@tribune/model';
 import { proxyOf, type LocalNode } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { PortRange } from '../options';
 import type { LocalServiceRecord } from './local-records';
 

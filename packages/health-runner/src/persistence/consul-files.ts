@@ -1,5 +1,6 @@
 import { formatGoDuration, instanceRecord, serviceCheckRecord } from '@tribune/http-api';
-import { isQualified, localName, tenantOf, type CheckDefinition } from '@tribune/model';
+import type { CheckDefinition } from '@tribune/model';
+import { isQualified, localName, tenantOf } from '@tribune/tenancy';
 import { kindOf } from '../checks/probe-of';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 

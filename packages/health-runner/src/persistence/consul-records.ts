@@ -4,10 +4,9 @@ import {
   instanceIn,
   proxyDestinationId,
   serviceDefinitionFromJson,
-  tenant,
   type JsonObject,
-  type Tenant,
 } from '@tribune/model';
+import { tenant, type Tenant } from '@tribune/tenancy';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
 interface Converted<T> {

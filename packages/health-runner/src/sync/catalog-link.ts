@@ -1,7 +1,8 @@
 import { sleep, type Clock } from '@tribune/platform';
-import { isQualified, isTenantRefusal, localName, overrideKind } from '@tribune/model';
+import { isTenantRefusal, overrideKind } from '@tribune/model';
 import { ownChange, type AgentOutcome, type LocalNode, type StateApi, type Topic } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
+import { isQualified, localName } from '@tribune/tenancy';
 import { DONE, failed } from '../local/outcomes';
 import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';

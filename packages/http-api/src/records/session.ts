@@ -1,6 +1,6 @@
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { schema } from '../description/json-schema';
 import { localText, namespaceField, partitionField } from '../tenancy/fields';
-import { DEFAULT_TENANT, type Tenant } from '../tenancy/tenant';
 import { goDurationProblem, parseGoDuration } from '../text/go-duration';
 import {
   as,

@@ -1,6 +1,6 @@
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { bool, int, list, map, maybe, named, record, safeUint64, text, type Type, type ValueOf } from '../type';
 import { withTenantsOnly } from '../tenancy/fields';
-import { DEFAULT_NAME } from '../tenancy/tenant';
 
 const tenantPart = withTenantsOnly(maybe(text));
 const ownPart: Type<string | undefined, string, string | undefined> = {

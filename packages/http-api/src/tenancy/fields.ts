@@ -1,6 +1,6 @@
+import { localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import { as, maybe, text, type FromField, type Type } from '../type';
 import { showsTenants } from './display';
-import { localName, tenantOf, type Tenant } from './tenant';
 
 /** A stored name, which is printed without its tenant. It is read as it is given, and the handler qualifies it. */
 export const localText: Type<string, string> = {

@@ -1,6 +1,6 @@
+import { tenantOf } from '@tribune/tenancy';
 import type { JsonObject } from '../json/json-value';
 import { showsTenants } from './display';
-import { tenantOf } from './tenant';
 
 interface Proxied {
   readonly id: string;

@@ -1,5 +1,5 @@
-import { displayName } from '@tribune/model';
 import type { Logger } from '@tribune/platform';
+import { displayName } from '@tribune/tenancy';
 import { entityNamed, placeIn, recordsUnder } from '../format/keys';
 import type { Store } from '../store/store';
 

@@ -1,8 +1,8 @@
 import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
-import { isInTenant } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
 import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
+import { isInTenant } from '@tribune/tenancy';
 import { firstOf } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
 import { headOf, type Line } from '../format/block';

@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import { isDefaultTenant, qualify, type Tenant } from '@tribune/model';
 import type { JournalQuery } from '@tribune/protocol';
 import { coversKey, isRowIn, tenantOfRow, type Change } from '@tribune/state-store';
+import { isDefaultTenant, qualify, type Tenant } from '@tribune/tenancy';
 
 /** Returns the first revision of a tenant as it exists now, or Infinity if it does not exist. */
 export type HistoryStart = (tenant: Tenant) => number;

@@ -8,8 +8,8 @@ import {
   type Grant,
   type PolicyText,
 } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import type { Tenant } from '@tribune/tenancy';
 import type { AccessControlConfig } from '../config/agent-config';
 
 /** A token with everything that gives it rights, as a server knows it. */

@@ -1,6 +1,6 @@
 import { consulArchiveOf, ENTERPRISE_RECORDS, ENTERPRISE_TOKENS } from '@tribune/consul-data/testing';
 import { ConsulClient } from '@tribune/consul-rpc/testing';
-import { qualify, tenant } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import { TestAgent, until } from '../testing/test-agent';
 
 const { root, team } = ENTERPRISE_TOKENS;

@@ -1,6 +1,7 @@
-import { DEFAULT_NAME, LEVEL_TAGS, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
+import { LEVEL_TAGS, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
 import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { AgentConfig } from './agent-config';
 import { grpcPortsOf } from './grpc-ports';
 import { advertisedRpcHost } from './own-rpc';

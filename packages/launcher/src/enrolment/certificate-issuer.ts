@@ -1,10 +1,10 @@
 import { AccessError, enforce, write, type LocalAccessControl } from '@tribune/acl';
 import { isServerName, type ServerAuthority } from '@tribune/authority';
 import { nameProblem } from '@tribune/gossip';
-import { DEFAULT_NAME, inPartition } from '@tribune/model';
 import type { Security } from '@tribune/platform';
 import { permissionDenied, type CertificateRequest, type EnrolmentCertificate } from '@tribune/protocol';
 import { partitionOf, type View } from '@tribune/state-store';
+import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { AgentConfig } from '../config/agent-config';
 import { rootsOf } from './trust-issued';
 

@@ -1,5 +1,5 @@
-import { DEFAULT_NAME } from '@tribune/model';
 import { TenancySwitch } from '@tribune/replica';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { InlineComponent } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
 import type { PieceName } from '../config/schema/pieces';

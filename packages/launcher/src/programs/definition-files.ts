@@ -4,7 +4,6 @@ import { messageOf, type Logger } from '@tribune/platform';
 import {
   checkDefinitionFromJson,
   checkOfFile,
-  DEFAULT_NAME,
   serviceDefinitionFromJson,
   serviceOfFile,
   type CheckDefinition,
@@ -12,6 +11,7 @@ import {
   type JsonValue,
   type ServiceDefinition,
 } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 
 export interface LoadedDefinitions {
   readonly services: readonly ServiceDefinition[];

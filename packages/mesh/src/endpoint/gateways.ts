@@ -5,7 +5,8 @@ import {
   terminatingGateway,
   type TerminatingGateway,
 } from '@tribune/config-entry';
-import { namedPort, qualifyLike, type CheckServiceNode } from '@tribune/model';
+import { namedPort, type CheckServiceNode } from '@tribune/model';
+import { qualifyLike } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { linkedPort, portNames, type Linking } from '../terminating/outside-ports';
 import { acceptingAt, type Accepting } from './named-port';

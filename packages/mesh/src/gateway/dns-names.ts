@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, tenantOf } from '@tribune/model';
+import { DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
 import type { Sources } from '../sources';
 import type { ListenerTls } from './listener-tls';
 

@@ -1,5 +1,6 @@
 import { serviceDefaults, serviceResolver, terminatingGateway, type ServiceResolver } from '@tribune/config-entry';
-import { DEFAULT_NAME, VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
+import { VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere } from '../endpoint/gateways';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';

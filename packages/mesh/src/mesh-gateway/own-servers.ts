@@ -1,5 +1,6 @@
 import { meshOf } from '@tribune/config-entry';
-import { DEFAULT_NAME, serverNameOf } from '@tribune/model';
+import { serverNameOf } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
 

@@ -1,6 +1,7 @@
 import { exportsOf, isExported, ROUTING_KINDS, serviceDefaults } from '@tribune/config-entry';
-import { DEFAULT_NAME, isCoveredBy, isWildcard, resourceName } from '@tribune/model';
+import { isCoveredBy, isWildcard, resourceName } from '@tribune/model';
 import { splitHostPort } from '@tribune/platform';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Endpoint } from '../endpoint/endpoint';
 import { isInMesh } from '../endpoint/gateways';
 import { allPeers, importedServerName, peersIn, recognizedPeersIn, type Peer } from '../peering/peers';

@@ -6,8 +6,9 @@ import {
   type DiscoveryChain,
   type Target,
 } from '@tribune/config-entry';
-import { DEFAULT_NAME, type PeerMesh, type PeerService } from '@tribune/model';
+import type { PeerMesh, PeerService } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { readingOf, type Configuration } from '../configuration';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingInstances, isInMesh } from '../endpoint/gateways';

@@ -1,12 +1,5 @@
-import {
-  DEFAULT_NAME,
-  localName,
-  movedTo,
-  PEER_MESH,
-  peeredServerName,
-  recognizedPeers,
-  type PeerMesh,
-} from '@tribune/model';
+import { movedTo, PEER_MESH, peeredServerName, recognizedPeers, type PeerMesh } from '@tribune/model';
+import { DEFAULT_NAME, localName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 import { trustIn } from '../trust';
 

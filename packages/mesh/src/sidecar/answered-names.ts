@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, localName, tenantOf } from '@tribune/model';
+import { DEFAULT_NAME, localName, tenantOf } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import type { WantedUpstream } from '../upstream/upstream';
 

@@ -1,4 +1,5 @@
-import { inPartition, PEER_ADDRESS, peerAddressName } from '@tribune/model';
+import { PEER_ADDRESS, peerAddressName } from '@tribune/model';
+import { inPartition } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 import { peersIn } from '../peering/peers';
 import type { Registration } from '../registration/registration';

@@ -1,5 +1,6 @@
 import { Decisions, matchIntentions, serviceDefaults, type Entries, type ServiceDefaults } from '@tribune/config-entry';
-import { isWildcard, qualifyLike, resourceName, VIRTUAL_ADDRESS } from '@tribune/model';
+import { isWildcard, resourceName, VIRTUAL_ADDRESS } from '@tribune/model';
+import { qualifyLike } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { terminatingGateways } from '../endpoint/gateways';
 import { entriesWithSource, groupsIn } from '../intentions';

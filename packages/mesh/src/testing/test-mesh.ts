@@ -1,10 +1,8 @@
 import { bindApiGateways, entriesIn, readEntry, textOf } from '@tribune/config-entry';
 import {
   CERTIFICATE_ROOT,
-  DEFAULT_TENANT,
   inPartitionOf,
   LINKED_ADDRESSES,
-  localName,
   PARTITION,
   PEER_ADDRESSES,
   PEER_MESH,
@@ -15,10 +13,10 @@ import {
   type HealthCheck,
   type PeerMesh,
   type ServiceInstance,
-  type Tenant,
 } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
+import { DEFAULT_TENANT, localName, type Tenant } from '@tribune/tenancy';
 import { ExportedMesh } from '../peering/exported-mesh';
 import { proxyState, type ProxyResult, type ProxyState } from '../proxy-state';
 import type { Sidecar } from '../sidecar/sidecar';

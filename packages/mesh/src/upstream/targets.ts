@@ -1,11 +1,6 @@
 import { ChainError, isNearestFirst, type DiscoveryChain, type Target } from '@tribune/config-entry';
-import {
-  DEFAULT_NAME,
-  partitionOfName,
-  serviceIdentity,
-  serviceServerName,
-  type CheckServiceNode,
-} from '@tribune/model';
+import { partitionOfName, serviceIdentity, serviceServerName, type CheckServiceNode } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { endpointOf, isNamed, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingThere } from '../endpoint/gateways';
 import type { Accepting } from '../endpoint/named-port';

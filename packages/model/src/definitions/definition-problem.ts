@@ -1,5 +1,5 @@
 import type { JsonReading } from '@tribune/http-api';
-import type { Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 
 /**
  * What is wrong with a definition. `decode` problems are about the JSON itself (Consul's HTTP API prefixes them with

@@ -1,4 +1,4 @@
-import { tenant, tenantNameProblem, type Tenant } from '@tribune/http-api/tenant';
+import { tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import { checkDefinitionIn, markedNameOf, recordsOf, serviceDefinitionIn } from '../catalog-tenants';
 import type { CheckDefinition, ServiceDefinition } from '../service-definition';
 import type { DecodedDefinition, DefinitionProblem } from './definition-problem';

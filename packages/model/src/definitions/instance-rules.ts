@@ -1,5 +1,5 @@
 import { showsTenants } from '@tribune/http-api';
-import { tenantNameProblem } from '@tribune/http-api/tenant';
+import { tenantNameProblem } from '@tribune/tenancy';
 import type { JsonObject, JsonValue, Locality, ServiceInstance, ServicePort, Unindexed, Weights } from '../catalog';
 
 /** The fields that the rules check. */

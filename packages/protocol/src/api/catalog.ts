@@ -1,4 +1,5 @@
-import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance, Tenant, Unindexed } from '@tribune/model';
+import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance, Unindexed } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Reasoned } from './origin';
 
 /** `linearizable`: contains every write acknowledged before the call. `stale`: the local copy; needs no leader. */

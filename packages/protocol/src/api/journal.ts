@@ -1,5 +1,5 @@
 import type { JournalKind } from '@tribune/http-api';
-import type { Tenant } from '@tribune/http-api/tenant';
+import type { Tenant } from '@tribune/tenancy';
 /**
  * `journal.v1`: the changes of the replicated state, which every server keeps on disk for some days. There are two
  * implementations: the server's own object (same process) and `connectJournal` (gRPC, port 8300).

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 
 /** Where a change comes from, as the agent that takes the request knows it. The leader adds who the token belongs to. */
 export interface Origin {

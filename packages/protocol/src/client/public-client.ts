@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { CatalogApi } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import type { LeaseApi } from '../api/lease';

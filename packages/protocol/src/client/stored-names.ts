@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf, type Tenant } from '@tribune/model';
+import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { CatalogApi, CatalogRegistration, Watch, WatchEvent } from '../api/catalog';
 import { localCheckNames } from '../grpc/tenant-wire';
 

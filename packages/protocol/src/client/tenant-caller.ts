@@ -1,5 +1,5 @@
 import type { Client } from '@grpc/grpc-js';
-import { isDefaultTenant, tenant, type Tenant } from '@tribune/model';
+import { isDefaultTenant, tenant, type Tenant } from '@tribune/tenancy';
 import { ApiError } from '../api/api-error';
 import type { Sender } from '../api/origin';
 import { ApiCaller } from '../grpc/api-unary';

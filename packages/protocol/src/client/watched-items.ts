@@ -1,7 +1,8 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { InstanceKey, Watch, WatchedInstances, WatchEvent, WatchOptions } from '../api/catalog';
-import { DEFAULT_TENANT, qualify, readable, type CheckServiceNode } from '@tribune/model';
+import type { CheckServiceNode } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, readable } from '@tribune/tenancy';
 
 export interface WatchCollaborators {
   readonly clock: Clock;

@@ -1,6 +1,6 @@
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
-import { withLocalNames } from '@tribune/model';
+import { withLocalNames } from '@tribune/tenancy';
 import { ApiError, type ApiErrorDetail } from '../api/api-error';
 import { RpcError, toServiceError } from './server';
 

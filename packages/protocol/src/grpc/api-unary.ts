@@ -1,5 +1,5 @@
 import { Metadata, type Client, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { callUnary } from './channel';
 import { senderOf, withSender, withTenant, type CallSender } from './call-sender';

@@ -1,5 +1,5 @@
 import type { Metadata } from '@grpc/grpc-js';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { CallSender, Sender } from '../api/origin';
 import { invalidArgument } from '../api/api-error';
 import { PRINTABLE } from './permission';

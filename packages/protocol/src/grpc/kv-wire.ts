@@ -9,7 +9,8 @@ import type {
   KvTxnOutcome,
   KvVersion,
 } from '../api/kv';
-import { withLocalNames, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
+import { withLocalNames } from '@tribune/tenancy';
 import type { KvProto, Received, Sent } from './messages';
 import { bigFromWire, bigToWire, safeFromWire } from './wire-fields';
 import { shownName } from './tenant-wire';

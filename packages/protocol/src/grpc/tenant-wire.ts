@@ -1,18 +1,6 @@
 import { showsTenants } from '@tribune/http-api';
-import {
-  checkIn,
-  DEFAULT_NAME,
-  inPartition,
-  instanceIn,
-  isQualified,
-  localName,
-  qualify,
-  tenant,
-  tenantOf,
-  type CheckServiceNode,
-  type HealthCheck,
-  type Node,
-} from '@tribune/model';
+import { checkIn, instanceIn, type CheckServiceNode, type HealthCheck, type Node } from '@tribune/model';
+import { DEFAULT_NAME, inPartition, isQualified, localName, qualify, tenant, tenantOf } from '@tribune/tenancy';
 import type { InstanceKey } from '../api/catalog';
 import type { CatalogProto, Received, Sent } from './messages';
 

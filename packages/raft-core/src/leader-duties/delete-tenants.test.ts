@@ -1,6 +1,7 @@
-import { inPartition, NAMESPACE, namespaceEntryName, PARTITION, qualify, TENANCY, tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
 import { tenantOfRow } from '@tribune/state-store';
 import { aCheck, aService } from '@tribune/state-store/testing';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { DutyWorld, nodeCommand, sessionCommand } from '../testing/duty-world';
 import { DeleteTenants } from './delete-tenants';
 

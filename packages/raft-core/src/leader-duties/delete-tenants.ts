@@ -1,15 +1,7 @@
 import { sleep } from '@tribune/platform';
-import {
-  ANY_NAMESPACE,
-  displayName,
-  NAMESPACE,
-  namespaceOfEntry,
-  PARTITION,
-  TENANT_DELETED,
-  type Namespace,
-  type Tenant,
-} from '@tribune/model';
+import { NAMESPACE, namespaceOfEntry, PARTITION, TENANT_DELETED, type Namespace } from '@tribune/model';
 import { frozenTables, type Command, type EntryRow } from '@tribune/state-store';
+import { ANY_NAMESPACE, displayName, type Tenant } from '@tribune/tenancy';
 import type { Duty, DutyCollaborators } from './duty';
 import { isDeletedLast, isEntryOf, nextRemovals } from './tenant-contents';
 

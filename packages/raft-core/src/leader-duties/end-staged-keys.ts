@@ -1,6 +1,7 @@
-import { displayName, keyChangeIn, localName, STAGED_KEY, type KeyChange } from '@tribune/model';
+import { keyChangeIn, STAGED_KEY, type KeyChange } from '@tribune/model';
 import type { Timer } from '@tribune/platform';
 import { failingInstances, type Delta, type EntryRow } from '@tribune/state-store';
+import { displayName, localName } from '@tribune/tenancy';
 import type { Duty, DutyCollaborators } from './duty';
 
 const INTERVAL_MS = 1_000;

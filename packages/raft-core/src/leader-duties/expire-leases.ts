@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Timer } from '@tribune/platform';
 import {
-  inPartition,
   LEASED_NODE,
   leasedNodeOf,
   PARTITION,
@@ -11,6 +10,7 @@ import {
   type ServiceInstance,
 } from '@tribune/model';
 import { hasExpiredLease, type Delta } from '@tribune/state-store';
+import { inPartition } from '@tribune/tenancy';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
 import { ReconnectGrace } from './reconnect-grace';

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
-import { displayName, readable, SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
+import { SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
+import { displayName, readable } from '@tribune/tenancy';
 import type { LanMembers, MemberChange } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
 import type { Duty, DutyCollaborators } from './duty';

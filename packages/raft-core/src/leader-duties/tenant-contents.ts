@@ -1,6 +1,5 @@
 /** Finds what is left of a tenant that is being deleted, as the commands that remove it. */
 import {
-  ANY_NAMESPACE,
   entryKind,
   HISTORY_PURGE,
   NAMESPACE,
@@ -8,7 +7,6 @@ import {
   PEER_EXPORTS,
   PEER_INSTANCES,
   PEER_MESH,
-  type Tenant,
 } from '@tribune/model';
 import {
   inTenant,
@@ -19,6 +17,7 @@ import {
   type ReadTables,
   type TxnOperation,
 } from '@tribune/state-store';
+import { ANY_NAMESPACE, type Tenant } from '@tribune/tenancy';
 
 /** The servers apply a command in one turn of the event loop. */
 const ROWS_PER_STEP = 256;

@@ -1,4 +1,4 @@
-import { NAMESPACE_METRICS, type Tenant } from '@tribune/model';
+import { NAMESPACE_METRICS } from '@tribune/model';
 import type { Metrics } from '@tribune/platform';
 import {
   hasTenants,
@@ -10,6 +10,7 @@ import {
   type Amounts,
   type View,
 } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 
 /** The metrics show at most this many namespaces, those with a quota first. */
 const NAMESPACES_MAX = 1_000;

@@ -1,9 +1,10 @@
 import { ClientLimits } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
-import { entryKind, type Tenant } from '@tribune/model';
+import { entryKind } from '@tribune/model';
 import { RETRY_ELSEWHERE, RETRY_LATER, type Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { Write } from './admission/write';
 import type { RequestAccess } from './request-access';
 import { requestLimitsOf, type RequestLimitOptions, type RequestLimits } from './request-limits';

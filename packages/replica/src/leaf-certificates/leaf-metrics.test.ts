@@ -1,5 +1,5 @@
-import { qualify, tenant } from '@tribune/model';
 import { Metrics } from '@tribune/platform';
+import { qualify, tenant } from '@tribune/tenancy';
 import { leafMetrics } from './leaf-metrics';
 
 const leavesUntil = (seconds: number, service = 'web') =>

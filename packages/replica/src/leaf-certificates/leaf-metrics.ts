@@ -1,5 +1,5 @@
-import { displayName } from '@tribune/model';
 import type { Metrics } from '@tribune/platform';
+import { displayName } from '@tribune/tenancy';
 import type { LeafCertificates } from './leaf-certificates';
 
 /** Who gets the certificates: proxies by xDS, or programs over HTTP. */

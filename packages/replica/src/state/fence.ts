@@ -1,6 +1,6 @@
-import type { Tenant } from '@tribune/model';
 import type { FenceResult, Revisioned, StateApi, Topic } from '@tribune/protocol';
 import { inTenant, type ReadTables, type View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { LeaderHold } from './leader-hold';
 import { noLeader } from './state-error';
 

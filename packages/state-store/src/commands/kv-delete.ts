@@ -1,4 +1,4 @@
-import { DEFAULT_TENANT, isUnder } from '@tribune/model';
+import { DEFAULT_TENANT, isUnder } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { namesOneTenant } from '../tables/key-prefix';
 import type { Transaction } from '../transaction/transaction';

@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, isInTenant } from '@tribune/model';
+import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import type { KvEffect } from './outcome';

@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { indexedNode, isLeasedNode, SERF_HEALTH_CHECK_ID, tenantOf, type Node } from '@tribune/model';
+import { indexedNode, isLeasedNode, SERF_HEALTH_CHECK_ID, type Node } from '@tribune/model';
+import { tenantOf } from '@tribune/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { CoordinateUpdateCommand, Unindexed } from './command';

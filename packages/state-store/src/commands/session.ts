@@ -1,13 +1,5 @@
-import {
-  DEFAULT_TENANT,
-  isDefaultTenant,
-  qualify,
-  tenantNameProblem,
-  tenantOf,
-  type KvEntry,
-  type Session,
-  type Tenant,
-} from '@tribune/model';
+import type { KvEntry, Session } from '@tribune/model';
+import { DEFAULT_TENANT, isDefaultTenant, qualify, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { sessionChecks } from '../tables/sessions';
 import type { Transaction } from '../transaction/transaction';

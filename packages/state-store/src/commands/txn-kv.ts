@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { tenantOf, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
+import { tenantOf } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { namesOneTenant } from '../tables/key-prefix';
 import { inTenant } from '../tenancy/tenant-tables';

@@ -1,4 +1,5 @@
-import { localName, type Node, type ServiceInstance } from '@tribune/model';
+import type { Node, ServiceInstance } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import { isIdPrefix } from '../tables/nodes';
 import { indexed, maxIndex, serviceIndex } from './indexed';
 import { linkedGateways, SERVICE_DEFAULTS, TERMINATING_GATEWAY, type LinkedGateways } from './linked-gateways';

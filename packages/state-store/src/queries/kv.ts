@@ -1,4 +1,5 @@
-import { isQualified, localName, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
+import { isQualified, localName } from '@tribune/tenancy';
 import { STAGED_INDEX } from '../staging/staged-tables';
 import { indexed } from './indexed';
 import { plainPrefixes, spansNamespaces } from '../tables/key-prefix';

@@ -1,4 +1,5 @@
-import { CONSUL_SERVICE_NAME, qualifyLike, referredName } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, referredName } from '@tribune/model';
+import { qualifyLike } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 

@@ -1,5 +1,4 @@
 import {
-  DEFAULT_NAME,
   NAMESPACE,
   namespaceEntryName,
   namespaceOfEntry,
@@ -7,8 +6,8 @@ import {
   TENANCY,
   type Namespace,
   type Partition,
-  type Tenant,
 } from '@tribune/model';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 

@@ -1,5 +1,5 @@
-import { DEFAULT_NAME, inPartition, localName } from '@tribune/model';
 import { isLocalClient } from '@tribune/platform';
+import { DEFAULT_NAME, inPartition, localName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 
 /** Who reads keys. */

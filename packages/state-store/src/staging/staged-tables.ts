@@ -1,4 +1,5 @@
-import { keyChangeIn, STAGED_KEY, tenantOf, type KeyChange, type KvEntry } from '@tribune/model';
+import { keyChangeIn, STAGED_KEY, type KeyChange, type KvEntry } from '@tribune/model';
+import { tenantOf } from '@tribune/tenancy';
 import { entryIndexName } from '../tables/indexes';
 import { coversKey } from '../tables/key-prefix';
 import { frozenTables, type ReadTables } from '../tables/tables';

@@ -1,4 +1,5 @@
-import { qualify, qualifyLike, type HealthCheck, type Tenant } from '@tribune/model';
+import type { HealthCheck } from '@tribune/model';
+import { qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';

@@ -8,7 +8,7 @@ import {
   localName,
   partitionPrefix,
   tenantOf,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 
 export const spansNamespaces = (prefix: string): boolean =>
   isQualified(prefix) && tenantOf(prefix).namespace === ANY_NAMESPACE;

@@ -1,4 +1,5 @@
-import type { KvEntry, Tenant } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';

@@ -1,4 +1,5 @@
-import type { Node, Tenant } from '@tribune/model';
+import type { Node } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';

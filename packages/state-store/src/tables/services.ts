@@ -1,5 +1,6 @@
-import { proxyDestination, qualify, qualifyLike, type ServiceInstance, type Tenant } from '@tribune/model';
+import { proxyDestination, type ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
+import { qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import { TagCache, type TagsByService } from './service-tags';

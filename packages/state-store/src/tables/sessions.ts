@@ -1,4 +1,5 @@
-import { qualify, type Session, type Tenant } from '@tribune/model';
+import type { Session } from '@tribune/model';
+import { qualify, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';

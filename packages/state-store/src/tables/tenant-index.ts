@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { RowTree } from './row-tree';
 import { tenantRanges } from './tenant-ranges';
 

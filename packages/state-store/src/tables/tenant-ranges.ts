@@ -6,7 +6,7 @@ import {
   QUALIFIED_RANGE,
   qualify,
   type Tenant,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 import { KEY_MAX, type KeyRange } from './row-tree';
 
 const [QUALIFIED_FROM, QUALIFIED_TO] = QUALIFIED_RANGE;

@@ -1,4 +1,4 @@
-import { isUnder } from '@tribune/model';
+import { isUnder } from '@tribune/tenancy';
 import { sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';

@@ -1,4 +1,5 @@
-import { ANY_NAMESPACE, DEFAULT_NAME, NAMESPACE, namespaceEntryName, PARTITION, type Tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION } from '@tribune/model';
+import { ANY_NAMESPACE, DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import type { ReadTables } from '../tables/tables';
 

@@ -3,8 +3,17 @@
  * only its commands. If a tenant could change or reveal a row of another, the two machines would differ.
  */
 import { sample } from 'fast-check';
-import { checkIn, DEFAULT_TENANT, inPartition, instanceIn, isDefaultTenant, isInTenant } from '@tribune/model';
-import { partitionPrefix, qualify, TENANCY, tenant } from '@tribune/model';
+import { checkIn, instanceIn } from '@tribune/model';
+import { TENANCY } from '@tribune/model';
+import {
+  DEFAULT_TENANT,
+  inPartition,
+  isDefaultTenant,
+  isInTenant,
+  partitionPrefix,
+  qualify,
+  tenant,
+} from '@tribune/tenancy';
 import { kvKeys, kvList } from '../queries/kv';
 import { harness } from '../testing';
 import { command as anyCommand } from '../testing/arbitrary-commands';

@@ -1,5 +1,5 @@
+import { ACL_KINDS } from '@tribune/model';
 import {
-  ACL_KINDS,
   ANY_NAMESPACE,
   DEFAULT_TENANT,
   isQualified,
@@ -7,7 +7,7 @@ import {
   tenant,
   tenantOf,
   type Tenant,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 import type { EntryRow, Rows, TableName } from '../view/delta';
 
 export type TableRow = { [T in TableName]: { readonly table: T; readonly row: Rows[T] } }[TableName];

@@ -1,4 +1,5 @@
-import { DEFAULT_TENANT, inPartition, localName, partitionPrefix, qualify, TENANCY, tenant } from '@tribune/model';
+import { TENANCY } from '@tribune/model';
+import { DEFAULT_TENANT, inPartition, localName, partitionPrefix, qualify, tenant } from '@tribune/tenancy';
 import { kvKeys, kvList } from '../queries/kv';
 import { StateMachine } from '../state-machine';
 import { frozenTables } from '../tables/tables';

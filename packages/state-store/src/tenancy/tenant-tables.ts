@@ -1,3 +1,4 @@
+import type { HealthCheck, KvEntry, Node, Session } from '@tribune/model';
 import {
   ANY_NAMESPACE,
   DEFAULT_NAME,
@@ -5,12 +6,8 @@ import {
   isDefaultTenant,
   isInTenant,
   localName,
-  type HealthCheck,
-  type KvEntry,
-  type Node,
-  type Session,
   type Tenant,
-} from '@tribune/model';
+} from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { coversKey, spansNamespaces } from '../tables/key-prefix';
 import { compareKeys, nameKey, SEPARATOR } from '../tables/order';

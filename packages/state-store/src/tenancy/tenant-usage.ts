@@ -1,4 +1,5 @@
-import { DEFAULT_TENANT, localName, qualify, qualifyLike, TENANCY, type KvEntry, type Tenant } from '@tribune/model';
+import { TENANCY, type KvEntry } from '@tribune/model';
+import { DEFAULT_TENANT, localName, qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
 import { rowAfter, rowBefore, type Delta, type Rows } from '../view/delta';
 import type { View } from '../view/view';
 

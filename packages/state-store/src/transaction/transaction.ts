@@ -1,4 +1,5 @@
-import type { KvEntry, Tenant } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Delta, Rows, TableName } from '../view/delta';
 import type { ReadTables, Tables } from '../tables/tables';
 

@@ -1,4 +1,4 @@
-import { localName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import type { Delta, EntryRow } from './delta';
 import type { WatchKey } from './view';
 

@@ -1,5 +1,5 @@
-import { isDefaultTenant } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { isDefaultTenant } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import type { ReadTables } from '../tables/tables';
 import { tenantOfRow } from '../tenancy/row-tenant';

@@ -1,5 +1,5 @@
-import { DEFAULT_TENANT, isQualified } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { DEFAULT_TENANT, isQualified } from '@tribune/tenancy';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
 import { hasTenants } from '../queries/tenancy';
 import { allRows } from '../snapshot/chunks';

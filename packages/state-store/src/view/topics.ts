@@ -1,5 +1,6 @@
-import { isUnder, STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import { STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { isUnder } from '@tribune/tenancy';
 import {
   connectIndexName,
   entryIndexName,

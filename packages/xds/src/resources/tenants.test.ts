@@ -1,5 +1,6 @@
 import { TestMesh } from '@tribune/mesh/testing';
-import { qualify, serviceIdentity, tenant } from '@tribune/model';
+import { serviceIdentity } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import { certificatesNeeded } from './certificates';
 import { letsPass } from './testing/decision';
 import { testResources } from './testing/test-resources';

@@ -1,6 +1,7 @@
 import type { Grant } from '@tribune/acl';
-import { readable, type Locality, type Tenant } from '@tribune/model';
+import type { Locality } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { readable, type Tenant } from '@tribune/tenancy';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { listener, serviceResources, type ServiceResources } from '../grpc-client/service-resources';

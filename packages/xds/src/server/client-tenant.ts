@@ -1,7 +1,7 @@
 import { tenantProblem } from '@tribune/config-entry';
-import { DEFAULT_TENANT, inPartition, isQualified, qualify, tenant, type Tenant } from '@tribune/model';
 import { invalidArgument } from '@tribune/protocol';
 import { hasTenants } from '@tribune/state-store';
+import { DEFAULT_TENANT, inPartition, isQualified, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import type { StateCollaborators } from './followed-state';
 
 /** Turns the names that a client gives into stored names. */

@@ -1,7 +1,8 @@
 import { status } from '@grpc/grpc-js';
-import { localName, partitionOfName, readable } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
+import { localName, readable } from '@tribune/tenancy';
 import { DeltaStream } from '../delta/delta-stream';
 import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';

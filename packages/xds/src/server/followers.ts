@@ -1,7 +1,7 @@
 import { canReadCatalog, VisibleTables, type Authorizer } from '@tribune/acl';
-import { ANY_NAMESPACE } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
+import { ANY_NAMESPACE } from '@tribune/tenancy';
 import { SharedWatches } from './shared-watches';
 import { UpdateQueue } from './update-queue';
 

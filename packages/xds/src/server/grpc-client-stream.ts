@@ -1,7 +1,7 @@
 import { status, type ServerDuplexStream } from '@grpc/grpc-js';
-import { readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import { tokenOf, type DiscoveryProto, type Received, type Sent } from '@tribune/protocol';
+import { readable } from '@tribune/tenancy';
 import { WholeStateStream } from '../grpc-client/whole-state-stream';
 import { ClientConfiguration } from './client-configuration';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';

@@ -8,9 +8,10 @@ import {
   type ProxyState,
   type Sources,
 } from '@tribune/mesh';
-import { displayName, localName, partitionOfName, readable } from '@tribune/model';
+import { partitionOfName } from '@tribune/model';
 import type { CatalogApi } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
+import { displayName, localName, readable } from '@tribune/tenancy';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { certificatesNeeded, type CertificateOwner } from '../resources/certificates';

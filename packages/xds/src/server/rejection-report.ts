@@ -1,7 +1,8 @@
 import { messageOf, type Logger } from '@tribune/platform';
-import { displayName, PROXY_REJECTION, rejectionName, type ProxyRejection } from '@tribune/model';
+import { PROXY_REJECTION, rejectionName, type ProxyRejection } from '@tribune/model';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type Command, type View } from '@tribune/state-store';
+import { displayName } from '@tribune/tenancy';
 import type { Rejection } from '../delta/rejections';
 
 export interface ReportCollaborators {

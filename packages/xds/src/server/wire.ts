@@ -1,7 +1,7 @@
 import { Writer } from 'protobufjs/minimal';
-import type { Tenant } from '@tribune/model';
 import { TYPE_NAMES } from '../codec/resource-encoder';
 import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
+import type { Tenant } from '@tribune/tenancy';
 import { KINDS, type DeltaRequest, type DeltaResponse, type Kind } from '../delta/messages';
 import type { WholeRequest, WholeResponse } from '../grpc-client/whole-state-stream';
 

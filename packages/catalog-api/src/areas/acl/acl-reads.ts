@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { denied, isOwnedBy, read, tenantOfEntry, type AccessControl, type Grant } from '@tribune/acl';
-import { ANY_NAMESPACE, qualify } from '@tribune/model';
 import { HttpError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { ANY_NAMESPACE, qualify } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import { FILTERED, needs, type Evaluate, type ReadAccess } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';

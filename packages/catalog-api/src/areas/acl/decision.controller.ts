@@ -14,9 +14,9 @@ import {
   type Grant,
 } from '@tribune/acl';
 import { authorizationRequests } from '@tribune/http-api';
-import { qualify } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
+import { qualify } from '@tribune/tenancy';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';

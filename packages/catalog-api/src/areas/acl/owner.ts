@@ -1,5 +1,5 @@
 import type { Owned } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Returns the tenant of the object that a request writes. Its body takes precedence over its parameters. */

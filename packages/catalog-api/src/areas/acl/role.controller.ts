@@ -1,10 +1,10 @@
 import { Controller, Inject } from '@nestjs/common';
 import { ACL_KINDS, changedRole, ifOwnedBy, roleEntry, roleJson, roleNamed, roleOf, roleWithId } from '@tribune/acl';
 import { givenRole } from '@tribune/http-api';
-import type { Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';

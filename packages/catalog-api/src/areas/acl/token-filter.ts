@@ -1,8 +1,8 @@
 import { methodOfToken, SERVICE_TEMPLATE, tokenOf, type Token } from '@tribune/acl';
-import { tenantOf } from '@tribune/model';
 import type { Query } from '@tribune/platform/http';
 import { serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type EntryRow } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 
 type Test = (token: Token, value: string) => boolean;
 

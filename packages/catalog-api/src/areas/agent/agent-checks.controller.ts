@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { checkRecord, checkUpdate, selectorsOf, sortedMap } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
-import { isInTenant, isQualified, localName } from '@tribune/model';
+import { isInTenant, isQualified, localName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';

@@ -1,8 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
 import { memberRecord, quoteGo, selectorsOf } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
-import { DEFAULT_NAME, nodeOfMember, partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
+import { nodeOfMember, partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
 import type { MembershipApi, Pool } from '@tribune/protocol';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { empty, json, type Reply } from '../../http/reply';

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { instanceRecord, selectorsOf, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
-import { isInTenant, localName } from '@tribune/model';
+import { isInTenant, localName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';

@@ -3,7 +3,7 @@ import { proxyDefaults, serviceDefaults } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { AgentApi, LocalService, ServiceSelector } from '@tribune/protocol';
 import { overrideOf, type View } from '@tribune/state-store';
-import { DEFAULT_NAME, inPartition } from '@tribune/model';
+import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import { withProxySettings } from '../config-entry/central-config';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS, VIEW } from '../../http/tokens';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { instanceRecord, showsTenants, sortedMap } from '@tribune/http-api';
-import { localityOf, localName, type Node } from '@tribune/model';
+import { localityOf, type Node } from '@tribune/model';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import {
   listInstances,
@@ -16,6 +16,7 @@ import {
   type RegisterCommand,
   type ServiceNode,
 } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { chain } from '../../http/chain';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { mergeCentralConfig, mergeOnNode } from '../config-entry/central-config';

@@ -1,7 +1,8 @@
 import { badRequest } from '@tribune/platform/http-error';
-import { checkIn, inPartition, instanceIn, isQualified, localName, markedNameOf, type Tenant } from '@tribune/model';
+import { checkIn, instanceIn, markedNameOf } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { RegisterCommand, Registration } from '@tribune/state-store';
+import { inPartition, isQualified, localName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Throws 400 if a name in these records would pose as a name of another tenant. */

@@ -7,8 +7,8 @@ import {
   type QualifiedName,
 } from '@tribune/config-entry';
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_NAME, tenant } from '@tribune/model';
 import { badRequest, serverError } from '@tribune/platform/http-error';
+import { DEFAULT_NAME, tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Returns the stored form of a name in the parameter `name`. */

@@ -10,10 +10,11 @@ import {
 } from '@tribune/config-entry/stored-entries';
 import { authorizeRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
-import { identifiedService, localName, partitionOfName } from '@tribune/model';
+import { identifiedService, partitionOfName } from '@tribune/model';
 import type { IntentionPolicy } from '@tribune/protocol';
 import type { Permits } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';

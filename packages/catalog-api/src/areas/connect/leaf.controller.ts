@@ -1,8 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
-import { localName } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
+import { localName } from '@tribune/tenancy';
 import { readOptions, type ReadOptions } from '../../http/answers/read-options';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';

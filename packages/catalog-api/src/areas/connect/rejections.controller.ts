@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
-import { isInTenant, localName, PROXY_REJECTION, type ProxyRejection, type Tenant } from '@tribune/model';
+import { PROXY_REJECTION, type ProxyRejection } from '@tribune/model';
 import { entries, type ReadTables } from '@tribune/state-store';
+import { isInTenant, localName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';

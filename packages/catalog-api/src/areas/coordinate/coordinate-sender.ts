@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
-import { DEFAULT_NAME, inPartition, segmentsOf } from '@tribune/model';
+import { segmentsOf } from '@tribune/model';
 import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type CoordinateRow } from '@tribune/state-store';
+import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT_TOKEN, CLOCK, LOGGER, MEMBERSHIP, OPTIONS, RANDOM, STATE } from '../../http/tokens';
 

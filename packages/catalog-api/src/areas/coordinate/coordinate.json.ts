@@ -1,6 +1,6 @@
 import type { Coordinate } from '@tribune/protocol';
 import type { CoordinateRow } from '@tribune/state-store';
-import { localName, tenantOf } from '@tribune/model';
+import { localName, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 
 export function coordinateRowJson(row: CoordinateRow): Record<string, unknown> {

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { ANSWERS, type AnswerName } from '@tribune/http-api';
-import { localName, nodeAddress, ownAddress, type AddressFamily, type CheckServiceNode } from '@tribune/model';
+import { nodeAddress, ownAddress, type AddressFamily, type CheckServiceNode } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import { protectionReason, type Reason } from './reason';
 
 /** Where DNS says that an instance is: an address or a host name. */

@@ -7,12 +7,12 @@ import {
   dnsTenantLabels,
   localityOf,
   localityText,
-  localName,
   udpAnswersMax,
   type CheckServiceNode,
   type Locality,
 } from '@tribune/model';
 import type { HealthFilter, ReadTables } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import type { SingleResult } from '../../http/answers/single-reads';
 import { sortNear } from '../catalog/near';
 import { nearestFirst, type RowSelection } from '../catalog/row-selection';

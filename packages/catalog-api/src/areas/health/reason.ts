@@ -3,11 +3,11 @@ import {
   decidingChecks,
   isDrain,
   isMaintenance,
-  localName,
   SERF_HEALTH_CHECK_ID,
   type CheckServiceNode,
   type HealthCheck,
 } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 
 /** Why an answer lacks an instance, or has it all the same, as JSON. */
 export interface Reason {

@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import { ANSWERS } from '@tribune/http-api';
 import { overrideFrom, overrideRows, type ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 
 /**
  * Instances of a service that somebody has removed, in the form of the others. Their agents still know them, so that users miss them.

@@ -1,8 +1,9 @@
 import { canReadImports, type Grant } from '@tribune/acl';
 import { EXPORT_KINDS, isExportedTo, samenessMembers } from '@tribune/config-entry/stored-entries';
 import { importedTables } from '@tribune/federation';
-import { inPartition, isQualified, movedTo, tenantOf } from '@tribune/model';
+import { movedTo } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
+import { inPartition, isQualified, tenantOf } from '@tribune/tenancy';
 import { EXPORT_WATCHES, tablesWith } from '../catalog/imports';
 
 /** A member of a sameness group, with the stored name that the service has there. */

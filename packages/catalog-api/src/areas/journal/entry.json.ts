@@ -1,6 +1,7 @@
-import { isKeyChange, isOverrideCheck, localName, type HealthCheck } from '@tribune/model';
+import { isKeyChange, isOverrideCheck, type HealthCheck } from '@tribune/model';
 import type { Author, JournalEntry } from '@tribune/protocol';
 import { tenantOfRow, type Change } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 import { actionOf } from './action';
 import { keyStepJson } from './key-step';

@@ -1,9 +1,9 @@
 import { quoteGo, showsTenants } from '@tribune/http-api';
-import { ANY_NAMESPACE, localName } from '@tribune/http-api/tenant';
 import { entryKind, isKeyChange, PARTITION, TENANCY } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';
+import { ANY_NAMESPACE, localName } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 

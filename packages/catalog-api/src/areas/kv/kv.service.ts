@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
 import { encodeString, showsTenants } from '@tribune/http-api';
-import { localName, qualifyLike } from '@tribune/http-api/tenant';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
 import { kvKeys, kvList, spansNamespaces, type Indexed, type KvOperation, type ReadTables } from '@tribune/state-store';
+import { localName, qualifyLike } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { encodeKvEntry, kvEntryJson } from './kv.json';
 

@@ -1,6 +1,7 @@
 import { formatGoDuration } from '@tribune/http-api';
-import { LEASED_NODE, localName, tenantOf, type ServiceInstance } from '@tribune/model';
+import { LEASED_NODE, type ServiceInstance } from '@tribune/model';
 import type { LeasedInstance } from '@tribune/protocol';
+import { localName, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 
 const duration = (ms: number): string => formatGoDuration(ms * 1e6);

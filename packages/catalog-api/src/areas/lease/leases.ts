@@ -1,17 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isLocalClient, type Random } from '@tribune/platform';
-import {
-  inPartition,
-  leasedNodeOf,
-  localName,
-  tenantOf,
-  type LeaseKey,
-  type LeaseRegistration,
-  type ServiceInstance,
-} from '@tribune/model';
+import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { inPartition, localName, tenantOf } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
 import { leaseCommand } from './registration';

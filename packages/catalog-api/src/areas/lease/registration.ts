@@ -13,7 +13,6 @@ import {
   leasedDefinitionJson,
   leasedNode,
   leasedNodeOf,
-  localName,
   weightsProblem,
   type CheckDefinition,
   type HealthCheck,
@@ -23,6 +22,7 @@ import {
 } from '@tribune/model';
 import { invalidArgument } from '@tribune/protocol';
 import type { RegisterCommand } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 
 const CHECKS_MAX = 8;
 const CHECK_INTERVAL_MIN_NS = 1e9;

@@ -1,7 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
-import { tenantOf, type ServiceInstance } from '@tribune/model';
+import type { ServiceInstance } from '@tribune/model';
 import { notFound } from '@tribune/platform/http-error';
 import { hasTenants, usageOf, usageOfInstances, type ReadTables, type Usage } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 import { CATALOG } from '../../http/answers/discovery';
 import { readOptions } from '../../http/answers/read-options';
 import { needs } from '../../http/answers/read-access';

@@ -1,8 +1,9 @@
 import { EXPORT_KINDS } from '@tribune/config-entry/stored-entries';
 import { hasWildcard, namedExports } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
-import { isQualified, type PeerMesh, type PeerService } from '@tribune/model';
+import type { PeerMesh, PeerService } from '@tribune/model';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
+import { isQualified } from '@tribune/tenancy';
 import { meshServicesIn } from '../config-entry/mesh-services';
 import type { QueryRun } from '../../http/queries/query-run';
 

@@ -3,12 +3,12 @@ import { mesh, meshOf } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
-import { DEFAULT_NAME } from '@tribune/model';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { Fence } from '@tribune/replica';
 import { serviceHealth, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, STATE } from '../../http/tokens';
 

@@ -15,8 +15,9 @@ import {
 } from '@tribune/federation';
 import { establishRequest, introduction, peeringRecord, selectorsOf, tokenRequest, type Type } from '@tribune/http-api';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
-import { isInTenant, partitionOfName, PEERING } from '@tribune/model';
+import { partitionOfName, PEERING } from '@tribune/model';
 import { entries, frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { isInTenant } from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import { chain } from '../../http/chain';
 import { FILTERED, needs } from '../../http/answers/read-access';

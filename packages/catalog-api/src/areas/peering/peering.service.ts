@@ -18,19 +18,11 @@ import {
 } from '@tribune/federation';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
-import {
-  inPartitionOf,
-  isQualified,
-  localName,
-  metadataProblem,
-  partitionOfName,
-  PEER_MESH,
-  PEERING,
-  type PeerMesh,
-} from '@tribune/model';
+import { inPartitionOf, metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
+import { isQualified, localName } from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';

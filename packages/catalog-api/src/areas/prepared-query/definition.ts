@@ -1,6 +1,6 @@
 import { preparedQuery, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import type { EntryRow } from '@tribune/state-store';
-import { isQualified, qualify, tenant, tenantNameProblem, type Tenant } from '@tribune/model';
+import { isQualified, qualify, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 
 export const isTemplate = ({ Template }: PreparedQuery): boolean => Template.Type !== '';
 

@@ -1,7 +1,8 @@
 import type { ServiceQuery } from '@tribune/http-api';
 import { shuffle, type Random } from '@tribune/platform';
-import { localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import type { CheckServiceNode, HealthCheck } from '@tribune/model';
 import { metaTest, serviceHealth, type ReadTables } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 
 /** The healthy instances that a query selects, and the protected ones, in random order. `service` is the stored name. */
 export function executeQuery(

@@ -4,10 +4,11 @@ import { PeerReads, tokenAbroad, withWanAddresses, type RemoteCatalogs } from '@
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
-import { inPartition, PREPARED_QUERY, tenantOf, type CheckServiceNode } from '@tribune/model';
+import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
+import { inPartition, tenantOf } from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';

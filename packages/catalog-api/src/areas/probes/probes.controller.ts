@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { DEFAULT_NAME, inPartition } from '@tribune/model';
 import type { Metrics, Telemetry } from '@tribune/platform';
+import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { bytes, text, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';

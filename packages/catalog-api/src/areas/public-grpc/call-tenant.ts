@@ -1,3 +1,4 @@
+import { ApiError, invalidArgument } from '@tribune/protocol';
 import {
   ANY_NAMESPACE,
   DEFAULT_TENANT,
@@ -7,8 +8,7 @@ import {
   tenant,
   tenantNameProblem,
   type Tenant,
-} from '@tribune/model';
-import { ApiError, invalidArgument } from '@tribune/protocol';
+} from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import { withApiErrors } from './public-state';
 

@@ -3,16 +3,11 @@ import { mayReadImported, type PeerReads, type RemoteCatalogs } from '@tribune/f
 import { decodeJson, serviceQuery, type ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
 import {
-  DEFAULT_TENANT,
-  inPartition,
   inPartitionOf,
   isAnswered,
   localityOf,
-  localName,
   PEER_ADDRESS,
   peerAddressName,
-  qualify,
-  tenantOf,
   VIRTUAL_ADDRESS,
   type CheckServiceNode,
   type Node,
@@ -42,6 +37,7 @@ import {
 } from '@tribune/protocol';
 import { succeeded, type Fence } from '@tribune/replica';
 import { listNodes, listServices, type Command, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf } from '@tribune/tenancy';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
 import type { PreparedQueryService } from '../prepared-query/prepared-query.service';

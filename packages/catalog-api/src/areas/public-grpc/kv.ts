@@ -1,6 +1,6 @@
 import { transactionErrors, visibleResults, type Grant, type Requirement } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
-import { localName, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
 import {
   ApiError,
   invalidArgument,
@@ -34,6 +34,7 @@ import {
   type Outcome,
   type TxnOperation,
 } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { actionOf } from '../journal/action';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';

@@ -33,7 +33,7 @@ import {
 } from '@tribune/protocol';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
-import type { Tenant } from '@tribune/model';
+import type { Tenant } from '@tribune/tenancy';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';

@@ -20,9 +20,10 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
-import { DEFAULT_TENANT, tenantOf, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
 import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
 import { hasStaged, historyStart, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
 import { Caller } from '../../http/caller';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
 import { HistoryError } from '../../http/history-error';

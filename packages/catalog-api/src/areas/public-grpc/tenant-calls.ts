@@ -1,5 +1,6 @@
-import { DEFAULT_NAME, instanceIn, localName, markedNameOf, qualify, type LeaseKey, type Tenant } from '@tribune/model';
+import { instanceIn, markedNameOf, type LeaseKey } from '@tribune/model';
 import type { CatalogApi, KvApi, KvTxnOp, LeaseApi, LeasedInstance } from '@tribune/protocol';
+import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/tenancy';
 import { registrationIn } from '../catalog/registration-tenant';
 import { storedName, unmarked, type CallTenant } from './call-tenant';
 

@@ -1,12 +1,13 @@
 import { UNLIMITED } from '@tribune/acl';
 import { showTenants } from '@tribune/http-api';
-import { inPartition, NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
+import { NAMESPACE, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { catalogService, connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
 import { encodeCommand } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { Metadata } from '@grpc/grpc-js';
 import { ClientLimits } from '@tribune/client-limits';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
 import { createPublicApi, servePublicGrpc } from './public-api';

@@ -1,5 +1,6 @@
-import { localName, type ServiceInstance } from '@tribune/model';
+import type { ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
+import { localName } from '@tribune/tenancy';
 import { Matches, type Position, type Step, type Visited } from './finding';
 import type { Needle } from './needle';
 import type { SearchScope } from './search-scope';

@@ -1,4 +1,4 @@
-import { tenantOf } from '@tribune/model';
+import { tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 import { matchIn, type Match } from './match';
 import type { Needle } from './needle';

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { localName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import { Matches, type Position, type Step } from './finding';
 import { matchAt, type Match } from './match';
 import type { Needle } from './needle';

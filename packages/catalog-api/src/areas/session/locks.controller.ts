@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
-import { isUnder, localName, qualify, type KvEntry } from '@tribune/model';
+import type { KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { isUnder, localName, qualify } from '@tribune/tenancy';
 import { SingleReads } from '../../http/answers/single-reads';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';

@@ -1,4 +1,5 @@
-import { isDefaultTenant, localName, qualify, type Session, type Tenant, type Unindexed } from '@tribune/model';
+import type { Session, Unindexed } from '@tribune/model';
+import { isDefaultTenant, localName, qualify, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */

@@ -8,10 +8,11 @@ import {
 } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
-import { DEFAULT_TENANT, isSameTenant, SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
 import { decodeDeltas, nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_TENANT, isSameTenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';

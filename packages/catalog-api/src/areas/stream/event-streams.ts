@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, type AccessControl, type Grant } from '@tribune/acl';
-import { withLocalNames } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
 import { historyStart } from '@tribune/state-store';
+import { withLocalNames } from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import type { Call } from '../../http/call';

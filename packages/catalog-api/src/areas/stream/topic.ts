@@ -2,17 +2,10 @@ import { serverSecret, type Authorizer, type Requirement } from '@tribune/acl';
 import { encodeJson, encodeString, instanceRecord, nodeRecord, showsTenants } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import {
-  ANY_NAMESPACE,
-  localName,
-  qualify,
-  tenantOf,
-  type CheckServiceNode,
-  type KvEntry,
-  type Tenant,
-} from '@tribune/model';
+import type { CheckServiceNode, KvEntry } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { historyStart, type KeyReader } from '@tribune/state-store';
+import { ANY_NAMESPACE, localName, qualify, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 import { tenantJson } from '../../http/tenant-json';

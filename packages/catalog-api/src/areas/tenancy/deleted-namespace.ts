@@ -1,15 +1,9 @@
 import { formatTime, quoteGo } from '@tribune/http-api';
-import {
-  NAMESPACE,
-  namespaceEntryName,
-  isSameTenant,
-  TENANT_DELETED,
-  type Namespace,
-  type Tenant,
-} from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, TENANT_DELETED, type Namespace } from '@tribune/model';
 import { notFound } from '@tribune/platform/http-error';
 import type { JournalKind, JournalPage, JournalQuery } from '@tribune/protocol';
 import { decodeChange, tenantOfRow, type Change, type EntryRow } from '@tribune/state-store';
+import { isSameTenant, type Tenant } from '@tribune/tenancy';
 import { HistoryError } from '../../http/history-error';
 import type { JournalReads } from '../journal/journal-reads';
 

@@ -1,10 +1,11 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadNamespace, defaultLinks, denied, type Grant } from '@tribune/acl';
 import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
-import { metadataProblem, type Namespace, type Tenant } from '@tribune/model';
+import { metadataProblem, type Namespace } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { namespaceOf, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';

@@ -1,7 +1,6 @@
 import {
   ACL_KINDS,
   CONFIG_ENTRY_KINDS,
-  localName,
   SERF_HEALTH_CHECK_ID,
   type HealthCheck,
   type KvEntry,
@@ -10,6 +9,7 @@ import {
 import { serverError } from '@tribune/platform/http-error';
 import type { AppliedOutcome } from '@tribune/replica';
 import { bytesOfKey, type Change, type Command, type EntryRow, type View } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 
 /** Says why rows of a kind stay deleted. Their number is added to each text. */
 const LOSSES = {

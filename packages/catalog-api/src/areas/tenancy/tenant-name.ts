@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { tenantNameProblem } from '@tribune/http-api/tenant';
 import { badRequest } from '@tribune/platform/http-error';
+import { tenantNameProblem } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Returns the lower-case name that a request gives in its path, in its body, or equally in both. */

@@ -1,6 +1,7 @@
 import { canReadNamespace, type Grant } from '@tribune/acl';
-import { ACL_KINDS, NAMESPACE, PARTITION, TENANCY, type Tenant } from '@tribune/model';
+import { ACL_KINDS, NAMESPACE, PARTITION, TENANCY } from '@tribune/model';
 import { latestEntryIndex, namespacesIn, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 
 /** A namespace is printed with the names of its default policies and roles. */

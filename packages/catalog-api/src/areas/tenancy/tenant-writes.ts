@@ -2,19 +2,12 @@ import { Inject, Injectable } from '@nestjs/common';
 import { enforceEntry, namespaceManagementEntry } from '@tribune/acl';
 import { ServerWrites } from '@tribune/federation';
 import { formatTime } from '@tribune/http-api';
-import {
-  DEFAULT_NAME,
-  NAMESPACE,
-  namespaceEntryName,
-  PARTITION,
-  type Namespace,
-  type Partition,
-  type Tenant,
-} from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, type Namespace, type Partition } from '@tribune/model';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { EntryWrites, Fence } from '@tribune/replica';
 import { namespaceOf, partitionOf, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Caller } from '../../http/caller';
 import { RequestTokens } from '../../http/request-tokens';
 import { CLOCK, RANDOM, VIEW } from '../../http/tokens';

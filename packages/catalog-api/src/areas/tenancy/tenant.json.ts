@@ -1,7 +1,8 @@
 import { namedDefaults } from '@tribune/acl';
 import { namespaceRecord, partitionRecord, quotaRecord } from '@tribune/http-api';
-import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Quota, type Tenant } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Quota } from '@tribune/model';
 import { namespaceOf, partitionOf, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 
 /** Returns undefined if the namespace does not exist. */
 export function namespaceJson(tables: ReadTables, tenant: Tenant): object | undefined {

@@ -1,5 +1,5 @@
-import { isInTenant, type Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { isInTenant, type Tenant } from '@tribune/tenancy';
 import { ABSENT, type Severity } from './severity';
 import { StatusRuns } from './status-runs';
 

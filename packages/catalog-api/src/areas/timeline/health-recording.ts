@@ -1,8 +1,9 @@
 import { serverSecret } from '@tribune/acl';
-import { ANY_NAMESPACE, localName, NAMESPACE, PARTITION, tenantOf, type Tenant } from '@tribune/model';
+import { NAMESPACE, PARTITION } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import type { JournalPage, JournalQuery } from '@tribune/protocol';
 import { frozenTables, type Delta, type Tables, type View } from '@tribune/state-store';
+import { ANY_NAMESPACE, localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { JournalReads } from '../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { EARLIER_MINUTES, HealthRecord, MINUTES, type Changed, type LastChange } from './health-record';

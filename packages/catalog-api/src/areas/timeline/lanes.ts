@@ -1,5 +1,6 @@
-import { localName, type HealthCheck } from '@tribune/model';
+import type { HealthCheck } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 
 /** Something that has changed, and what it was before its first change. */
 interface Lane {

@@ -1,8 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
-import { isInTenant, localName, tenantOf } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
+import { isInTenant, localName, tenantOf } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { CATALOG, serveDiscovery } from '../../http/answers/discovery';
 import { Reads, type ReadSpec } from '../../http/answers/reads';

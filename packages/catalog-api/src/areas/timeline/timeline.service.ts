@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { serverSecret } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { eventJson, timeJson } from '../journal/entry.json';
 import { JournalReads } from '../journal/journal-reads';

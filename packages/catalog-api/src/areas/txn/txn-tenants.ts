@@ -1,6 +1,7 @@
-import { checkIn, instanceIn, type Tenant } from '@tribune/model';
+import { checkIn, instanceIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';

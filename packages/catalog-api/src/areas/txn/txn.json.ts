@@ -15,7 +15,6 @@ import {
   uint64,
   type ValueOf,
 } from '@tribune/http-api';
-import { withLocalNames } from '@tribune/http-api/tenant';
 import {
   checkOf,
   completeInstance,
@@ -28,6 +27,7 @@ import {
   type TxnOperation,
   type TxnResult,
 } from '@tribune/state-store';
+import { withLocalNames } from '@tribune/tenancy';
 import { goBytes } from '../../http/go-bytes';
 import type { NamedTenant } from '../../http/request-tenant';
 import { kvEntryJson } from '../kv/kv.json';

@@ -2,7 +2,8 @@ import { listIntentions, nameKey, serviceIntentions, type GatewayService } from 
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { joinHostPort } from '@tribune/platform';
 import { instanceHealth } from '@tribune/state-store';
-import { DEFAULT_NAME, localName, tenantOf, wildcardsOf } from '@tribune/model';
+import { wildcardsOf } from '@tribune/model';
+import { DEFAULT_NAME, localName, tenantOf } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 import { gatewayLinks } from '../config-entry/gateways';
 import { intentionRows } from '../config-entry/intention.json';

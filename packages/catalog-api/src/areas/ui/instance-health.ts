@@ -1,4 +1,5 @@
-import { isOverrideCheck, localName, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import { isOverrideCheck, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 
 const STATES = ['Passing', 'Maintenance', 'Warning', 'Critical'] as const;
 type State = (typeof STATES)[number];

@@ -10,16 +10,8 @@ import {
   upstreamName,
 } from '@tribune/config-entry';
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
-import {
-  isInTenant,
-  isWildcard,
-  localName,
-  proxyDestination,
-  tenantOf,
-  type JsonObject,
-  type ServiceInstance,
-  type Tenant,
-} from '@tribune/model';
+import { isWildcard, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
+import { isInTenant, localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import { gatewayLinks } from '../config-entry/gateways';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';

@@ -1,5 +1,6 @@
 import { compareUtf8 } from '@tribune/http-api';
-import { aggregatedStatus, localName, tenantOf } from '@tribune/model';
+import { aggregatedStatus } from '@tribune/model';
+import { localName, tenantOf } from '@tribune/tenancy';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 

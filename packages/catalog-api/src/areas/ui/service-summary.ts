@@ -1,13 +1,12 @@
 import { compareUtf8 } from '@tribune/http-api';
 import {
   AI_ROLE_KEY,
-  localName,
   proxyDestination,
-  tenantOf,
   type CheckServiceNode,
   type HealthCheck,
   type JsonObject,
 } from '@tribune/model';
+import { localName, tenantOf } from '@tribune/tenancy';
 import { InstanceHealth } from './instance-health';
 import { tenantJson } from '../../http/tenant-json';
 

@@ -1,7 +1,7 @@
 import type { Grant } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import type { JsonLayout } from '@tribune/http-api';
 import type { ReadTables, View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { Answer, type Freshness } from './answer';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import { encodeContent, type Encoded, type Evaluated } from './content';

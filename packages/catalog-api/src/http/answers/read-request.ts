@@ -1,9 +1,9 @@
 import type { Grant } from '@tribune/acl';
 import { asksForPeer, showsTenants } from '@tribune/http-api';
-import { DEFAULT_TENANT } from '@tribune/http-api/tenant';
 import type { Topic } from '@tribune/protocol';
 import type { Permit } from '@tribune/replica';
 import { hasStaged, inTenant, StagedTables, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { Call } from '../call';
 import type { Question } from './answer-cache';
 import { queryOfPeer } from './imported-answers';

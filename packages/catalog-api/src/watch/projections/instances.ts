@@ -1,5 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
-import { DEFAULT_TENANT, isInTenant, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
+import type { CheckServiceNode, ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import {
   changesEntry,
@@ -17,6 +17,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
+import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
 import { PastRows } from '../past-rows';
 import type { RevisionChanges } from '../recent-changes';
 import { ROW_BYTES, visibleTo, type Projection } from './projection';

@@ -1,5 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
-import { isQualified, STAGED_KEY, tenantOf, type KvEntry } from '@tribune/model';
+import { STAGED_KEY, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import {
   coversKey,
@@ -11,6 +11,7 @@ import {
   StagedTables,
   type KeyReader,
 } from '@tribune/state-store';
+import { isQualified, tenantOf } from '@tribune/tenancy';
 import { rowChanges, visibleTo, type Projection } from './projection';
 
 /** Values that some clients get first, and the metadata of the node by which they are chosen. */

@@ -1,6 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import { DEFAULT_TENANT, tenantOf, type Node } from '@tribune/model';
+import type { Node } from '@tribune/model';
 import { inTenant, listNodes, rowAfter } from '@tribune/state-store';
+import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
 /** All nodes of a partition, or the one with this name. */

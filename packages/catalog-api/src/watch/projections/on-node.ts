@@ -1,6 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import { DEFAULT_TENANT, type HealthCheck, type Node, type ServiceInstance } from '@tribune/model';
+import type { HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { inTenant, isRowIn, type Delta, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
 /** A row that belongs to a node. */

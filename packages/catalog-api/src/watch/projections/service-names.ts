@@ -1,6 +1,6 @@
 import type { Authorizer } from '@tribune/acl';
 import { inTenant, listServices, type Delta } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant } from '@tribune/model';
+import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
 import { PastRows } from '../past-rows';
 import { visibleTo, type Projection } from './projection';
 

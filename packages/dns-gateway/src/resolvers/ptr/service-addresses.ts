@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import type { CatalogApi } from '@tribune/protocol';
-import { ANY_NAMESPACE, isInTenant, type Tenant } from '@tribune/model';
+import { ANY_NAMESPACE, isInTenant, type Tenant } from '@tribune/tenancy';
 import { CatalogFetch } from '../../cache/catalog-fetch';
 import type { ResolverContext } from '../context';
 

@@ -1,4 +1,5 @@
-import { healthy, isAnswered, qualify, withTag, type CheckServiceNode } from '@tribune/model';
+import { healthy, isAnswered, withTag, type CheckServiceNode } from '@tribune/model';
+import { qualify } from '@tribune/tenancy';
 import type { Lookup, Source } from '../../catalog/catalog-reader';
 import { serviceTtl } from '../../options';
 import { TYPE } from '../../wire/codes';

@@ -1,4 +1,5 @@
-import { portNameOf, qualify, VIRTUAL_ADDRESS_TAG } from '@tribune/model';
+import { portNameOf, VIRTUAL_ADDRESS_TAG } from '@tribune/model';
+import { qualify } from '@tribune/tenancy';
 import type { Source } from '../../catalog/catalog-reader';
 import { TYPE } from '../../wire/codes';
 import { addressBytes } from '../../wire/ip-address';

@@ -1,6 +1,7 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
-import { DELETED_PEERING, displayName, PEERING } from '@tribune/model';
+import { DELETED_PEERING, PEERING } from '@tribune/model';
 import { RpcStatus, type PeerConnection } from '@tribune/protocol';
+import { displayName } from '@tribune/tenancy';
 import type { SingleTask } from '../../replication/single-tasks';
 import { peeringOf, peeringWithId, usesStreams, type Peering } from '../peering';
 import { adviceFor } from './advice';

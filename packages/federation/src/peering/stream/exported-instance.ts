@@ -1,13 +1,13 @@
 import { serviceHealthRecord } from '@tribune/http-api';
 import {
   isMaintenance,
-  localName,
   nodeIdProblem,
   VIRTUAL_ADDRESS_TAG,
   type CheckServiceNode,
   type HealthCheck,
 } from '@tribune/model';
 import type { InstanceRecord } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';
 

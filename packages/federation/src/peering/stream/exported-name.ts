@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, localName, qualify, tenantOf } from '@tribune/model';
+import { DEFAULT_NAME, localName, qualify, tenantOf } from '@tribune/tenancy';
 
 const NAMESPACED = /^default\/([a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?)\/(.+)$/s;
 

@@ -6,15 +6,11 @@ import {
   indexedCheck,
   indexedNode,
   indexedService,
-  inPartition,
-  isQualified,
-  localName,
   movedTo,
   partitionOfName,
   PEER_EXPORTS,
   peerInServerName,
   peerInstances,
-  qualifyLike,
   type CheckServiceNode,
   type HealthCheck,
   type PeerMesh,
@@ -30,6 +26,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
+import { inPartition, isQualified, localName, qualifyLike } from '@tribune/tenancy';
 import { exportedName, importedName } from './exported-name';
 import { sidecarOf } from './imports';
 

@@ -1,5 +1,6 @@
-import { DEFAULT_TENANT, isInTenant, PEER_EXPORTS, type Tenant } from '@tribune/model';
+import { PEER_EXPORTS } from '@tribune/model';
 import { hasTenants, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
+import { DEFAULT_TENANT, isInTenant, type Tenant } from '@tribune/tenancy';
 import { sidecarOf } from './imports';
 import { importedInstances, importedNames, instancesKind } from './imported-rows';
 

@@ -1,5 +1,5 @@
-import { DEFAULT_NAME, tenantNameProblem } from '@tribune/model';
 import { PEER_RESOURCES, type InstanceRecord } from '@tribune/protocol';
+import { DEFAULT_NAME, tenantNameProblem } from '@tribune/tenancy';
 import type { OwnResource } from './session';
 
 /** What is to be stored of what a peer exports. */

@@ -5,7 +5,6 @@ import type { Clock } from '@tribune/platform';
 import {
   gatewayIdentity,
   isWildcard,
-  localName,
   partitionOfName,
   PEER_MESH,
   peeredServerName,
@@ -15,6 +14,7 @@ import {
 } from '@tribune/model';
 import { PEER_MESSAGE_BYTES_MAX, PEER_RESOURCES } from '@tribune/protocol';
 import { serviceHealth, serviceIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { exportedGateway, exportedInstance } from './exported-instance';
 import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';

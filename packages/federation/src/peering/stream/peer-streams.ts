@@ -1,7 +1,8 @@
 import { secretName } from '@tribune/acl';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
-import { DELETED_PEERING, displayName, PEERING } from '@tribune/model';
+import { DELETED_PEERING, PEERING } from '@tribune/model';
 import type { PeerCall } from '@tribune/protocol';
+import { displayName } from '@tribune/tenancy';
 import { peeringOf, peeringWithId, type Peering, type PeerStatus } from '../peering';
 import { ImportWriter } from './import-writer';
 import { importedNames } from './imported-rows';

@@ -1,5 +1,6 @@
-import { CERTIFICATE_ROOT, displayName, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
+import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import { displayName } from '@tribune/tenancy';
 
 /** The trust domain in the name of a server, as peered clusters know it; undefined for other names. */
 export const trustDomainIn = (serverName: string): string | undefined => /\.peering\.(.+)$/.exec(serverName)?.[1];

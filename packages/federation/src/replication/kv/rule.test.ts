@@ -1,4 +1,4 @@
-import { qualify, tenant } from '@tribune/model';
+import { qualify, tenant } from '@tribune/tenancy';
 import { keyRule } from '../../testing/replication-rule';
 import { nameIn } from './rule';
 

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { isQualified } from '@tribune/model';
+import { isQualified } from '@tribune/tenancy';
 
 /** Keys that are copied from another datacenter (`kv_replication`). */
 export interface ReplicationRule {

@@ -1,8 +1,9 @@
 import { ACL_KINDS, tokenEntry } from '@tribune/acl';
 import { readEntry, textOf, type ReadEntry } from '@tribune/config-entry';
 import { seededRandom } from '@tribune/platform';
-import { ANY_CASE, NAMESPACE, TENANCY, tenant } from '@tribune/model';
+import { ANY_CASE, NAMESPACE, TENANCY } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { tenant } from '@tribune/tenancy';
 import { ChangedEntries } from './changed-entries';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
 

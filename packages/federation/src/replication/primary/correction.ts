@@ -1,8 +1,9 @@
 import { ACL_KINDS } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
 import { messageOf } from '@tribune/platform';
-import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, tenantOf, type CertificateRoot } from '@tribune/model';
+import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 import type { EntryName } from './changed-entries';
 import { isOfOtherPartition, isWritableIn } from './tenant-correction';
 

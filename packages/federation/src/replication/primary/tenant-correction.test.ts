@@ -1,5 +1,6 @@
-import { inPartition, NAMESPACE, qualify, TENANCY, tenant } from '@tribune/model';
+import { NAMESPACE, TENANCY } from '@tribune/model';
 import { encodeCommand, namespaceOf, StateMachine } from '@tribune/state-store';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { correctionOf } from './correction';
 import { namespaceCorrection } from './tenant-correction';
 

@@ -1,7 +1,8 @@
 /** Namespaces are copied from the primary datacenter, but each datacenter has its own rows in them, and deletes these itself. */
 import { formatTime } from '@tribune/http-api';
-import { ANY_NAMESPACE, DEFAULT_NAME, isQualified, NAMESPACE, tenant, type Namespace } from '@tribune/model';
+import { NAMESPACE, type Namespace } from '@tribune/model';
 import { hasTenants, namespaceOf, tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { ANY_NAMESPACE, DEFAULT_NAME, isQualified, tenant } from '@tribune/tenancy';
 import type { Correction } from './correction';
 
 const NONE: Correction = { kind: 'none' };

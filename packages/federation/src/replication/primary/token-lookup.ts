@@ -15,8 +15,8 @@ import {
   type Token,
 } from '@tribune/acl';
 import { formatTime, parseTime } from '@tribune/http-api';
-import { DEFAULT_NAME } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Asker } from '../../relay/passed-call';
 import { Datacenters } from '../../datacenters/datacenters';
 import { PrimaryDatacenter } from '../../datacenters/primary-datacenter';

@@ -1,4 +1,5 @@
-import { localName, type HealthCheck } from '@tribune/model';
+import type { HealthCheck } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import type { Observation } from '../../core/check-state';
 import { critical, passing } from '../probe';
 

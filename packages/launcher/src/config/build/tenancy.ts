@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, tenantNameProblem } from '@tribune/model';
+import { DEFAULT_NAME, tenantNameProblem } from '@tribune/tenancy';
 import type { AgentConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import type { Report } from './addresses';

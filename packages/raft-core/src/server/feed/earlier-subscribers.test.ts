@@ -1,6 +1,7 @@
-import { ACL_KINDS, inPartition, PREPARED_QUERY, qualify, TENANCY, tenant } from '@tribune/model';
+import { ACL_KINDS, PREPARED_QUERY, TENANCY } from '@tribune/model';
 import { decodeDeltas } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import { FeedHub } from './feed-hub';
 import { feedSourceOf } from './feed-source';

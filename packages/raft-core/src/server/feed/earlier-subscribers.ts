@@ -2,9 +2,10 @@
  * Agents and datacenters of versions without tenants would take every row for one of the default tenant. Their anti-entropy would
  * remove the services of other namespaces, and a secondary datacenter would apply a team's policies to everything.
  */
-import { isDefaultTenant, PREPARED_QUERY } from '@tribune/model';
+import { PREPARED_QUERY } from '@tribune/model';
 import { unavailable } from '@tribune/protocol';
 import { decodeDeltas, encodeDeltas, tenantOfRow, type Delta } from '@tribune/state-store';
+import { isDefaultTenant } from '@tribune/tenancy';
 
 export const ofDefaultTenant = (deltas: readonly Delta[]): readonly Delta[] =>
   deltas

@@ -2,7 +2,6 @@ import { personOf } from '@tribune/acl';
 import {
   isSameChange,
   isSameWrite,
-  isUnder,
   KEY_PROPOSAL,
   keyChangeIn,
   STAGED_KEY,
@@ -11,6 +10,7 @@ import {
 } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import type { KvOperation, ReadTables, View } from '@tribune/state-store';
+import { isUnder } from '@tribune/tenancy';
 import type { StoredRules } from './stored-rules';
 
 const SELF = 'a second token has to approve it: this one belongs to its author';

@@ -1,6 +1,7 @@
 import { UNLIMITED_GRANT } from '@tribune/acl';
-import { KEY_PROPOSAL, KEY_RULES, qualify, STAGED_KEY, tenant } from '@tribune/model';
+import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { decodeOutcome, encodeCommand, StateMachine, type Command, type KvOperation } from '@tribune/state-store';
+import { qualify, tenant } from '@tribune/tenancy';
 import { ORIGIN } from '../../testing/test-server';
 import { Write } from '../admission/write';
 import { KeyRulesCheck } from './key-rules';

@@ -1,6 +1,7 @@
 import { concernsKey, type KeyRules } from '@tribune/config-entry';
-import { isUnder, KEY_RULES, qualifyLike } from '@tribune/model';
+import { KEY_RULES } from '@tribune/model';
 import { latestEntryIndex, type ReadTables, type View } from '@tribune/state-store';
+import { isUnder, qualifyLike } from '@tribune/tenancy';
 
 /** A rule as it is needed for each write. */
 export interface KeyRule {

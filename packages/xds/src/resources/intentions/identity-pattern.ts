@@ -1,4 +1,5 @@
-import { gatewayIdentity, isWildcard, localName, qualifyLike, serviceIdentity } from '@tribune/model';
+import { gatewayIdentity, isWildcard, serviceIdentity } from '@tribune/model';
+import { localName, qualifyLike } from '@tribune/tenancy';
 import { literally } from '../route/string-match';
 
 /** Any name. It ends where the next part of an identity begins, or the next part of a header that tells it. */

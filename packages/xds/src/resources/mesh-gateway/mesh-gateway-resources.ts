@@ -1,5 +1,6 @@
 import type { GatewayBinding, MeshGatewayState, NamedServers, RemoteDatacenter } from '@tribune/mesh';
-import { DEFAULT_NAME, partitionServerName } from '@tribune/model';
+import { partitionServerName } from '@tribune/model';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { circuitBreakers } from '../cluster/outlier-detection';
 import { loadAssignment } from '../endpoint/load-assignment';
 import { hasNames } from '../cluster/named-endpoints';

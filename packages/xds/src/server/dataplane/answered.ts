@@ -1,9 +1,9 @@
 import { status, type handleUnaryCall, type ServerWritableStream } from '@grpc/grpc-js';
 import { ANONYMOUS_ACCESSOR, type Grant, type LocalAccessControl } from '@tribune/acl';
-import { readable } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import { RpcError, tokenOf, unary } from '@tribune/protocol';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
+import { readable } from '@tribune/tenancy';
 import { FollowedState, type StateCollaborators } from '../followed-state';
 import { statusOf } from '../status';
 

@@ -1,8 +1,8 @@
 import type { Client, ClientReadableStream } from '@grpc/grpc-js';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { TestMesh } from '@tribune/mesh/testing';
-import { qualify, tenant } from '@tribune/model';
 import { openClient, type GrpcServer, type ServiceName } from '@tribune/protocol';
+import { qualify, tenant } from '@tribune/tenancy';
 import { serveDiscovery } from '../testing/test-discovery';
 
 type Answer = (error: { readonly details: string } | null, value: object) => void;

@@ -1,8 +1,8 @@
 import type { Agent } from 'node:http';
 import { status } from '@grpc/grpc-js';
-import { DEFAULT_NAME } from '@tribune/model';
 import { sendRequest } from '@tribune/platform/http';
 import { RpcError, type AclProto, type Implementation } from '@tribune/protocol';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { answered } from './answered';
 
 interface Created {

@@ -13,10 +13,10 @@ import {
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { bindingRuleRecord, quoteGo } from '@tribune/http-api';
-import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/tenancy';
 import { filterProblem } from '../../../http/queries/filter/filter';
 import type { Call } from '../../../http/call';
 import { json, type Answering, type Reply } from '../../../http/reply';

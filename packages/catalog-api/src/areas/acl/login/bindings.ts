@@ -10,8 +10,8 @@ import {
   type GivenToken,
 } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
-import type { Tenant } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { compileFilter } from '../../../http/queries/filter/filter';
 import { parseInterpolation } from '../../prepared-query/interpolation';
 import type { Identity, Verifier } from './identity';

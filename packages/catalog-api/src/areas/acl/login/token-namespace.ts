@@ -1,7 +1,8 @@
 import type { AuthMethod, NamespaceRule } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_NAME, tenantNameProblem, type JsonObject } from '@tribune/model';
+import type { JsonObject } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
+import { DEFAULT_NAME, tenantNameProblem } from '@tribune/tenancy';
 import { filterProblem } from '../../../http/queries/filter/filter';
 import { completed, isSelected } from './bindings';
 import type { Identity, Verifier } from './identity';

@@ -1,7 +1,7 @@
 import { tokenWithAccessor, type Authorizer } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
-import { tenantOf } from '@tribune/http-api/tenant';
 import { isFirst, type ReadTables } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 
 const BY_TOKEN = 'token=';
 

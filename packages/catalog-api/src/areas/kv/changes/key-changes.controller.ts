@@ -1,12 +1,12 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadEntry } from '@tribune/acl';
 import { indexFrom, quoteGo } from '@tribune/http-api';
-import { isUnder, localName, withLocalNames } from '@tribune/http-api/tenant';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
+import { isUnder, localName, withLocalNames } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';

@@ -5,17 +5,14 @@ import {
   KEY_PROPOSAL,
   KEY_RULES,
   keyChangeIn,
-  localName,
-  qualify,
-  qualifyLike,
   STAGED_KEY,
-  tenantOf,
   WITHDRAWN_PROPOSAL,
   type KeyChange,
   type KvEntry,
 } from '@tribune/model';
 import { formatTime } from '@tribune/http-api';
 import { tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { localName, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../../http/tenant-json';
 
 /** What the changes of keys depend on, besides the keys. */

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { indexFrom, quoteGo } from '@tribune/http-api';
-import { localName } from '@tribune/http-api/tenant';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { localName } from '@tribune/tenancy';
 import type { RowSubject } from '../../history/past-table';
 import { restoreAim, writtenSince } from '../../history/restore-aim';
 import type { Call } from '../../../http/call';

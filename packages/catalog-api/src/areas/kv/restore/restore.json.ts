@@ -1,4 +1,4 @@
-import { localName } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
 import type { Restored } from './key-restore';
 import type { KeptKey, RestoreStep } from './restore-plan';
 

@@ -1,5 +1,6 @@
-import { DEFAULT_NAME, partitionOfMember, partitionPool, segmentsOf, tenantOf, type Member } from '@tribune/model';
+import { partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
+import { DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
 import type { WatcherReport } from '../../../watch/key-watchers';
 import { watchersIn } from './watcher-text';
 

@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
 import { OtherServers } from '@tribune/federation';
-import { localName } from '@tribune/model';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
+import { localName } from '@tribune/tenancy';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
 import { MEMBERSHIP } from '../../../http/tokens';

@@ -1,5 +1,6 @@
 import { compareUtf8, encodeJson, nodeRecord } from '@tribune/http-api';
-import { localName, tenantOf, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import { localName, tenantOf } from '@tribune/tenancy';
 import { nodeHealthJson } from '../../ui/instance-health';
 import type { Summary } from './summary';
 

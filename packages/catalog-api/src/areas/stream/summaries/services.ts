@@ -1,6 +1,7 @@
 import { encodeJson } from '@tribune/http-api';
-import { isInTenant, type ServiceInstance } from '@tribune/model';
+import type { ServiceInstance } from '@tribune/model';
 import { connectTarget, instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
+import { isInTenant } from '@tribune/tenancy';
 import { additionsJson, ServiceSummary, summaryJson } from '../../ui/service-summary';
 import type { Summary } from './summary';
 

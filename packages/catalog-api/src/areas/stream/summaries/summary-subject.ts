@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import { eventLoopTurns, type Clock } from '@tribune/platform';
 import { frozenTables, inTenant, type ReadTables } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import { BackgroundSubject, type Evaluation } from '../../../watch/background-subject';
 import type { Change } from '../../../watch/change-log';
 import { visibleTo } from '../../../watch/projections/projection';

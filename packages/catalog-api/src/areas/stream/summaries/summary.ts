@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
-import type { Tenant } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { Delta, ReadTables, WatchKey } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 
 /** Rows that each sum up many rows of the state, such as a service with all its instances. */
 export interface Summary {

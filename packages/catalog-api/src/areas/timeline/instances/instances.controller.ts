@@ -1,8 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadCatalog } from '@tribune/acl';
-import { localName } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { allTenants, historyStart } from '@tribune/state-store';
+import { localName } from '@tribune/tenancy';
 import { CATALOG } from '../../../http/answers/discovery';
 import { SingleReads } from '../../../http/answers/single-reads';
 import type { Call } from '../../../http/call';

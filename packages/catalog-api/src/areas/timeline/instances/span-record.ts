@@ -1,7 +1,8 @@
 import { serverSecret, type Authorizer } from '@tribune/acl';
-import { isInTenant, isOverrideCheck, type Tenant } from '@tribune/model';
+import { isOverrideCheck } from '@tribune/model';
 import type { JournalEntry } from '@tribune/protocol';
 import { decodeChange, type Change, type Tables } from '@tribune/state-store';
+import { isInTenant, type Tenant } from '@tribune/tenancy';
 import type { JournalReads } from '../../journal/journal-reads';
 import type { QueryRun } from '../../../http/queries/query-run';
 import { Bars, type Bar } from './bars';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
-import { qualify } from '@tribune/model';
+import { qualify } from '@tribune/tenancy';
 import { JournalReads } from '../../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
 import { QUERY_RESOURCES } from '../../../http/tokens';

@@ -1,10 +1,11 @@
 /** Lists the names in a command, so that admission can check their form and find the tenants in which the command writes. */
+import { CHOSEN_ADDRESSES, entryKind, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import { quoteGo } from '@tribune/http-api';
+import { tenantOfRow, type Command, type EntryRow, type TxnOperation } from '@tribune/state-store';
 import {
   ANY_NAMESPACE,
-  CHOSEN_ADDRESSES,
   DEFAULT_NAME,
   DEFAULT_TENANT,
-  entryKind,
   isQualified,
   isSameTenant,
   localName,
@@ -12,12 +13,8 @@ import {
   readable,
   tenantNameProblem,
   tenantOf,
-  type HealthCheck,
-  type ServiceInstance,
   type Tenant,
-} from '@tribune/model';
-import { quoteGo } from '@tribune/http-api';
-import { tenantOfRow, type Command, type EntryRow, type TxnOperation } from '@tribune/state-store';
+} from '@tribune/tenancy';
 
 /** A row that a command reads, writes or deletes. */
 export interface Subject {

@@ -1,5 +1,4 @@
 /** Computes what a command would add to a namespace, judged by the applied tables. */
-import { DEFAULT_TENANT, isInTenant, isSameTenant, isUnder, type Tenant } from '@tribune/model';
 import {
   bytesOfKey,
   noAmounts,
@@ -9,6 +8,7 @@ import {
   type ReadTables,
   type TxnOperation,
 } from '@tribune/state-store';
+import { DEFAULT_TENANT, isInTenant, isSameTenant, isUnder, type Tenant } from '@tribune/tenancy';
 
 export interface Demand {
   /** The size of the rows that the command writes. It adds no more than this, whatever is applied before it. */

@@ -1,6 +1,7 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_NAME, namespaceEntryName, QUOTA_EXCEEDED, type Quota, type Tenant } from '@tribune/model';
+import { namespaceEntryName, QUOTA_EXCEEDED, type Quota } from '@tribune/model';
 import { noAmounts, RESOURCES, usageIn, type Amounts, type View } from '@tribune/state-store';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Write } from '../write';
 import type { Demand } from './demand';
 import { Unapplied } from './holds';

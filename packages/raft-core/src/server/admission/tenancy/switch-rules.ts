@@ -1,18 +1,8 @@
 /** Says why the switch for namespaces and admin partitions cannot be changed. No write may be unapplied when this is asked. */
 import { quoteGo } from '@tribune/http-api';
-import {
-  ACL_KINDS,
-  CONFIG_ENTRY_KINDS,
-  DEFAULT_NAME,
-  displayName,
-  HISTORY_PURGE,
-  isQualified,
-  NAMESPACE,
-  PARTITION,
-  PREPARED_QUERY,
-  QUALIFIED_RANGE,
-} from '@tribune/model';
+import { ACL_KINDS, CONFIG_ENTRY_KINDS, HISTORY_PURGE, NAMESPACE, PARTITION, PREPARED_QUERY } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { DEFAULT_NAME, displayName, isQualified, QUALIFIED_RANGE } from '@tribune/tenancy';
 
 /** A stored name that begins with the marker would become a name of another tenant. */
 export function obstacleToEnabling(tables: ReadTables): string | undefined {

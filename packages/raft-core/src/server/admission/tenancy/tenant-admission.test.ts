@@ -1,8 +1,9 @@
-import { inPartition, NAMESPACE, PARTITION, qualify, TENANCY, tenant } from '@tribune/model';
+import { NAMESPACE, PARTITION, TENANCY } from '@tribune/model';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { seededRandom } from '@tribune/platform';
 import { encodeCommand, StateMachine, usageIn } from '@tribune/state-store';
 import { aCheck, aService } from '@tribune/state-store/testing';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import { nodeCommand, sessionCommand } from '../../../testing/duty-world';
 import { testAdmission } from '../../../testing/test-admission';

@@ -1,12 +1,4 @@
-import {
-  isQualified,
-  NAMESPACE,
-  namespaceOfEntry,
-  PARTITION,
-  QUALIFIED_RANGE,
-  TENANCY,
-  type Tenant,
-} from '@tribune/model';
+import { NAMESPACE, namespaceOfEntry, PARTITION, TENANCY } from '@tribune/model';
 import type { ProposeResult } from '@tribune/protocol';
 import {
   hasTenants,
@@ -17,6 +9,7 @@ import {
   type EntrySetCommand,
   type View,
 } from '@tribune/state-store';
+import { isQualified, QUALIFIED_RANGE, type Tenant } from '@tribune/tenancy';
 import { refused, type Finding, type Write } from '../write';
 import { isWellFormed, problemOf, subjectsOf, writtenTenants } from './command-names';
 import { demandOf } from './demand';

@@ -1,15 +1,12 @@
 /** Says why a namespace or a partition cannot be written, or be written in. */
 import { quoteGo } from '@tribune/http-api';
 import {
-  DEFAULT_NAME,
   NAMESPACE,
   namespaceOfEntry,
   PARTITION,
   PARTITION_POOLS_MAX,
-  tenantOf,
   type Namespace,
   type Partition,
-  type Tenant,
 } from '@tribune/model';
 import {
   gossipPartitions,
@@ -18,6 +15,7 @@ import {
   type EntrySetCommand,
   type ReadTables,
 } from '@tribune/state-store';
+import { DEFAULT_NAME, tenantOf, type Tenant } from '@tribune/tenancy';
 import { isStoredLabel, isWellFormed } from './command-names';
 
 const VALUE_LENGTH_MAX = 65_536;

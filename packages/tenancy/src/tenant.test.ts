@@ -1,7 +1,3 @@
-import { quoteGo } from '../text/quote-go';
-import { as, JsonReading, record, selectorsOf } from '../type';
-import { showTenants } from './display';
-import { localText, tenantFields } from './fields';
 import {
   DEFAULT_TENANT,
   inPartition,
@@ -41,28 +37,9 @@ test('messages name tenants in the form of intentions', () => {
   expect(readable(`"${qualify(team, 'web')}" calls "${qualify(shop, 'db')}"`)).toBe('"team/web" calls "eu/shop/db"');
 });
 
-test.each([quoteGo, JSON.stringify])('messages can have quoted the name', (quote) => {
-  expect(readable(`key ${quote(qualify(shop, 'a/b'))} is locked`)).toBe('key "eu/shop/a/b" is locked');
-});
-
 test('names of tenants are DNS labels', () => {
   const valid = ['a', 'Team-1', '-a', 'a-', 'a_b', '*', 'a\x1fb', 'a\n', 'a'.repeat(65)].filter(
     (name) => !tenantNameProblem(name),
   );
   expect(valid).toEqual(['a', 'Team-1']);
-});
-
-test('records have the members of tenants only while tenants are shown', () => {
-  const type = record('Key', { Key: as('key', localText), ...tenantFields('key') });
-  const observe = (key) => {
-    const reading = new JsonReading(true);
-    const { namespace } = type.read({ Key: 'k', Namespace: 'a' }, reading);
-    return [type.print({ key }), namespace, reading.firstProblem, Object.keys(selectorsOf(type))];
-  };
-  expect(observe('k')).toEqual([{ Key: 'k' }, undefined, 'json: unknown field "Namespace"', ['Key']]);
-  const hide = showTenants();
-  const shown = observe(qualify(shop, 'k'));
-  hide();
-  const all = ['Key', 'Partition', 'Namespace'];
-  expect(shown).toEqual([{ Key: 'k', Partition: 'eu', Namespace: 'shop' }, 'a', undefined, all]);
 });
