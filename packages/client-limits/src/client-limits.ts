@@ -1,5 +1,13 @@
 import { limitRules, LIMIT_KINDS, type LimitRule } from '@tribune/config-entry';
-import { isLocalClient, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
+import {
+  BoundedMap,
+  isLocalClient,
+  Metrics,
+  TokenBucket,
+  type Clock,
+  type Counter,
+  type Logger,
+} from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import { quoteGo, type RequestCategory } from '@tribune/http-api';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
@@ -46,8 +54,7 @@ interface Budget {
 /** Enforces the limits of requests that are configuration entries. Each server counts for itself, in all its processes together. */
 export class ClientLimits {
   private rules: readonly LimitRule[] = [];
-  /** The one used last is at the end. */
-  private readonly budgets = new Map<string, Budget>();
+  private readonly budgets = new BoundedMap<string, Budget>({ sizeMax: BUDGETS_MAX });
   private readonly exceeded: Counter<'limit' | 'op' | 'mode'>;
   private readonly clients: LimitedClients;
   private readonly namespaces = new NamespaceRates();
@@ -152,16 +159,11 @@ export class ClientLimits {
   }
 
   private budgetOf(key: string, perSecond: number): Budget {
-    const { budgets } = this;
-    let budget = budgets.get(key);
-    if (budget) budgets.delete(key);
-    else {
-      const burst = perSecond === 0 ? 0 : Math.max(1, perSecond * BURST_S);
-      const bucket = new TokenBucket({ perSecond, burst }, this.collaborators.clock);
-      budget = { bucket, reportedMs: -Infinity };
-      if (budgets.size >= BUDGETS_MAX) budgets.delete(budgets.keys().next().value!);
-    }
-    budgets.set(key, budget);
+    const known = this.budgets.use(key);
+    if (known) return known;
+    const burst = perSecond === 0 ? 0 : Math.max(1, perSecond * BURST_S);
+    const budget = { bucket: new TokenBucket({ perSecond, burst }, this.collaborators.clock), reportedMs: -Infinity };
+    this.budgets.set(key, budget);
     return budget;
   }
 

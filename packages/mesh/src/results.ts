@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
 import type { RemoteDatacenters, RemoteQuestion, Sources } from './sources';
 
@@ -95,24 +96,22 @@ function hasChanged({ reads, parts, condition }: Result, revision: Revision): bo
 /** A text names a result, or an object together with an aspect of it. */
 export type ResultKey = string | readonly [owner: object, aspect: string];
 
-/** A generation has room for this many named results, and for some more with each instance in the catalog. */
-const NAMED_MIN = 16_384;
-const NAMED_PER_INSTANCE = 4;
+/** The store has room for this many named results, and for some more with each instance in the catalog. */
+const NAMED_MIN = 32_768;
+const NAMED_PER_INSTANCE = 8;
 
-/** Results of objects last as long as the objects. Named results are forgotten after a generation in which nobody used them. */
+/** Results of objects last as long as the objects. Of the named results, the least recently used one is evicted. */
 class ResultStore {
   private readonly owned = new WeakMap<object, Map<string, Result>>();
-  private recent = new Map<string, Result>();
-  private earlier = new Map<string, Result>();
+  private readonly named = new BoundedMap<string, Result>({
+    sizeMax: () => NAMED_MIN + NAMED_PER_INSTANCE * this.tables.services.size,
+  });
 
   constructor(private readonly tables: ReadTables) {}
 
   get(key: ResultKey): Result | undefined {
     if (typeof key !== 'string') return this.owned.get(key[0])?.get(key[1]);
-    const recent = this.recent.get(key);
-    const earlier = recent ? undefined : this.earlier.get(key);
-    if (earlier) this.set(key, earlier);
-    return recent ?? earlier;
+    return this.named.use(key);
   }
 
   set(key: ResultKey, result: Result): void {
@@ -120,11 +119,7 @@ class ResultStore {
       const [owner, aspect] = key;
       return void this.owned.set(owner, (this.owned.get(owner) ?? new Map<string, Result>()).set(aspect, result));
     }
-    if (this.recent.size >= NAMED_MIN + NAMED_PER_INSTANCE * this.tables.services.size) {
-      this.earlier = this.recent;
-      this.recent = new Map();
-    }
-    this.recent.set(key, result);
+    this.named.set(key, result);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Clock, CodedError } from '@tribune/platform';
+import { BoundedMap, CodedError, type Clock } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type WatchKey } from '@tribune/state-store';
 
@@ -15,8 +15,7 @@ export interface Lease {
 
 /** The topics of a partial view: it subscribes on first use and drops topics that were not used for a while. */
 export class TopicLeases {
-  /** In order of last use: the first one is dropped first. */
-  private readonly byKey = new Map<string, Lease>();
+  private readonly byKey: BoundedMap<string, Lease>;
   private readonly prefixLengths = new Map<number, number>();
   private nextId = 1;
 
@@ -24,7 +23,13 @@ export class TopicLeases {
     private readonly limits: { readonly topicsMax: number; readonly idleMs: number },
     private readonly clock: Clock,
     private readonly events: { taken(lease: Lease): void; dropped(lease: Lease): void },
-  ) {}
+  ) {
+    this.byKey = new BoundedMap({
+      sizeMax: limits.topicsMax,
+      isPinned: (lease) => lease.pins > 0,
+      onEvict: (lease) => this.drop(lease),
+    });
+  }
 
   get size(): number {
     return this.byKey.size;
@@ -42,14 +47,11 @@ export class TopicLeases {
   /** Marks the topic as used now; subscribes to a new one. */
   use(topic: Topic): Lease {
     const key = topicKey(topic);
-    let lease = this.byKey.get(key);
+    let lease = this.byKey.use(key);
     if (lease) {
-      this.byKey.delete(key);
-      this.byKey.set(key, lease);
       lease.usedMs = this.clock.monotonicMs();
       return lease;
     }
-    this.makeRoom();
     lease = { id: this.nextId++, topic, usedMs: this.clock.monotonicMs(), pins: 0 };
     this.byKey.set(key, lease);
     this.countPrefix(lease, 1);
@@ -93,11 +95,6 @@ export class TopicLeases {
   dropIdle(): void {
     const beforeMs = this.clock.monotonicMs() - this.limits.idleMs;
     for (const lease of this.all()) if (lease.pins === 0 && lease.usedMs <= beforeMs) this.drop(lease);
-  }
-
-  private makeRoom(): void {
-    if (this.byKey.size < this.limits.topicsMax) return;
-    for (const lease of this.byKey.values()) if (lease.pins === 0) return this.drop(lease);
   }
 
   /** Number of topics by length of their KV prefix. */

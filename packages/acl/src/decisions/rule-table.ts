@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import type { Access, PolicyRules, Rule } from '../rules/rule';
 
@@ -33,20 +34,9 @@ const REMEMBERING_MAX = 64;
 /** With so few lengths of prefixes, a search is as fast as a look into the memory. */
 const LENGTHS_SEARCHED = 2;
 
-type Names = Map<string, Decider | undefined>;
-/** In the order in which they began to remember. */
-const remembering = new Set<Names>();
-
-/** The oldest one makes room, and begins again when it is asked. */
-function admit(names: Names): void {
-  remembering.delete(names);
-  const [oldest] = remembering;
-  if (oldest && remembering.size >= REMEMBERING_MAX) {
-    oldest.clear();
-    remembering.delete(oldest);
-  }
-  remembering.add(names);
-}
+type Names = BoundedMap<string, Decider | undefined>;
+/** The table that began to remember first is emptied to make room, and begins again when it is asked. */
+const remembering = new BoundedMap<Names, true>({ sizeMax: REMEMBERING_MAX, onEvict: (_, names) => names.clear() });
 
 /** The rules for one resource. A rule for exactly a name comes before prefixes, and a longer prefix before a shorter one. */
 export class RuleTable {
@@ -113,12 +103,11 @@ export class RuleTable {
 
   private findPrefix(name: string): Decider | undefined {
     if (this.lengths.length <= LENGTHS_SEARCHED || name.length > REMEMBERED_LENGTH_MAX) return this.searchPrefix(name);
-    const remembered: Names = (this.remembered ??= new Map());
+    const remembered: Names = (this.remembered ??= new BoundedMap({ sizeMax: REMEMBERED_MAX }));
     const known = remembered.get(name);
     if (known !== undefined || remembered.has(name)) return known;
     const found = this.searchPrefix(name);
-    if (remembered.size === REMEMBERED_MAX) remembered.clear();
-    if (remembered.size === 0) admit(remembered);
+    if (remembered.size === 0) remembering.set(remembered, true);
     remembered.set(name, found);
     return found;
   }

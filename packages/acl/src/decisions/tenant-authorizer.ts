@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import {
   ANY_NAMESPACE,
   DEFAULT_NAME,
@@ -31,9 +32,9 @@ const DEFAULT_PARTITION: Tenant = { partition: DEFAULT_NAME, namespace: ANY_NAME
 export class TenantAuthorizer implements Authorizer {
   readonly isUnlimited: boolean;
   private readonly layers: readonly Layer[];
-  private readonly byTenant = new Map<string, PolicyAuthorizer>();
+  private readonly byTenant = new BoundedMap<string, PolicyAuthorizer>({ sizeMax: REMEMBERED_MAX });
   /** Tenants for which the same layers hold share their rule tables. */
-  private readonly byLayers = new Map<string, PolicyAuthorizer>();
+  private readonly byLayers = new BoundedMap<string, PolicyAuthorizer>({ sizeMax: REMEMBERED_MAX });
   private readonly inDefault: PolicyAuthorizer;
   private knownId: string | undefined;
 
@@ -129,10 +130,9 @@ const asOperator = (rules: PolicyAuthorizer): Decisions => ({
   explain: (requirement) => rules.explain({ ...requirement, resource: 'operator' }),
 });
 
-function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
+function remembered<T>(known: BoundedMap<string, T>, key: string, make: () => T): T {
   let value = known.get(key);
   if (value !== undefined) return value;
-  if (known.size >= REMEMBERED_MAX) known.clear();
   known.set(key, (value = make()));
   return value;
 }

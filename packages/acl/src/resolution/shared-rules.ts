@@ -1,4 +1,4 @@
-import { messageOf } from '@tribune/platform';
+import { BoundedMap, messageOf } from '@tribune/platform';
 import { hasTenants, latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import { AccessError } from '../access-error';
 import type { Authorizer } from '../authorizer';
@@ -33,8 +33,11 @@ export interface Rules {
 
 /** Authorizers, one for all tokens with the same set of policies. */
 export class SharedRules {
-  private readonly byPrivileges = new Map<string, Rules>();
-  private readonly byPolicies = new Map<string, Authorizer>();
+  private readonly byPrivileges = new BoundedMap<string, Rules>({
+    sizeMax: SETS_MAX,
+    onEvict: (rules) => (rules.isCurrent = false),
+  });
+  private readonly byPolicies = new BoundedMap<string, Authorizer>({ sizeMax: SETS_MAX });
 
   constructor(
     private readonly datacenter: string,
@@ -45,7 +48,6 @@ export class SharedRules {
     const key = keyOf(privileges);
     const known = this.byPrivileges.get(key);
     if (known) return known;
-    if (this.byPrivileges.size >= SETS_MAX) this.end(this.byPrivileges.keys().next().value!);
     const set = policySet(tables, privileges, this.datacenter);
     const { dependsOn } = set;
     const options = hasTenants(tables) ? { ...this.options, hasTenants: true } : this.options;
@@ -81,7 +83,6 @@ export class SharedRules {
   private authorizer(key: string, { policies, options }: Source): Authorizer {
     const known = this.byPolicies.get(key);
     if (known) return known;
-    if (this.byPolicies.size >= SETS_MAX) this.byPolicies.delete(this.byPolicies.keys().next().value!);
     const made = createAuthorizer(
       policies.map((policy) => withRules(policy, options)),
       options,

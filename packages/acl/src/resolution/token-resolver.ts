@@ -1,4 +1,5 @@
 import { NAMESPACE, TENANCY } from '@tribune/model';
+import { BoundedMap } from '@tribune/platform';
 import { hasTenants, type Delta, type EntryRow, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { unknownToken } from '../access-error';
@@ -131,11 +132,13 @@ class TokenGrant implements Grant {
 /** Resolved tokens, by secret and by entry. */
 class Grants {
   private readonly bySecret = new Map<string, TokenGrant>();
-  private readonly byName = new Map<string, TokenGrant>();
+  private readonly byName: BoundedMap<string, TokenGrant>;
   /** Of grants that have ended. */
   private uses: TokenUse[] = [];
 
-  constructor(private readonly sizeMax = 16_384) {}
+  constructor(private readonly sizeMax = 16_384) {
+    this.byName = new BoundedMap({ sizeMax, onEvict: (grant) => this.retire(grant) });
+  }
 
   get(secret: string): TokenGrant | undefined {
     return this.bySecret.get(secret);
@@ -143,7 +146,6 @@ class Grants {
 
   add(grant: TokenGrant): void {
     this.end(grant.name);
-    if (this.byName.size >= this.sizeMax) this.end(this.byName.keys().next().value!);
     this.bySecret.set(grant.secret, grant);
     this.byName.set(grant.name, grant);
   }
@@ -151,11 +153,14 @@ class Grants {
   /** Whoever has the grant must resolve the token again: from now on nobody would tell them of changes. */
   end(name: string): void {
     const grant = this.byName.get(name);
-    if (!grant) return;
+    this.byName.delete(name);
+    if (grant) this.retire(grant);
+  }
+
+  private retire(grant: TokenGrant): void {
     grant.end();
     const use = grant.takeUse();
     if (use && this.uses.length < this.sizeMax) this.uses.push(use);
-    this.byName.delete(name);
     this.bySecret.delete(grant.secret);
   }
 

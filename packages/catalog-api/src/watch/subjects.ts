@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@tribune/platform';
+import { BoundedMap, type Clock, type Timer } from '@tribune/platform';
 import { ApiError } from '@tribune/protocol';
 import type { Subject } from './subject';
 
@@ -19,7 +19,11 @@ export interface SubjectsLimits {
 
 /** Watches of the same thing share a {@link Subject}, and with it every evaluation. */
 export class Subjects {
-  private readonly held = new Map<string, Held>();
+  private readonly held = new BoundedMap<string, Held>({
+    sizeMax: () => this.limits.subjectsMax,
+    isPinned: ({ users }) => users > 0,
+    onEvict: (held, name) => this.drop(name, held),
+  });
 
   constructor(
     private readonly limits: SubjectsLimits,
@@ -34,8 +38,7 @@ export class Subjects {
   take<S extends Subject<unknown, unknown>>(name: string, make: () => S): S {
     let held = this.held.get(name);
     if (!held) {
-      if (this.held.size >= this.limits.subjectsMax) this.dropIdle();
-      if (this.held.size >= this.limits.subjectsMax)
+      if (this.held.size >= this.limits.subjectsMax && !this.held.evictOldest())
         throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many different subjects are watched on this server');
       held = { subject: make() as unknown as AnySubject, users: 0, idle: undefined };
       this.held.set(name, held);
@@ -54,10 +57,6 @@ export class Subjects {
 
   close(): void {
     for (const [name, held] of this.held) this.drop(name, held);
-  }
-
-  private dropIdle(): void {
-    for (const [name, held] of this.held) if (held.users === 0) return this.drop(name, held);
   }
 
   private drop(name: string, held: Held): void {

@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import type { Source } from '../catalog/catalog-reader';
 import type { AnswerSet } from '../wire/answer-set';
 
@@ -21,12 +22,17 @@ const recordsOf = ({ set }: CachedAnswer): number => 1 + set.groups.length + set
  * lookup needs no combined key. At the limit, the name that was stored first is dropped.
  */
 export class AnswerCache {
-  private readonly byName = new Map<string, Map<number, CachedAnswer>>();
+  private readonly byName: BoundedMap<string, Map<number, CachedAnswer>>;
   private readonly dependents = new Map<string, Set<string>>();
   private count = 0;
   private records = 0;
 
-  constructor(private readonly bounds: CacheBounds) {}
+  constructor(private readonly bounds: CacheBounds) {
+    this.byName = new BoundedMap({
+      sizeMax: bounds.cachedAnswersMax,
+      onEvict: (types, name) => this.release(name, types),
+    });
+  }
 
   get size(): number {
     return this.count;
@@ -42,8 +48,8 @@ export class AnswerCache {
     const { cachedAnswersMax, cachedRecordsMax } = this.bounds;
     const records = recordsOf(answer);
     if (records > cachedRecordsMax) return;
-    while (this.count >= cachedAnswersMax || this.records + records > cachedRecordsMax)
-      this.forget(this.byName.keys().next().value!);
+    const isFull = (): boolean => this.count >= cachedAnswersMax || this.records + records > cachedRecordsMax;
+    while (isFull()) if (!this.byName.evictOldest()) return;
     let types = this.byName.get(nameKey);
     if (!types) this.byName.set(nameKey, (types = new Map()));
     const before = types.get(type);
@@ -73,8 +79,11 @@ export class AnswerCache {
 
   private forget(nameKey: string): void {
     const types = this.byName.get(nameKey);
-    if (!types) return;
     this.byName.delete(nameKey);
+    if (types) this.release(nameKey, types);
+  }
+
+  private release(nameKey: string, types: Map<number, CachedAnswer>): void {
     this.count -= types.size;
     for (const answer of types.values()) {
       this.records -= recordsOf(answer);

@@ -1,4 +1,4 @@
-import type { Timer } from '@tribune/platform';
+import { BoundedMap, type Timer } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import {
   FirstSnapshot,
@@ -38,7 +38,7 @@ const isShortLived = ({ isEmpty, name }: Pick<AnyItems, 'isEmpty' | 'name'>): bo
 /** Watches that are opened by a query and closed when they are no longer used. */
 export class WatchPool {
   /** In order of first use or last sweep: at the limit, the first is closed. */
-  private readonly watches = new Map<string, AnyItems>();
+  private readonly watches: BoundedMap<string, AnyItems>;
   private readonly empty = new Map<string, Timer>();
   /** These watches wait for their first snapshot, and are closed if it does not come. */
   private readonly opening = new Map<string, Timer>();
@@ -55,7 +55,14 @@ export class WatchPool {
     /** The items of this name arrived, changed or are no longer watched. */
     private readonly changed: (name: string) => void,
     private readonly token = new TokenStatus(collaborators.logger),
-  ) {}
+  ) {
+    this.watches = new BoundedMap({
+      sizeMax: options.watchesMax,
+      // A watch that is still opening stays, because queries wait for it.
+      isPinned: (_items, name) => this.opening.has(name),
+      onEvict: (items) => this.end(items),
+    });
+  }
 
   get size(): number {
     return this.watches.size;
@@ -100,7 +107,7 @@ export class WatchPool {
 
   private open<Item, Key>(description: ItemsDescription<Item, Key>): WatchedItems<Item, Key> {
     const { name } = description;
-    if (this.watches.size >= this.options.watchesMax) this.makeRoom();
+    if (this.watches.size >= this.options.watchesMax) this.closeEmpty();
     const received = (): void => {
       this.token.accepted();
       this.opened(name);
@@ -151,18 +158,15 @@ export class WatchPool {
 
   private close(name: string): void {
     const items = this.watches.get(name);
-    if (!items) return;
     this.watches.delete(name);
+    if (items) this.end(items);
+  }
+
+  private end(items: AnyItems): void {
+    const { name } = items;
     this.opened(name);
     items.stop();
     this.changed(name);
-  }
-
-  private makeRoom(): void {
-    this.closeEmpty();
-    if (this.watches.size < this.options.watchesMax) return;
-    // A watch that is still opening stays, because queries wait for it.
-    for (const name of this.watches.keys()) if (!this.opening.has(name)) return this.close(name);
   }
 
   private limitEmpty(name: string): void {
@@ -197,8 +201,7 @@ export class WatchPool {
           this.close(name);
         } else {
           items.used = false;
-          this.watches.delete(name);
-          this.watches.set(name, items);
+          this.watches.use(name);
         }
       }
       this.sweep = this.scheduleSweep();

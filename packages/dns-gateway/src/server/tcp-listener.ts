@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { Clock, Startable } from '@tribune/platform';
+import { BoundedMap, type Clock, type Startable } from '@tribune/platform';
 import type { DnsBounds } from '../options';
 import type { Answering } from './answering';
 import { readTurn, type TurnQueue } from './turn-queue';
@@ -10,8 +10,7 @@ export type TcpBounds = ConnectionBounds & Pick<DnsBounds, 'tcpConnectionsMax' |
 
 /** Accepts connections. At the limit, the connection idle for longest is closed for a new one. */
 export class TcpListener implements Startable {
-  /** In order of last activity. */
-  private readonly connections = new Map<TcpConnection, string>();
+  private readonly connections: BoundedMap<TcpConnection, string>;
   private readonly perSource = new Map<string, number>();
   private server: Server | undefined;
 
@@ -24,7 +23,12 @@ export class TcpListener implements Startable {
       readonly clock: Clock;
       readonly turns: TurnQueue;
     },
-  ) {}
+  ) {
+    this.connections = new BoundedMap({
+      sizeMax: bounds.tcpConnectionsMax,
+      onEvict: (_source, connection) => connection.close(),
+    });
+  }
 
   get port(): number {
     const address = this.server?.address();
@@ -65,12 +69,8 @@ export class TcpListener implements Startable {
     const source = socket.remoteAddress ?? '';
     const fromSource = this.perSource.get(source) ?? 0;
     if (fromSource >= this.bounds.tcpConnectionsPerSourceMax) return void socket.destroy();
-    if (this.connections.size >= this.bounds.tcpConnectionsMax) this.connections.keys().next().value!.close();
     this.perSource.set(source, fromSource + 1);
-    const active = (): void => {
-      if (!this.connections.delete(connection)) return;
-      this.connections.set(connection, source);
-    };
+    const active = (): void => void this.connections.use(connection);
     const connection = new TcpConnection(socket, this.bounds, { ...this.collaborators, active });
     this.connections.set(connection, source);
     socket.on('close', () => this.forget(connection, source));

@@ -1,5 +1,6 @@
 import { forbidden, type Authorizer } from '@tribune/acl';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
+import { BoundedMap } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { inPartitionOf, type CheckServiceNode } from '@tribune/model';
@@ -47,7 +48,7 @@ interface Read extends PassedCall {
 
 /** Reads of services that a peer exports (`?peer=`): the peer answers. Without a connection, its last answer stays valid. */
 export class PeerReads {
-  private readonly kept = new Map<string, PeerAnswer>();
+  private readonly kept = new BoundedMap<string, PeerAnswer>({ sizeMax: KEPT_MAX });
 
   constructor(
     private readonly view: View,
@@ -123,8 +124,6 @@ export class PeerReads {
 
   private keep(key: string, answer: PeerAnswer): PeerAnswer {
     if (answer.status !== 200 || answer.body.length > KEPT_BYTES_MAX) return answer;
-    this.kept.delete(key);
-    if (this.kept.size >= KEPT_MAX) this.kept.delete(this.kept.keys().next().value!);
     this.kept.set(key, answer);
     return answer;
   }

@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import type { Disseminator } from './disseminator';
 import type { MemberRecord } from './member-table';
 import type { Prober } from './prober';
@@ -11,7 +12,7 @@ const CALLS_MAX = 64;
  * so that it refutes. Then both exchange their states, as the member may believe the same about this one.
  */
 export class Recall {
-  private readonly calls = new Map<number, MemberRecord>();
+  private readonly calls = new BoundedMap<number, MemberRecord>({ sizeMax: CALLS_MAX });
 
   constructor(
     private readonly context: SwimContext,
@@ -23,7 +24,6 @@ export class Recall {
     const { name: node, incarnation } = member;
     const seqNo = this.prober.nextSeqNo();
     this.calls.set(seqNo, member);
-    if (this.calls.size > CALLS_MAX) this.calls.delete(this.calls.keys().next().value!);
     // The suspicion first: then the answer already contains the refutation.
     this.disseminator.sendAlone(member, [
       { kind: 'suspect', node, incarnation, from: this.context.config.name },

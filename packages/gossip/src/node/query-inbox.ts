@@ -1,4 +1,4 @@
-import type { Clock } from '@tribune/platform';
+import { BoundedMap, type Clock } from '@tribune/platform';
 import type { AnswerOutcome, Pool, QueryEvent, ReceivedQuery } from '@tribune/protocol';
 import type { QueryMessage } from '../serf/serf-messages';
 import { WatchHub } from './watch-hub';
@@ -18,7 +18,7 @@ interface OpenQuery {
 /** Queries to this member that wait for an answer or for their timeout. */
 export class QueryInbox {
   private readonly hub = new WatchHub<QueryEvent>();
-  private readonly open = new Map<string, OpenQuery>();
+  private readonly open = new BoundedMap<string, OpenQuery>({ sizeMax: OPEN_MAX });
   private lastId = 0;
 
   constructor(private readonly clock: Clock) {}
@@ -62,8 +62,5 @@ export class QueryInbox {
   private forgetOld(): void {
     const nowMs = this.clock.monotonicMs();
     for (const [id, { deadlineMs }] of this.open) if (nowMs > deadlineMs) this.open.delete(id);
-    if (this.open.size < OPEN_MAX) return;
-    const [oldest] = this.open.keys();
-    this.open.delete(oldest!);
   }
 }

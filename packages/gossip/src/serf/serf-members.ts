@@ -1,5 +1,6 @@
 import { parseGoDuration } from '@tribune/http-api';
 import type { Member, MemberStatus } from '@tribune/model';
+import { BoundedMap } from '@tribune/platform';
 import type { MemberRecord } from '../core/member-table';
 import type { LamportClock } from './lamport-clock';
 import type { JoinIntent, LeaveIntent } from './serf-messages';
@@ -40,7 +41,7 @@ export type MemberChange = {
  */
 export class SerfMembers {
   private readonly entries = new Map<string, Entry>();
-  private readonly intents = new Map<string, RecentIntent>();
+  private readonly intents = new BoundedMap<string, RecentIntent>({ sizeMax: RECENT_INTENTS_MAX });
 
   constructor(
     private readonly clock: LamportClock,
@@ -171,9 +172,7 @@ export class SerfMembers {
   private remember(node: string, intent: RecentIntent): boolean {
     const known = this.intents.get(node);
     if (known && intent.ltime <= known.ltime) return false;
-    this.intents.delete(node);
     this.intents.set(node, intent);
-    if (this.intents.size > RECENT_INTENTS_MAX) this.intents.delete(this.intents.keys().next().value!);
     return true;
   }
 }

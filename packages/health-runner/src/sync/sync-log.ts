@@ -1,4 +1,4 @@
-import type { Logger } from '@tribune/platform';
+import { BoundedMap, type Logger } from '@tribune/platform';
 import type { Command, RegisterCommand } from '@tribune/state-store';
 
 /** With more refusals than this, their warnings are repeated. */
@@ -12,7 +12,7 @@ type Line = readonly [subject: string, fields: Readonly<Record<string, string>>]
 /** Logs what anti-entropy does with Consul's messages, which operators search for. */
 export class SyncLog {
   /** Reasons of refusals that are logged already, by command. */
-  private readonly refusals = new Map<string, string>();
+  private readonly refusals = new BoundedMap<string, string>({ sizeMax: REFUSALS_MAX });
 
   constructor(
     private readonly logger: Logger,
@@ -35,14 +35,9 @@ export class SyncLog {
   postponed(command: Command, reason: string): void {
     const key = keyOf(command);
     const level = this.refusals.get(key) === reason ? 'debug' : 'warn';
-    this.remember(key, reason);
+    this.refusals.set(key, reason);
     for (const [subject, fields] of linesOf(command).slice(0, 1))
       this.logger[level](`${refusalOf(command, subject)} postponed`, { ...fields, reason });
-  }
-
-  private remember(key: string, reason: string): void {
-    if (this.refusals.size >= REFUSALS_MAX) this.refusals.clear();
-    this.refusals.set(key, reason);
   }
 
   /** The same refusal is repeated by every full sync, and a warning once. */
@@ -51,7 +46,7 @@ export class SyncLog {
     const known = this.refusals.get(key);
     const isEarly = known === undefined && reason.startsWith(NO_TOKENS);
     const level = isEarly || known === reason ? 'debug' : 'warn';
-    this.remember(key, isEarly ? NO_TOKENS : reason);
+    this.refusals.set(key, isEarly ? NO_TOKENS : reason);
     for (const [subject, fields] of linesOf(command).slice(0, 1)) {
       this.logger[level](`${refusalOf(command, subject)} blocked by ACLs`, { ...fields, reason });
       this.blocked(

@@ -1,3 +1,4 @@
+import { BoundedMap } from '@tribune/platform';
 import { kindOf, rowBefore, type Change } from '@tribune/state-store';
 import type { KeyValue } from '../database/database';
 import { isIn, kindKey, placeIn, recordsOf, entityIn, type Entity } from '../format/keys';
@@ -16,7 +17,7 @@ const STARTS_MAX = 1_000;
  */
 export class VersionLimit {
   /** LevelDB passes removed records slowly until it has compacted them. */
-  private readonly starts = new Map<Entity, Place>();
+  private readonly starts = new BoundedMap<Entity, Place>({ sizeMax: STARTS_MAX });
 
   constructor(
     private readonly store: Store,
@@ -83,7 +84,6 @@ export class VersionLimit {
       const records = step.filter(([key]) => isIn(key, range));
       await this.store.removeRecords(records, entity.startsWith('k') ? [] : records.map(keyByKind));
     }
-    if (this.starts.size >= STARTS_MAX) this.starts.clear();
     this.starts.set(entity, end);
   }
 

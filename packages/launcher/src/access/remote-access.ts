@@ -8,7 +8,7 @@ import {
   type Grant,
   type PolicyText,
 } from '@tribune/acl';
-import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import type { AccessControlConfig } from '../config/agent-config';
 
@@ -50,7 +50,7 @@ const TOKENS_MAX = 4_096;
 export class RemoteAccess implements AccessControl {
   readonly isEnabled = true;
   readonly defaultPolicy: AccessControl['defaultPolicy'];
-  private readonly known = new Map<string, KnownGrant>();
+  private readonly known = new BoundedMap<string, KnownGrant>({ sizeMax: TOKENS_MAX });
   private readonly asking = new Map<string, Promise<Grant>>();
 
   constructor(
@@ -90,7 +90,7 @@ export class RemoteAccess implements AccessControl {
       const token = await this.collaborators.ask(secret);
       if (token === NOT_CONTROLLED) return UNLIMITED_GRANT;
       const grant = this.grantOf(secret, token);
-      this.remember(secret, grant);
+      this.known.set(secret, grant);
       return grant;
     } catch (error) {
       if (error instanceof AccessError) {
@@ -113,12 +113,6 @@ export class RemoteAccess implements AccessControl {
 
   private unknown(policy: 'allow' | 'deny'): Grant {
     return { accessor: '', authorizer: this.authorizer([], policy), isCurrent: false };
-  }
-
-  private remember(secret: string, grant: KnownGrant): void {
-    this.known.delete(secret);
-    if (this.known.size >= TOKENS_MAX) this.known.delete(this.known.keys().next().value!);
-    this.known.set(secret, grant);
   }
 
   private grantOf(secret: string, { accessor, expiresMs, tenant, policies }: KnownToken): KnownGrant {

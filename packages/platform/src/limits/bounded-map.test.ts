@@ -98,6 +98,16 @@ test('pinned entries stay, and the map returns to its bound when they are releas
   expect(['a', 'b', 'c', 'd'].map(after)).toEqual(['a', 'ab', 'abc', 'abd']);
   pinned.delete('a');
   expect(after('e')).toBe('be');
+  expect([map.evictOldest(), map.evictOldest(), [...map.keys()]]).toEqual([true, false, ['b']]);
+});
+
+test('follows a bound that changes', () => {
+  let sizeMax = 3;
+  const map = new BoundedMap<number, number>({ sizeMax: () => sizeMax });
+  for (const key of [1, 2, 3]) map.set(key, key);
+  sizeMax = 2;
+  map.set(4, 4);
+  expect([...map.keys()]).toEqual([3, 4]);
 });
 
 test('the callback finds the entry removed, and may delete others', () => {

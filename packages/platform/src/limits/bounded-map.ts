@@ -1,6 +1,6 @@
 export interface Bounds<K, V> {
-  /** The maximum number of entries. */
-  readonly sizeMax: number;
+  /** The maximum number of entries, or a function if it changes over time. */
+  readonly sizeMax: number | (() => number);
   /** The maximum sum of the weights that were passed to `set`, such as bytes. @default no limit */
   readonly weightMax?: number;
   /** An entry that is in use becomes the newest instead of being evicted. If all are, the map exceeds its bounds. */
@@ -57,18 +57,15 @@ export class BoundedMap<K, V> {
 
   /** An entry that alone is heavier than the bound is evicted at once, and the others stay. */
   set(key: K, value: V, weight = 0): void {
-    const { sizeMax, weightMax = Infinity, isPinned } = this.bounds;
+    const { sizeMax: limit, weightMax = Infinity } = this.bounds;
+    const sizeMax = typeof limit === 'number' ? limit : limit();
     const entry = this.byKey.get(key) ?? this.add(key, value);
     this.totalWeight += weight - entry.weight;
     entry.value = value;
     entry.weight = weight;
     this.refresh(entry);
     if (weight > weightMax || sizeMax < 1) return this.evict(entry);
-    for (let others = this.size - 1; others > 0 && (this.size > sizeMax || this.weight > weightMax); others--) {
-      const oldest = this.oldest!;
-      if (oldest === entry || isPinned?.(oldest.value, oldest.key)) this.refresh(oldest);
-      else this.evict(oldest);
-    }
+    while (this.size > sizeMax || this.weight > weightMax) if (!this.evictOldestExcept(entry)) return;
   }
 
   delete(key: K): boolean {
@@ -77,11 +74,9 @@ export class BoundedMap<K, V> {
     return entry !== undefined;
   }
 
-  /** Evicts the oldest entry even if it is pinned, for an owner that has a further bound. Returns false if the map is empty. */
+  /** Evicts the oldest entry that is not pinned, for an owner that has a further bound. Returns false if there is none. */
   evictOldest(): boolean {
-    if (!this.oldest) return false;
-    this.evict(this.oldest);
-    return true;
+    return this.evictOldestExcept(undefined);
   }
 
   clear(): void {
@@ -107,6 +102,18 @@ export class BoundedMap<K, V> {
     this.byKey.set(key, entry);
     this.append(entry);
     return entry;
+  }
+
+  private evictOldestExcept(spared: Entry<K, V> | undefined): boolean {
+    for (let left = this.size; left > 0; left--) {
+      const oldest = this.oldest!;
+      if (oldest !== spared && !this.bounds.isPinned?.(oldest.value, oldest.key)) {
+        this.evict(oldest);
+        return true;
+      }
+      this.refresh(oldest);
+    }
+    return false;
   }
 
   private evict(entry: Entry<K, V>): void {

@@ -1,3 +1,5 @@
+import { BoundedMap } from '../limits/bounded-map';
+
 export interface Temporary<T> {
   readonly value: T;
   /** The wall time at which it expires. A secret without one (NaN) is not kept. */
@@ -10,7 +12,7 @@ const SECRETS_MAX = 32;
 
 /** Keeps credentials that a service has issued until shortly before they expire. */
 export class TemporarySecrets<T> {
-  private readonly kept = new Map<string, Temporary<T>>();
+  private readonly kept = new BoundedMap<string, Temporary<T>>({ sizeMax: SECRETS_MAX });
 
   /** @param source everything that decides which secret `issue` returns */
   async get(source: readonly unknown[], issue: () => Promise<Temporary<T>>): Promise<T> {
@@ -19,7 +21,6 @@ export class TemporarySecrets<T> {
     if (kept && Date.now() < kept.expiresMs - MARGIN_MS) return kept.value;
     try {
       const issued = await issue();
-      if (this.kept.size >= SECRETS_MAX) this.kept.clear();
       this.kept.set(key, issued);
       return issued.value;
     } catch (error) {

@@ -1,13 +1,14 @@
 import { X509Certificate } from 'node:crypto';
 import type * as TlsModule from 'node:tls';
 import type { ConnectionOptions, SecureContext } from 'node:tls';
+import { BoundedMap } from '../limits/bounded-map';
 import { pemBlocks, systemAuthorities } from './system-authorities';
 
 /** To parse the system's store takes tens of milliseconds, so contexts are shared. */
 const CONTEXTS_MAX = 16;
 const ANCHORS_MAX = 1024;
-const contexts = new Map<string, SecureContext>();
-const anchors = new Map<string, string>();
+const contexts = new BoundedMap<string, SecureContext>({ sizeMax: CONTEXTS_MAX });
+const anchors = new BoundedMap<string, string>({ sizeMax: ANCHORS_MAX });
 
 type ClientTls = Pick<ConnectionOptions, 'ca' | 'cert' | 'key' | 'minVersion' | 'rejectUnauthorized'>;
 
@@ -20,7 +21,7 @@ export function withTrust<T extends ClientTls>(options: T): T & { readonly secur
   const given = [ca ?? []].flat().map(String);
   const usesSystem = given.length === 0 && rejectUnauthorized !== false;
   const name = [usesSystem, given, cert, key, minVersion].map(String).join('\0');
-  const secureContext = kept(contexts, CONTEXTS_MAX, name, () =>
+  const secureContext = kept(contexts, name, () =>
     (require('node:tls') as typeof TlsModule).createSecureContext({
       ca: usesSystem ? [...systemAuthorities()] : given,
       cert,
@@ -38,7 +39,7 @@ export function withTrust<T extends ClientTls>(options: T): T & { readonly secur
  */
 export const trustAnchors = (authorities: readonly string[]): string[] =>
   authorities.map((text) =>
-    kept(anchors, ANCHORS_MAX, text, () => pemBlocks(text).reduce((all, pem) => all.replace(pem, anchorOf(pem)), text)),
+    kept(anchors, text, () => pemBlocks(text).reduce((all, pem) => all.replace(pem, anchorOf(pem)), text)),
   );
 
 /** The object identifiers of `serverAuth` and `clientAuth`, with their DER. */
@@ -70,9 +71,8 @@ function parsed(pem: string): X509Certificate | undefined {
 const sequence = (short: Buffer): Buffer => Buffer.concat([Buffer.from([0x30, short.length]), short]);
 
 /** The value that was used least recently makes room. */
-function kept<T>(values: Map<string, T>, sizeMax: number, name: string, make: () => T): T {
+function kept<T>(values: BoundedMap<string, T>, name: string, make: () => T): T {
   const value = values.get(name) ?? make();
-  if (!values.delete(name) && values.size >= sizeMax) values.delete(values.keys().next().value!);
   values.set(name, value);
   return value;
 }

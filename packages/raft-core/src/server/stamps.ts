@@ -1,5 +1,5 @@
 import type { Grant } from '@tribune/acl';
-import type { Clock } from '@tribune/platform';
+import { BoundedMap, type Clock } from '@tribune/platform';
 import type { Author, Origin } from '@tribune/protocol';
 import { stampCommand } from '@tribune/state-store';
 
@@ -29,7 +29,7 @@ const BACK_MAX_MS = 60_000;
 
 /** Adds to commands who wants them, when, and why. Only the leader does this, so that all entries have the time of one clock. */
 export class Stamps {
-  private readonly authors = new Map<string, Known>();
+  private readonly authors = new BoundedMap<string, Known>({ sizeMax: AUTHORS_MAX });
   /** Most often the next one is the same. */
   private last: Known | undefined;
   private readonly leader: Author;
@@ -72,7 +72,6 @@ export class Stamps {
     const before = this.authors.get(name);
     // A token whose description changes gets a new grant.
     if (before && before.grant === grant) return before;
-    if (this.authors.size >= AUTHORS_MAX) this.authors.clear();
     const known = { grant, author: { accessor, description: grant?.description ?? '', node, address } };
     this.authors.set(name, known);
     return known;

@@ -1,4 +1,5 @@
 import { CERTIFICATE_ROOT } from '@tribune/model';
+import { BoundedMap } from '@tribune/platform';
 import { ReplicaError } from '../topic-leases';
 import type { Leaf, LeafOwner } from './leaf';
 import { RenewedLeaf, type LeafCollaborators, type LeafQuestion } from './renewed-leaf';
@@ -14,7 +15,10 @@ const LEAVES_MAX = 10_000;
 export class LeafCertificates {
   /** How many were issued, and how often that failed. */
   readonly renewals = { succeeded: 0, failed: 0 };
-  private readonly leaves = new Map<string, RenewedLeaf>();
+  private readonly leaves = new BoundedMap<string, RenewedLeaf>({
+    sizeMax: LEAVES_MAX,
+    isPinned: (leaf) => leaf.isWaitedFor,
+  });
 
   constructor(private readonly collaborators: LeafCollaborators) {}
 
@@ -43,17 +47,7 @@ export class LeafCertificates {
   private of(owner: LeafOwner): RenewedLeaf {
     const key = JSON.stringify([owner.service, owner.dnsNames ?? []]);
     const leaf = this.leaves.get(key) ?? new RenewedLeaf(owner, this.collaborators, this.renewals);
-    this.leaves.delete(key);
     this.leaves.set(key, leaf);
-    if (this.leaves.size > LEAVES_MAX) this.forgetOldest();
     return leaf;
-  }
-
-  private forgetOldest(): void {
-    for (const [key, leaf] of this.leaves) {
-      if (leaf.isWaitedFor) continue;
-      this.leaves.delete(key);
-      return;
-    }
   }
 }

@@ -1,5 +1,5 @@
 import { decodeTerms, forbidden } from '@tribune/acl';
-import type { Clock } from '@tribune/platform';
+import { BoundedMap, type Clock } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import { TokenLease, TopicLease, type Permit } from './permit';
@@ -71,7 +71,7 @@ export class TokenTopics implements Permits {
   private readonly tokens = new Map<string, TokenLease>();
   private readonly filling = new Set<TopicLease>();
   /** The end of each refusal, on the monotonic clock. */
-  private readonly refused = new Map<string, number>();
+  private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
   private server: 'unknown' | 'serves' | 'declines' = 'unknown';
   private created = 0;
 
@@ -216,7 +216,6 @@ export class TokenTopics implements Permits {
   private refuse(lease: Lease): void {
     const isTopic = lease instanceof TopicLease;
     if (isTopic || lease.stage === 'asked') {
-      if (this.refused.size >= LEASES_MAX) this.refused.delete(this.refused.keys().next().value!);
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
       this.refused.set(key, this.feed.clock.monotonicMs() + REFUSED_MS);
     }

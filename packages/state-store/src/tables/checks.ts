@@ -1,4 +1,5 @@
 import type { HealthCheck } from '@tribune/model';
+import { BoundedMap } from '@tribune/platform';
 import { qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
@@ -33,7 +34,9 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
    * The results of `ofInstance`, until one of those checks changes. A health query needs them twice for each instance
    * of a service, and thousands of tree lookups would block the event loop.
    */
-  private readonly instanceLists = new Map<string, readonly HealthCheck[]>();
+  private readonly instanceLists = new BoundedMap<string, readonly HealthCheck[]>({
+    sizeMax: () => listsMaxFor(this.size),
+  });
 
   constructor(
     private readonly byNode = new RowTree<HealthCheck>(),
@@ -63,7 +66,6 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     const instance = nameKey(node) + SEPARATOR + nameKey(serviceId) + SEPARATOR;
     const known = this.instanceLists.get(instance);
     if (known) return known;
-    if (this.instanceLists.size >= listsMaxFor(this.size)) this.instanceLists.clear();
     const found = this.byInstance.collect(instance);
     this.instanceLists.set(instance, found);
     return found;

@@ -15,7 +15,7 @@ import {
   type Token,
 } from '@tribune/acl';
 import { formatTime, parseTime } from '@tribune/http-api';
-import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { BoundedMap, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Asker } from '../../relay/passed-call';
 import { Datacenters } from '../../datacenters/datacenters';
@@ -40,7 +40,7 @@ const UNWATCHED_MS = 5 * 60_000;
  */
 export class TokenLookup {
   private readonly asking = new Map<string, Promise<void>>();
-  private readonly unknown = new Map<string, number>();
+  private readonly unknown = new BoundedMap<string, number>({ sizeMax: UNKNOWN_MAX });
 
   private readonly startedMs: number;
   private readonly logger: Logger;
@@ -80,7 +80,6 @@ export class TokenLookup {
     const asked = this.copy(secret)
       .catch((error: unknown) => {
         this.logger.debug('token not found in the primary datacenter', { reason: messageOf(error) });
-        if (this.unknown.size >= UNKNOWN_MAX) this.unknown.delete(this.unknown.keys().next().value!);
         const pauseMs = error instanceof AccessError ? UNKNOWN_MS : UNREACHABLE_MS;
         this.unknown.set(name, this.clock.monotonicMs() + pauseMs);
       })

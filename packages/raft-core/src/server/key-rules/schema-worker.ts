@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { quoteGo } from '@tribune/http-api/text';
+import { BoundedMap } from '@tribune/platform/bounded-map';
 import type { ErrorObject, ValidateFunction } from 'ajv';
 import { compileSchema } from './schema-compiler';
 
@@ -17,12 +18,11 @@ export interface SchemaAnswer {
 
 /** Compiled schemas. */
 const COMPILED_MAX = 64;
-const compiled = new Map<string, ValidateFunction>();
+const compiled = new BoundedMap<string, ValidateFunction>({ sizeMax: COMPILED_MAX });
 
 function validatorOf(schema: string): ValidateFunction {
   let validate = compiled.get(schema);
   if (validate) return validate;
-  if (compiled.size >= COMPILED_MAX) compiled.clear();
   validate = compileSchema(schema);
   compiled.set(schema, validate);
   return validate;

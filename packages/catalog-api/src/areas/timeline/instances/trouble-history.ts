@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
+import { BoundedMap } from '@tribune/platform';
 import { qualify } from '@tribune/tenancy';
 import { JournalReads } from '../../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
@@ -18,7 +19,7 @@ interface Kept {
 /** How many instances were not passing, over some time. */
 @Injectable()
 export class TroubleHistory {
-  private readonly kept = new Map<string, Kept>();
+  private readonly kept = new BoundedMap<string, Kept>({ sizeMax: RECORDS_MAX });
 
   constructor(
     private readonly journal: JournalReads,
@@ -42,9 +43,7 @@ export class TroubleHistory {
       record: new SpanRecord(span, rules, this.journal),
       looking: Promise.resolve(),
     };
-    this.kept.delete(key);
     this.kept.set(key, kept);
-    if (this.kept.size > RECORDS_MAX) this.kept.delete(this.kept.keys().next().value!);
     return kept;
   }
 }
