@@ -236,6 +236,9 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
+      '@tribune/forwarding':
+        specifier: workspace:*
+        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -245,6 +248,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -537,6 +543,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/forwarding':
+        specifier: workspace:*
+        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -565,6 +574,30 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
+
+  packages/forwarding:
+    dependencies:
+      '@tribune/acl':
+        specifier: workspace:*
+        version: link:../acl
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@tribune/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@tribune/state-store':
+        specifier: workspace:*
+        version: link:../state-store
 
   packages/gossip:
     dependencies:
@@ -682,6 +715,9 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
+      '@tribune/forwarding':
+        specifier: workspace:*
+        version: link:../forwarding
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -831,6 +867,21 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/pipeline:
+    dependencies:
+      '@tribune/acl':
+        specifier: workspace:*
+        version: link:../acl
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@tribune/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/platform:
     dependencies:

@@ -3,23 +3,14 @@ import type { Agent } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { INestApplicationContext } from '@nestjs/common';
 import { DiscoveryService, NestFactory } from '@nestjs/core';
+import { clientAddress, relayedSender, RequestRelay } from '@tribune/forwarding';
+import type { Caller } from '@tribune/pipeline';
 import { sleep, type Startable, type Telemetry } from '@tribune/platform';
 import { unavailable, type PeerCalls } from '@tribune/protocol';
-import {
-  clientAddress,
-  Datacenters,
-  PeerAcceptor,
-  Peers,
-  PeerStreams,
-  relayedSender,
-  RequestRelay,
-  SingleTasks,
-  TokenLookup,
-} from '@tribune/federation';
+import { Datacenters, PeerAcceptor, Peers, PeerStreams, SingleTasks, TokenLookup } from '@tribune/federation';
 import { ClientLimits } from '@tribune/client-limits';
 import { askedState, Fence, RequestBudget, TenancySwitch } from '@tribune/replica';
 import { STALLED_READER_MS } from '@tribune/platform/http';
-import type { Caller } from './http/caller';
 import { RequestTokens } from './http/request-tokens';
 import { AuditLog } from './http/audit-log';
 import { PeerTokens } from './areas/peering/peer-tokens';

@@ -1,15 +1,7 @@
 /**
- * Other datacenters and peered clusters: who answers a request in the place of this agent, and what is copied from them.
+ * Other datacenters and peered clusters: connections to them, and what is copied from them.
  * @packageDocumentation
  */
-export { passedBy, RequestRelay } from './relay/request-relay';
-export type { KeptAnswer, OutageCopy } from './relay/outage-copy';
-export { RelayChoice, type Passing, type RelayOptions, type Relays } from './relay/relay-choice';
-export { clientAddress, relayedSender } from './relay/origin';
-export { withWanAddresses } from './relay/wan-addresses';
-export { OtherServers } from './relay/other-servers';
-export { askJson } from './relay/ask-json';
-export { tokenAbroad } from './relay/token-abroad';
 export { Datacenters } from './datacenters/datacenters';
 export { PrimaryDatacenter } from './datacenters/primary-datacenter';
 export { RemoteWrites } from './datacenters/remote-writes';

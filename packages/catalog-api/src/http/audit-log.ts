@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { AccessError } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import type { Clock, Random } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
-import type { Caller } from './caller';
 
 /** Gets one line of JSON for each event. */
 export interface AuditSink {

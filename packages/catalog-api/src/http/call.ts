@@ -1,12 +1,12 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
 import type { Grant } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
 import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '@tribune/tenancy';
 import { readBody } from './body';
-import type { Caller } from './caller';
 import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
 import type { Route } from './route';
 

@@ -1,12 +1,11 @@
 import { canReadNamespace, type Grant } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
+import { chain, type Caller } from '@tribune/pipeline';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Shortcut } from './cached-response';
 import type { Call } from './call';
-import type { Caller } from './caller';
-import { chain } from './chain';
 import type { ServedRoute } from './route';
 import { Router } from './router';
 

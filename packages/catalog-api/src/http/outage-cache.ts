@@ -1,10 +1,10 @@
-import type { KeptAnswer, OutageCopy } from '@tribune/federation';
+import type { KeptAnswer, OutageCopy } from '@tribune/forwarding';
+import { chain } from '@tribune/pipeline';
 import { ownedBuffer, type Clock } from '@tribune/platform';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { cacheSeconds } from './cache-control';
 import type { Call } from './call';
-import { chain } from './chain';
 import { acceptsGzip } from './gzip';
 
 interface Entry {

@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { AccessError, type AccessControl } from '@tribune/acl';
+import { Caller, scoped } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import type { Origin } from '@tribune/protocol';
-import { Caller, headerToken, scoped } from './caller';
 
 /** Finds the token of HTTP requests, as Consul does. */
 export class RequestTokens {
@@ -28,4 +28,14 @@ export class RequestTokens {
   scopedTarget(target: string, headers: IncomingHttpHeaders): string {
     return this.access.isEnabled ? scoped(headerToken(headers) || this.userToken(), target) : target;
   }
+}
+
+const BEARER = /^Bearer\s+(\S+)/i;
+
+/** `X-Consul-Token`, or `Authorization: Bearer`; '' without. */
+export function headerToken(headers: IncomingHttpHeaders): string {
+  const own = headers['x-consul-token'] as string | undefined;
+  if (own) return own;
+  const { authorization } = headers;
+  return authorization === undefined ? '' : (BEARER.exec(authorization)?.[1] ?? '');
 }

@@ -1,4 +1,5 @@
 import type { Agent } from 'node:http';
+import { askForWhole } from '@tribune/forwarding';
 import { decodeJson, importedHealthRecord, list, parseJson, txnNode, type ApiPath } from '@tribune/http-api';
 import { withTimeLimit } from '@tribune/platform';
 import { indexedNode, type CheckServiceNode, type Node } from '@tribune/model';
@@ -19,7 +20,6 @@ import {
 } from '@tribune/protocol';
 import { healthOf, nodeOf } from '@tribune/state-store';
 import { isDefaultTenant, isQualified } from '@tribune/tenancy';
-import { askForWhole } from '../relay/whole-answer';
 
 const ANSWER_BYTES_MAX = 64 << 20;
 /** For whoever does not wait for a change. Milliseconds. */

@@ -1,6 +1,5 @@
+import { DATACENTERS_MAX, passedBy, type PassedAnswer, type PassedCall } from '@tribune/forwarding';
 import { serverError } from '@tribune/platform/http-error';
-import type { PassedAnswer, PassedCall } from '../relay/passed-call';
-import { DATACENTERS_MAX, passedBy } from '../relay/request-relay';
 import { RemoteWrites } from './remote-writes';
 
 export interface PrimaryDatacenterOptions {

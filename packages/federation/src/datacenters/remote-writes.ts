@@ -1,11 +1,16 @@
 import type { Agent } from 'node:http';
+import {
+  askForWhole,
+  chosenHeaders,
+  FROM_DATACENTER,
+  passedBy,
+  senderHeaders,
+  tokenAbroad,
+  type PassedAnswer,
+  type PassedCall,
+} from '@tribune/forwarding';
 import { serverError } from '@tribune/platform/http-error';
 import { httpErrorOfRpc } from '@tribune/protocol';
-import { tokenAbroad } from '../relay/token-abroad';
-import type { PassedAnswer, PassedCall } from '../relay/passed-call';
-import { FROM_DATACENTER, passedBy } from '../relay/request-relay';
-import { senderHeaders } from '../relay/origin';
-import { askForWhole, chosenHeaders } from '../relay/whole-answer';
 
 const TENANT_HEADERS = ['x-consul-namespace', 'x-consul-partition'];
 const ANSWER_BYTES_MAX = 64 << 20;

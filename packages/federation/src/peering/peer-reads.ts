@@ -1,4 +1,5 @@
 import { forbidden, type Authorizer } from '@tribune/acl';
+import { chosenHeaders, type Asker, type PassedAnswer, type PassedCall } from '@tribune/forwarding';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
 import { BoundedMap } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
@@ -14,9 +15,7 @@ import {
   tenantOf,
   type Tenant,
 } from '@tribune/tenancy';
-import type { Asker, PassedAnswer, PassedCall } from '../relay/passed-call';
 import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
-import { chosenHeaders } from '../relay/whole-answer';
 import { instancesIn } from './imported-instances';
 import { peeringNamed, type Peering } from './peering';
 import { Peers, type PeerAnswer } from './peers';

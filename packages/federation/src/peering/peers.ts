@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { askForWhole } from '@tribune/forwarding';
 import type { ApiPath } from '@tribune/http-api';
 import {
   messageOf,
@@ -12,7 +13,6 @@ import {
 import { PEERING, type PeerMesh } from '@tribune/model';
 import { connectTunnel, TunnelAgent, type Tunnel } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import { askForWhole } from '../relay/whole-answer';
 import { PEER_SECRET } from './peer-secret';
 import { peeringOf, type PeerContact, type Peering, type PeerStatus } from './peering';
 

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { ObjectEntry } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { qualify, type Tenant } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
 import { ACL_TOPICS } from './topics';
 
 export interface PlannedEntry extends ObjectEntry {

@@ -10,6 +10,7 @@ import {
   tokenWithSecret,
 } from '@tribune/acl';
 import { formatTime } from '@tribune/http-api';
+import type { Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
@@ -18,7 +19,6 @@ import { CLOCK, LOGGER, RANDOM } from '../../http/tokens';
 import { ResetFile } from './reset-file';
 import { requiredServerSecret } from './server-secret';
 import { ACL_TOPICS } from './topics';
-import type { Caller } from '../../http/caller';
 
 const TOPICS = [{ kind: 'settings' }, ...ACL_TOPICS] as const;
 

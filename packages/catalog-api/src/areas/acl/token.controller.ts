@@ -15,11 +15,11 @@ import {
 import { PrimaryDatacenter } from '@tribune/federation';
 import { encodeJson, givenToken, writeIndented } from '@tribune/http-api';
 import { NAMESPACE } from '@tribune/model';
+import { chain } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, qualify } from '@tribune/tenancy';
-import { chain } from '../../http/chain';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';

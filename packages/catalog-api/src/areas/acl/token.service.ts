@@ -16,13 +16,13 @@ import {
   type Token,
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
+import type { Caller } from '@tribune/pipeline';
 import type { Clock, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import { malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
-import type { Caller } from '../../http/caller';
 import { CLOCK, RANDOM } from '../../http/tokens';
 import { AclWrites, type PlannedEntry } from './acl-writes';
 import { missing } from './owner';

@@ -1,7 +1,7 @@
 import { createAuthorizer, parseRules } from '@tribune/acl';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
+import { Caller } from '@tribune/pipeline';
 import { ownChange, type AgentApi } from '@tribune/protocol';
-import { Caller } from '../../http/caller';
 import { LocalAccess } from './local-access';
 
 const service = (id: string, name: string) => ({ service: { id, service: name, kind: '', proxy: null } });

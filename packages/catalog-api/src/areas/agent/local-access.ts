@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEnvoyCode } from '@tribune/acl';
 import { proxyDestination, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
+import type { Caller } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
 import { DEFAULT_NAME, inPartition, localName } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS } from '../../http/tokens';

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { instanceRecord, showsTenants, sortedMap } from '@tribune/http-api';
 import { localityOf, type Node } from '@tribune/model';
+import { chain } from '@tribune/pipeline';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import {
   listInstances,
@@ -17,7 +18,6 @@ import {
   type ServiceNode,
 } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
-import { chain } from '../../http/chain';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { mergeCentralConfig, mergeOnNode } from '../config-entry/central-config';
 import type { RowFilter } from '../../http/queries/filter/row-filter';

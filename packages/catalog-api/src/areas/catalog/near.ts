@@ -1,6 +1,6 @@
 import { roundTrip } from '@tribune/federation';
+import { chain } from '@tribune/pipeline';
 import type { CoordinateRow, ReadTables, WatchKey } from '@tribune/state-store';
-import { chain } from '../../http/chain';
 import type { QueryRun } from '../../http/queries/query-run';
 
 /**

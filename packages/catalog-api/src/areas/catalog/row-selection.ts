@@ -1,6 +1,6 @@
 import { distanceBetween, levelsOf, type Locality } from '@tribune/model';
+import { chain } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
-import { chain } from '../../http/chain';
 import type { Content } from '../../http/answers/content';
 import type { RowMemo } from '../../http/answers/row-memo';
 import type { RowFilter } from '../../http/queries/filter/row-filter';

@@ -19,11 +19,11 @@ import {
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
 import { intentionRecord, intentionRequest, quoteGo, selectorsOf } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
 import { isInTenant, localName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
-import { chain } from '../../http/chain';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
 import { readOptions } from '../../http/answers/read-options';

@@ -1,9 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
 import { AccessError } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { MembershipApi, UserEvent } from '@tribune/protocol';
-import type { Caller } from '../../http/caller';
 import { visible, type Visible } from '../agent/local-access';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter } from '../../http/answers/reads';

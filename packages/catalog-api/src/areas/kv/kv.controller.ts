@@ -1,11 +1,11 @@
 import { Controller, Inject } from '@nestjs/common';
 import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
-import { chain } from '../../http/chain';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { KvEntry } from '@tribune/model';
+import { chain } from '@tribune/pipeline';
 import { KeyReads } from '@tribune/replica';
 import type { Indexed } from '@tribune/state-store';
 import { encodeContent, type Evaluated } from '../../http/answers/content';
@@ -8,7 +9,6 @@ import { fail } from '../../http/answers/read-replies';
 import { checkDatacenter, FRESH, indexHeaders } from '../../http/answers/reads';
 import { freshnessOf, SharedStatus } from '../../http/answers/shared-status';
 import type { Call } from '../../http/call';
-import { chain } from '../../http/chain';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import type { Reply } from '../../http/reply';

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
-import { OtherServers } from '@tribune/federation';
+import { OtherServers } from '@tribune/forwarding';
 import type { Metrics } from '@tribune/platform';
 import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';

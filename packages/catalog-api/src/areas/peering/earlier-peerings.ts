@@ -11,12 +11,12 @@ import {
   type PeerContact,
   type Peering,
 } from '@tribune/federation';
+import type { Caller } from '@tribune/pipeline';
 import { HttpError } from '@tribune/platform/http-error';
 import { PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { ownChange } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
-import type { Caller } from '../../http/caller';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 

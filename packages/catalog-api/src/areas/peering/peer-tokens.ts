@@ -1,10 +1,10 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Grant } from '@tribune/acl';
 import { grantForPeer, PEER_SECRET } from '@tribune/federation';
+import { Caller } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import type { Origin } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import { Caller } from '../../http/caller';
 import { RequestTokens } from '../../http/request-tokens';
 
 /** The secret of a peered cluster takes the place of an access token. */

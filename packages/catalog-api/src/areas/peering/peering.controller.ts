@@ -14,12 +14,11 @@ import {
   type Exports,
 } from '@tribune/federation';
 import { establishRequest, introduction, peeringRecord, selectorsOf, tokenRequest, type Type } from '@tribune/http-api';
+import { chain, type Caller } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { partitionOfName, PEERING } from '@tribune/model';
 import { entries, frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { isInTenant } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
-import { chain } from '../../http/chain';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { RowFilter } from '../../http/queries/filter/row-filter';

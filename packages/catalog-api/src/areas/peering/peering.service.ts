@@ -16,6 +16,7 @@ import {
   type Peering,
   type PeeringToken,
 } from '@tribune/federation';
+import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { inPartitionOf, metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
@@ -23,7 +24,6 @@ import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { isQualified, localName } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';
 import { EarlierPeerings, type Introduction } from './earlier-peerings';

@@ -1,7 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEntry, VisibleTables, type Grant } from '@tribune/acl';
-import { PeerReads, tokenAbroad, withWanAddresses, type RemoteCatalogs } from '@tribune/federation';
+import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
+import { tokenAbroad, withWanAddresses } from '@tribune/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
+import type { Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
@@ -9,7 +11,6 @@ import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
 import { inPartition, tenantOf } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
 import { sortNear } from '../catalog/near';

@@ -1,7 +1,7 @@
 import { ServerInterceptingCall, status, type ServerInterceptor } from '@grpc/grpc-js';
 import type { AccessControl } from '@tribune/acl';
+import { Caller } from '@tribune/pipeline';
 import { ownChange, tokenOf } from '@tribune/protocol';
-import { Caller } from '../../http/caller';
 import type { AuditLog } from '../../http/audit-log';
 
 /** The log names the address itself. */

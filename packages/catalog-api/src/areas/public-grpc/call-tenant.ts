@@ -1,3 +1,4 @@
+import type { Caller } from '@tribune/pipeline';
 import { ApiError, invalidArgument } from '@tribune/protocol';
 import {
   ANY_NAMESPACE,
@@ -9,7 +10,6 @@ import {
   tenantNameProblem,
   type Tenant,
 } from '@tribune/tenancy';
-import type { Caller } from '../../http/caller';
 import { withApiErrors } from './public-state';
 
 /** Resolves the tenant of an application's call. Few calls allow the namespace `*`. */

@@ -6,9 +6,9 @@ import {
   PeerReads,
   Peers,
   SharedWatches,
-  tokenAbroad,
   type RemoteCatalogs,
 } from '@tribune/federation';
+import { tokenAbroad } from '@tribune/forwarding';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   addRelay,

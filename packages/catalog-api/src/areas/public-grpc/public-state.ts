@@ -7,6 +7,7 @@ import {
   type Grant,
   type Requirement,
 } from '@tribune/acl';
+import { Caller } from '@tribune/pipeline';
 import {
   ApiError,
   invalidArgument,
@@ -24,7 +25,6 @@ import type { KvEntry } from '@tribune/model';
 import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
 import { hasStaged, historyStart, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
-import { Caller } from '../../http/caller';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
 import { HistoryError } from '../../http/history-error';
 import { watcherOf } from '../kv/watchers/watching-clients';

@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http';
-import type { Caller } from '../../http/caller';
+import type { Caller } from '@tribune/pipeline';
 import { Connection } from './connection';
 import type { EventStream } from './event-stream';
 

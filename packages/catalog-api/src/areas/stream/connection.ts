@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { UNLIMITED_GRANT, type Grant } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
-import type { Caller } from '../../http/caller';
 import type { Follower } from '../../watch/subject';
 import { EventOutput } from './event-output';
 import { endEvent } from './event-text';

@@ -1,12 +1,12 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadPartition, denied } from '@tribune/acl';
 import { partitionRecord, quoteGo } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import { badRequest } from '@tribune/platform/http-error';
 import { partitionNames } from '@tribune/state-store';
 import { FILTERED, type Evaluate } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { chain } from '../../http/chain';
 import { decodeBody } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { empty, json, type Answering, type Reply } from '../../http/reply';

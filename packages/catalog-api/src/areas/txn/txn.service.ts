@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { transactionErrors, visibleResults } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { Fence, Writes, type Permits } from '@tribune/replica';
@@ -12,7 +13,6 @@ import {
   type TxnResult,
   type View,
 } from '@tribune/state-store';
-import type { Caller } from '../../http/caller';
 import type { QueryRun } from '../../http/queries/query-run';
 import { PERMITS, VIEW } from '../../http/tokens';
 

@@ -3,10 +3,10 @@ import { posix } from 'node:path';
 import { messageOf, type Logger } from '@tribune/platform';
 import { headerText, sendRequest, throughProxy, type Asked } from '@tribune/platform/http';
 import { notFound } from '@tribune/platform/http-error';
-import { headerToken } from '../../http/caller';
 import type { Call } from '../../http/call';
 import { empty, type Reply } from '../../http/reply';
 import type { MetricsProxyOptions, UiOptions } from '../../http/ui-options';
+import { headerToken } from '../../http/request-tokens';
 
 /** Longest silence of the metrics server. */
 const SILENCE_MS_MAX = 60_000;

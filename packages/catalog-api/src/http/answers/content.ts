@@ -1,9 +1,9 @@
 import { encodeJson, encodeString, endOfBody, writeIndented, type JsonLayout } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import { processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
 import type { QueryRun } from '../queries/query-run';
-import { chain } from '../chain';
 
 /** The result of a query before it is encoded. */
 export type Content =

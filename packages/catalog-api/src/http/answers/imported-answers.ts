@@ -2,9 +2,9 @@ import { forbidden, type Grant } from '@tribune/acl';
 import { importedNames, importedTables, mayReadImported, ofPeer } from '@tribune/federation';
 import { encodeJson, parseJson, writeIndented } from '@tribune/http-api';
 import { PEER_EXPORTS } from '@tribune/model';
+import { chain } from '@tribune/pipeline';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import type { Call } from '../call';
-import { chain } from '../chain';
 import type { Content, Evaluated } from './content';
 import type { Evaluate } from './read-access';
 

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PeerReads } from '@tribune/federation';
 import { asksForPeer, showsTenants } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import type { Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { Fence, jointPermit, LeaderWatch, type Permit, type Permits } from '@tribune/replica';
@@ -13,7 +14,6 @@ import type { CatalogApiOptions } from '../options';
 import { OPTIONS, PERMITS, RANDOM, VIEW } from '../tokens';
 import type { Answer, Freshness } from './answer';
 import { BriefFence } from './brief-fence';
-import { chain } from '../chain';
 import { GrantedWaits } from './granted-waits';
 import { checkImported } from './imported-answers';
 import { Parking } from './parking';

@@ -1,5 +1,5 @@
+import { askJson } from '@tribune/forwarding';
 import type { Datacenters } from '../../datacenters/datacenters';
-import { askJson } from '../../relay/ask-json';
 
 /** `read-prefix`: all keys that begin like this. */
 type Question = readonly [key: string, access: 'read' | 'read-prefix'];

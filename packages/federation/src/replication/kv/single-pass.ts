@@ -1,10 +1,9 @@
 import { denied } from '@tribune/acl';
+import { tokenAbroad, type Asker } from '@tribune/forwarding';
 import { eventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import type { Asker } from '../../relay/passed-call';
-import { tokenAbroad } from '../../relay/token-abroad';
 import { Datacenters } from '../../datacenters/datacenters';
 import { ServerWrites } from '../server-writes';
 import { ChangedKeys } from './changed-keys';

@@ -1,9 +1,9 @@
+import { askForWhole } from '@tribune/forwarding';
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
 import { FEDERATION_STATE, type CheckServiceNode, type FederationState, type ServiceInstance } from '@tribune/model';
 import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
-import { askForWhole } from '../../relay/whole-answer';
 import type { ServerWrites } from '../server-writes';
 import type { SingleTask } from '../single-tasks';
 

@@ -1,9 +1,9 @@
 import type { Agent } from 'node:http';
 import { ACL_KINDS } from '@tribune/acl';
+import { askForWhole } from '@tribune/forwarding';
 import { CERTIFICATE_ROOT, FEDERATION_STATE } from '@tribune/model';
 import { sleep, timeLimit, type Clock } from '@tribune/platform';
 import { encodeChunks, StateMachine, type EntryRow, type View } from '@tribune/state-store';
-import { askForWhole } from '../../relay/whole-answer';
 import { REPLICATED_CONFIG } from './correction';
 
 /** An object of the primary. Lists of ACL objects have no rows: those that have changed are asked for by their IDs. */

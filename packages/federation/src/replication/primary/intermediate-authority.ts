@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { askJson } from '@tribune/forwarding';
 import { activeRoot } from '@tribune/mesh';
 import { leadsTo, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import {
@@ -12,7 +13,6 @@ import {
 } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
-import { askJson } from '../../relay/ask-json';
 import { formerRootCommands } from './former-roots';
 import type { SingleTask } from '../single-tasks';
 import type { ServerWrites } from '../server-writes';

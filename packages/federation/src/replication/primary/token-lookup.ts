@@ -14,13 +14,12 @@ import {
   type Role,
   type Token,
 } from '@tribune/acl';
+import { askJson, type Asker } from '@tribune/forwarding';
 import { formatTime, parseTime } from '@tribune/http-api';
 import { BoundedMap, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
-import type { Asker } from '../../relay/passed-call';
 import { Datacenters } from '../../datacenters/datacenters';
 import { PrimaryDatacenter } from '../../datacenters/primary-datacenter';
-import { askJson } from '../../relay/ask-json';
 import { ServerWrites } from '../server-writes';
 
 /** Questions at the same time. Further unknown tokens are refused at once: anybody can send some. */

@@ -1,8 +1,8 @@
 import { ACL_KINDS, serverTokenCommand, tokenEntry } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 import { silentLogger, systemClock } from '@tribune/platform';
 import type { ReadTables } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
-import type { Caller } from '../../../http/caller';
 import { LoginService } from './login.service';
 
 test('the tokens of a deleted auth method are removed a few at a time', async () => {

@@ -19,12 +19,12 @@ import {
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { encodeJson, sortedMap } from '@tribune/http-api';
+import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { localName, qualifyLike } from '@tribune/tenancy';
-import type { Caller } from '../../../http/caller';
 import { requiredServerSecret } from '../server-secret';
 import { TokenService } from '../token.service';
 import { ACL_TOPICS } from '../topics';

@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { denied, enforce } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
+import type { Caller } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, StateError, Writes } from '@tribune/replica';
 import { frozenTables } from '@tribune/state-store';
-import type { Caller } from '../../../http/caller';
 import type { RowSubject } from '../../history/past-table';
 import { RestoreTarget, type RestoreAim } from '../../history/restore-target';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
-import { OtherServers } from '@tribune/federation';
+import { OtherServers } from '@tribune/forwarding';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';

@@ -1,6 +1,5 @@
 import type { Grant } from '@tribune/acl';
-import type { Caller } from '../../../http/caller';
-import { chain } from '../../../http/chain';
+import { chain, type Caller } from '@tribune/pipeline';
 import type { Call } from '../../../http/call';
 import type { KeySelection, KeyWatcher, KeyWatchers } from '../../../watch/key-watchers';
 

@@ -1,4 +1,3 @@
-import type { IncomingHttpHeaders } from 'node:http';
 import {
   AccessError,
   denied,
@@ -85,13 +84,3 @@ export class Caller implements Requester {
 }
 
 export const scoped = (scope: string, target: string): string => `${scope} ${target}`;
-
-const BEARER = /^Bearer\s+(\S+)/i;
-
-/** `X-Consul-Token`, or `Authorization: Bearer`; '' without. */
-export function headerToken(headers: IncomingHttpHeaders): string {
-  const own = headers['x-consul-token'] as string | undefined;
-  if (own) return own;
-  const { authorization } = headers;
-  return authorization === undefined ? '' : (BEARER.exec(authorization)?.[1] ?? '');
-}

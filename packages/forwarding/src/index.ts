@@ -1,0 +1,14 @@
+/**
+ * Forwards HTTP requests from an agent to a server, and streams the responses back.
+ * @packageDocumentation
+ */
+export { askJson } from './ask-json';
+export { clientAddress, relayedSender, senderHeaders } from './origin';
+export { OtherServers } from './other-servers';
+export type { KeptAnswer, OutageCopy } from './outage-copy';
+export type { Asker, PassedAnswer, PassedCall } from './passed-call';
+export { RelayChoice, type Passing, type RelayOptions, type Relays } from './relay-choice';
+export { DATACENTERS_MAX, FROM_DATACENTER, passedBy, RequestRelay } from './request-relay';
+export { tokenAbroad } from './token-abroad';
+export { withWanAddresses } from './wan-addresses';
+export { askForWhole, chosenHeaders } from './whole-answer';
