@@ -101,6 +101,20 @@ test('a team manages its own namespace, but not its quota, and sees no other', a
   ]);
 });
 
+test('a session is renewed with a token of its namespace, and not with one of default', async () => {
+  await ok('PUT namespace/locks', {});
+  const team = await teamToken('locks');
+  await ok('PUT acl/policy', { Name: 'sessions', Rules: 'session_prefix "" { policy = "write" }' });
+  const { SecretID: other } = await ok('PUT acl/token', { Policies: [{ Name: 'sessions' }] });
+  for (const agent of [client, server]) {
+    const { ID } = await ok('PUT session/create', { Node: 'client', TTL: '1m' }, team, agent);
+    expect(await ok(`PUT session/renew/${ID}`, undefined, team, agent)).toMatchObject([{ ID, Namespace: 'locks' }]);
+    expect(await ask(`PUT session/renew/${ID}?ns=locks`, undefined, other, agent)).toEqual(
+      failure(403, "lacks permission 'session:write'"),
+    );
+  }
+});
+
 test('only operators see the metrics of namespaces', async () => {
   await ok('PUT acl/policy', { Name: 'scraper', Rules: 'agent_prefix "" { policy = "read" }' });
   const { SecretID } = await ok('PUT acl/token', { Policies: [{ Name: 'scraper' }] });

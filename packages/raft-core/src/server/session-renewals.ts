@@ -1,4 +1,4 @@
-import { write } from '@tribune/acl';
+import { sessionName, write } from '@tribune/acl';
 import { permissionDenied, type SessionRenewal } from '@tribune/protocol';
 import { encodeDeltas, hasTenants, type View } from '@tribune/state-store';
 import type { Clock } from '@tribune/platform';
@@ -28,7 +28,7 @@ export async function renewAtLeader(
   const startedMs = clock.monotonicMs();
   if (!(await gate.pass())) return undefined;
   const row = view.tables.sessions.get(id);
-  const denial = row && access.denialOf(token, write('session', row.node));
+  const denial = row && access.denialOf(token, write('session', sessionName(row)));
   if (denial !== undefined) {
     if (await gate.confirm()) throw permissionDenied(denial);
     return undefined;
