@@ -70,7 +70,8 @@ export const lock = command({
       timeoutMs: timeoutNs === 0 ? undefined : timeoutNs / 1e6,
       monitorRetries: flags['monitor-retry'],
     };
-    await withContext('Error querying Consul agent', () => client().tell('GET /v1/agent/self'));
+    // This only shows that the agent answers. A namespace's token cannot have the permission to read it.
+    await withContext('Error querying Consul agent', () => client().tell('GET /v1/agent/self', {}, { accepts: [403] }));
     const log = (line: string): void => (flags.verbose ? terminal.print(line) : undefined);
     const distributedLock = createLock(client(), options, flags.n);
     const env = { ...terminal.env, CONSUL_LOCK_HELD: 'true' };
