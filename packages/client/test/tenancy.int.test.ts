@@ -37,6 +37,13 @@ describe('with namespaces', () => {
     await Promise.all(locks.map((lock) => lock.release()));
   });
 
+  test('a lock is held in a partition that has no agents', async () => {
+    await put('/v1/partition', { Name: 'eu', DisableGossip: true });
+    const eu = new Tribune({ address: agent.address, partition: 'eu' });
+    const locks = await Promise.all([eu.lock('job'), clientOf('').lock('job')]);
+    await Promise.all(locks.map((lock) => lock.release()));
+  });
+
   test('a service of another namespace is found only by naming that', async () => {
     const registration = await clientOf('billing').services.register({ name: 'db', port: 5432 });
     const { services } = clientOf('shop');

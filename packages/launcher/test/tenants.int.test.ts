@@ -115,6 +115,26 @@ test('a session is renewed with a token of its namespace, and not with one of de
   }
 });
 
+test('a session with a TTL can be created at an agent of another partition', async () => {
+  await ok('PUT partition/far', { DisableGossip: true });
+  await ok('PUT namespace/team?partition=far', {});
+  const team = await teamToken('team&partition=far');
+  const { SecretID: nobody } = await ok('PUT acl/token?partition=far', {});
+  expect(await ask('PUT session/create', { TTL: '1m' }, nobody)).toEqual(failure(403, "'session:write'"));
+  expect(await ok('GET catalog/nodes?partition=far')).toEqual([]);
+  for (const agent of [client, server]) {
+    const { ID } = await ok('PUT session/create', { TTL: '1m' }, team, agent);
+    expect(await ok(`PUT kv/${ID}?acquire=${ID}`, '', team, agent)).toBe(true);
+    expect(await ok(`PUT session/renew/${ID}`, undefined, team, agent)).toMatchObject([
+      { Node: 'leased', NodeChecks: [], Partition: 'far', Namespace: 'team' },
+    ]);
+  }
+  // Nothing would end these when their holder fails.
+  for (const body of [{}, { TTL: '0s' }, { TTL: '1m', NodeChecks: ['disk'] }, { TTL: '1m', Node: 'other' }])
+    expect(await ask('PUT session/create', body, team)).toEqual(failure(500, 'Missing node registration'));
+  await ok('DELETE partition/far');
+});
+
 test('only operators see the metrics of namespaces', async () => {
   await ok('PUT acl/policy', { Name: 'scraper', Rules: 'agent_prefix "" { policy = "read" }' });
   const { SecretID } = await ok('PUT acl/token', { Policies: [{ Name: 'scraper' }] });

@@ -17,7 +17,7 @@ import {
   type ReadTables,
   type RegisterCommand,
 } from '@tribune/state-store';
-import { isSameTenant, tenantOf } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isSameTenant, tenantOf } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import type { Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
@@ -32,7 +32,7 @@ type GivenCheck = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceN
 export function enforceRegistration(grant: Grant, command: RegisterCommand, tables: ReadTables): void {
   const { node, service, checks } = command;
   if (service) enforceInstance(grant, { ...service, node: node.node }, tables);
-  if (changesNode(tables, command) && !isFirstLease(command, tables)) enforceNode(grant, node, tables);
+  if (changesNode(tables, command) && !createsLeasedNode(grant, command, tables)) enforceNode(grant, node, tables);
   for (const check of checks) {
     if (isOnlyWorse(check, tables) && grant.authorizer.allows('node', 'write', check.node)) continue;
     const isOfService = check.serviceId !== '' && check.serviceId === service?.id;
@@ -59,11 +59,13 @@ function isOnlyWorse(check: RegisterCommand['checks'][number], tables: ReadTable
 
 const inOrder = (row: object): [string, unknown][] => Object.entries(row).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** The node of leased instances belongs to nobody: the first of them creates it as it must be. */
-const isFirstLease = ({ node, service }: RegisterCommand, { nodes }: ReadTables): boolean =>
-  service?.lease !== undefined &&
-  !nodes.get(node.node) &&
-  JSON.stringify(node) === JSON.stringify(leasedNode(node.datacenter, leasedNodeOf(service.id)));
+/** The node without an agent belongs to nobody. The first leased instance or session on it creates it as it must be. */
+function createsLeasedNode(grant: Grant, { node, service }: RegisterCommand, { nodes }: ReadTables): boolean {
+  const expected = leasedNode(node.datacenter, leasedNodeOf(service?.id ?? node.node));
+  if (nodes.get(node.node) || JSON.stringify(node) !== JSON.stringify(expected)) return false;
+  if (service) return service.lease !== undefined;
+  return grant.authorizer.allowsAny('session', 'write', { ...tenantOf(node.node), namespace: ANY_NAMESPACE });
+}
 
 /** Names are compared without regard to case, and a known id with another name renames its node: all of them are written. */
 export function enforceNode(grant: Grant, node: GivenNode, tables: ReadTables): void {

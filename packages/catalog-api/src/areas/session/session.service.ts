@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { sessionName } from '@tribune/acl';
 import {
   formatGoDuration,
   goDurationProblem,
@@ -8,7 +9,7 @@ import {
 } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
-import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { leasedNode, leasedNodeOf, SERF_HEALTH_CHECK_ID, type Session, type Unindexed } from '@tribune/model';
 import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
 import { decodeDeltas, nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
@@ -67,8 +68,31 @@ export class SessionService {
       serviceChecks: request.serviceChecks,
     } as const;
     const created = call.hasTenants ? await sessionIn(call, call.tenantWith(request), given) : given;
-    const outcome = await this.writes.propose({ type: 'session-create', session: created }, call.caller);
+    const placed = call.hasTenants && request.node === call.agentNode ? await this.placed(created, call) : created;
+    const outcome = await this.writes.propose({ type: 'session-create', session: placed }, call.caller);
     return outcome.kind === 'session' ? outcome.id : '';
+  }
+
+  /**
+   * A session needs a node of its partition, but the caller's agent can be in another one. If its TTL ends the session anyway,
+   * the partition's node without an agent takes the place of the agent's.
+   */
+  private async placed(session: Unindexed<Session>, { caller }: Call): Promise<Unindexed<Session>> {
+    if (!needsOnlyTtl(session) || (await this.hasNode(session.node))) return session;
+    const node = leasedNode(this.options.datacenter, leasedNodeOf(session.node));
+    if (!(await this.hasNode(node.node))) {
+      await caller.require('session', 'write', sessionName({ ...session, node: node.node }));
+      await this.writes.propose({ type: 'register', node, skipNodeUpdate: true, checks: [] }, caller);
+    }
+    return { ...session, node: node.node, nodeChecks: [] };
+  }
+
+  /** Only a missing node needs a current view. */
+  private async hasNode(node: string): Promise<boolean> {
+    return this.view.withTopics([{ kind: 'node', node }], async () => {
+      if (!this.view.tables.nodes.get(node)) await this.fence.pass();
+      return this.view.tables.nodes.get(node) !== undefined;
+    });
   }
 
   async destroy(id: string, call: Call): Promise<boolean> {
@@ -129,6 +153,12 @@ export class SessionService {
     }
   }
 }
+
+/** Whether a session has a TTL, and depends on no check except that its agent is alive. */
+const needsOnlyTtl = ({ ttl, nodeChecks, serviceChecks }: Unindexed<Session>): boolean =>
+  Boolean(parseGoDuration(ttl)) &&
+  !serviceChecks?.length &&
+  (nodeChecks ?? []).every((id) => id === SERF_HEALTH_CHECK_ID);
 
 const sessionsIn = (rows: Uint8Array): unknown[] =>
   decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [sessionRecord.print(delta.row)] : []));
