@@ -30,10 +30,10 @@ async function ok(...request) {
 /** Three servers with ACLs, TLS and encrypted gossip, and a client agent in the partition `shop`. */
 describe('a cluster with tenants', () => {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-tenants-'));
-  const tribune = (line, agent) =>
+  const tribune = (line, agent, token = ROOT) =>
     promisify(execFile)(process.execPath, [TRIBUNE, ...line.split(' ')], {
       cwd: folder,
-      env: { ...process.env, CONSUL_HTTP_TOKEN: ROOT, CONSUL_HTTP_ADDR: agent && `127.0.0.1:${agent.ports.http}` },
+      env: { ...process.env, CONSUL_HTTP_TOKEN: token, CONSUL_HTTP_ADDR: agent && `127.0.0.1:${agent.ports.http}` },
     });
   let cluster;
   let client;
@@ -65,12 +65,17 @@ describe('a cluster with tenants', () => {
     await ok(server, 'PUT operator/tenancy', { Enabled: true });
     await ok(server, 'PUT partition/shop', {});
     await ok(server, 'PUT namespace/a?partition=shop', {});
-    const identity = { NodeIdentities: [{ NodeName: 'c', Datacenter: 'dc1' }] };
+    await ok(server, 'PUT acl/policy?partition=shop', {
+      Name: 'exec',
+      Rules: 'key_prefix "_rexec" { policy = "write" }',
+    });
+    const identity = { NodeIdentities: [{ NodeName: 'c', Datacenter: 'dc1' }], Policies: [{ Name: 'exec' }] };
     const { SecretID: agent } = await ok(server, 'PUT acl/token?partition=shop', identity);
     const ports = await AgentProcess.choosePorts();
     const settings = {
       encrypt,
       partition: 'shop',
+      disable_remote_exec: false,
       acl: { ...acl, tokens: { agent, config_file_service_registration: ROOT } },
       service: { name: 'web', namespace: 'a', port: 80 },
       retry_join: cluster.servers.map((one) => `127.0.0.1:${one.ports.serf_lan}`),
@@ -102,6 +107,22 @@ describe('a cluster with tenants', () => {
     expect(await names('GET catalog/nodes')).not.toContain('c');
     expect(await names('GET agent/members')).toEqual(['s0', 's1', 's2']);
     expect((await ok(client, 'GET agent/self')).Config).toMatchObject({ Partition: 'shop', NodeName: 'c' });
+  });
+
+  it('locks are held with the tokens of all tenants, at the agents of all partitions', async () => {
+    const management = { Policies: [{ Name: 'namespace-management' }] };
+    const { SecretID: team } = await ok(server, 'PUT acl/token?partition=shop&ns=a', management);
+    for (const [line, agent, token] of [
+      ['lock job', client, team],
+      ['lock -n=2 jobs', server, team],
+      ['lock job', client, ROOT],
+    ])
+      expect((await tribune(`${line} echo held`, agent, token)).stdout).toBe('held\n');
+  });
+
+  it('exec reaches the agents of the partition', async () => {
+    const { stdout } = await tribune('exec -wait=3s -node=^c$ echo here', client);
+    expect(stdout).toContain('c: here');
   });
 
   it('a deletion outlasts its leader, and is undone', async () => {

@@ -107,6 +107,11 @@ export class HttpClient {
     return new HttpClient({ ...this.settings, token });
   }
 
+  /** The same API in another partition. */
+  inPartition(partition: string): HttpClient {
+    return new HttpClient({ ...this.settings, partition });
+  }
+
   async request(request: HttpRequest): Promise<HttpResponse> {
     const message = await this.stream(request);
     const body = await this.withConnectionError(request, wholeBody(message, request.onReceived));

@@ -181,9 +181,9 @@ export class Agent {
   private remoteExec(): Component {
     const { membership, agent } = this.composition;
     const { clock, logger } = this.ports;
-    const { nodeName } = this.config;
+    const { nodeName, partition } = this.config;
     const own = { api: () => this.api(), token: () => ownTokenOf(this.tokens) };
-    const collaborators = { nodeName, membership, agent, clock, ...own };
+    const collaborators = { nodeName, partition, membership, agent, clock, ...own };
     return new InlineComponent(
       'remote-exec',
       () => new RemoteExec({ ...collaborators, logger: logger.child('remote-exec') }),

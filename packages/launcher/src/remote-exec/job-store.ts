@@ -1,4 +1,5 @@
 import type { ApiPath } from '@tribune/http-api';
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { posix } from 'node:path';
 import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 
@@ -17,7 +18,7 @@ export class JobStore {
   /** `payload` is that of the event: `{"Prefix": …, "Session": …}`. */
   constructor(
     private readonly api: ApiAddress,
-    private readonly nodeName: string,
+    private readonly agent: { readonly nodeName: string; readonly partition: string },
     payload: Uint8Array,
     private readonly signal: AbortSignal,
     /** The agent's own access token; '' for none. */
@@ -46,14 +47,16 @@ export class JobStore {
 
   /** With the session of the caller: when that has ended, nothing can be written any more. */
   async write(name: string, value: string | Uint8Array): Promise<void> {
-    const key = `${this.folder}/${this.nodeName}/${name}`;
+    const key = `${this.folder}/${this.agent.nodeName}/${name}`;
     const { status, body } = await this.send('PUT', key, `acquire=${encodeURIComponent(this.session)}`, value);
     if (status !== 200 || body.toString().trim() !== 'true')
       throw new Error(`writing ${name} answered ${status}: ${body.toString().trim()}`);
   }
 
   private send(method: string, key: string, query: string, body?: string | Uint8Array): Promise<Response> {
-    const path: ApiPath = `/v1/kv/${key.split('/').map(encodeURIComponent).join('/')}?${query}`;
+    const { partition } = this.agent;
+    const tenant = partition === DEFAULT_NAME ? '' : `&partition=${partition}`;
+    const path: ApiPath = `/v1/kv/${key.split('/').map(encodeURIComponent).join('/')}?${query}${tenant}`;
     return new Promise((resolve, reject) => {
       const headers = this.token === '' ? {} : { 'X-Consul-Token': this.token };
       const options = { method, path, headers, signal: this.signal, timeout: TIMEOUT_MS };

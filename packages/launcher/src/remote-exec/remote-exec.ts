@@ -7,6 +7,7 @@ import { JobStore } from './job-store';
 
 export interface RemoteExecCollaborators {
   readonly nodeName: string;
+  readonly partition: string;
   readonly membership: Pick<MembershipApi, 'watch'>;
   readonly agent: Pick<AgentApi, 'services'>;
   /** Where this agent's HTTP API listens. */
@@ -76,9 +77,9 @@ export class RemoteExec implements Startable {
   }
 
   private async run(event: UserEvent): Promise<void> {
-    const { api, token, nodeName, clock, logger } = this.collaborators;
+    const { api, token, nodeName, partition, clock, logger } = this.collaborators;
     const { signal } = this.stopping;
-    const store = new JobStore(api(), nodeName, event.payload, signal, token());
+    const store = new JobStore(api(), { nodeName, partition }, event.payload, signal, token());
     const spec: JobSpec = parseJobSpec(await store.readSpec());
     await store.write('ack', '');
     logger.info('remote exec started', { id: event.id, command: spec.command || spec.args.join(' ') || 'script' });

@@ -6,7 +6,7 @@ import { patternOf } from '../../flags/pattern';
 import type { HttpClient } from '../../http/http-client';
 import { RenewedSession } from '../../http/session';
 import { printJson, type Json } from '../../json/exact-json';
-import { isDefault } from '../../tenancy/tenancy';
+import { isDefault, tenancyOf } from '../../tenancy/tenancy';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import { readAll } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
@@ -41,30 +41,36 @@ export const exec = command({
       'Period to wait for replication before firing event. This is an optimization to allow stale reads to be performed. The default value is 200ms.',
     ),
   },
-  async run({ flags, args, terminal, client }) {
+  async run({ flags, args, terminal, client: connect }) {
     const waitNs = flags.wait ?? WAIT_NS;
     const job = await readJob(args, flags.shell, terminal);
     const filters = { node: flags.node, service: flags.service, tag: flags.tag };
     for (const [name, pattern] of Object.entries(filters)) patternOf(pattern, `${name} filter`);
     if (flags.tag !== '' && flags.service === '')
       throw new CommandError('Cannot provide tag filter without service filter.');
-    if (!isDefault(client().tenancy.Namespace))
+    if (!isDefault(connect().tenancy.Namespace))
       throw new CommandError('Agents read jobs only from the namespace "default". Unset CONSUL_NAMESPACE.');
 
     const log = (line: string): void => (flags.verbose ? terminal.print(line) : undefined);
     const interrupted = terminal.interrupted();
-    const session = await createSession(client(), log);
+    const { Config: agent } = await withContext('Error querying Consul agent', () =>
+      connect().ask('GET /v1/agent/self', { dc: undefined }),
+    );
+    // The event reaches the agents of this agent's partition, and they read the job there.
+    const { Partition } = tenancyOf(agent);
+    const client = isDefault(Partition) ? connect() : connect().inPartition(Partition!);
+    const session = await createSession(client, agent, log);
     const folder = `${flags.prefix.replace(/\/+$/, '')}/${session.id}`;
     try {
       log(`Created remote execution session: ${session.id}`);
-      await uploadJob(client(), `${folder}/job`, session.id, printJson({ ...job, Wait: waitNs }));
+      await uploadJob(client, `${folder}/job`, session.id, printJson({ ...job, Wait: waitNs }));
       log('Uploaded remote execution spec');
       await sleep(foregroundClock, (flags['wait-repl'] ?? REPLICATION_WAIT_NS) / 1e6, interrupted);
       if (interrupted.aborted) return 1;
-      log(`Fired remote execution event: ${await fireEvent(client(), flags.prefix, session.id, filters)}`);
+      log(`Fired remote execution event: ${await fireEvent(client, flags.prefix, session.id, filters)}`);
       const startedMs = foregroundClock.monotonicMs();
       const outcome = await followJob({
-        client: client(),
+        client,
         folder,
         waitMs: waitNs / 1e6,
         terminal,
@@ -77,9 +83,7 @@ export const exec = command({
     } finally {
       // In this order: without the session no agent can write results after the deletion.
       await session.end();
-      await client()
-        .tell('DELETE /v1/kv/{key}', { key: folder, recurse: true })
-        .catch(() => {});
+      await client.tell('DELETE /v1/kv/{key}', { key: folder, recurse: true }).catch(() => {});
     }
   },
 });
@@ -98,18 +102,19 @@ async function readJob(
 }
 
 /** A session belongs to a node. For another datacenter that is one of its servers. */
-async function createSession(client: HttpClient, log: (line: string) => void): Promise<RenewedSession> {
+async function createSession(
+  client: HttpClient,
+  agent: { readonly NodeName: string; readonly Datacenter: string },
+  log: (line: string) => void,
+): Promise<RenewedSession> {
   const { datacenter } = client;
-  const { Config } = await withContext('Error querying Consul agent', () =>
-    client.ask('GET /v1/agent/self', { dc: undefined }),
-  );
   return withContext('Failed to create session', async () => {
-    if (datacenter === '' || datacenter === Config.Datacenter)
+    if (datacenter === '' || datacenter === agent.Datacenter)
       return RenewedSession.create(client, foregroundClock, { Name: 'Remote Exec', Behavior: 'delete' });
     log('Remote exec in foreign datacenter, using Session TTL');
     const node = await serverOf(client);
     log(`Binding session to remote node ${node}@${datacenter}`);
-    const name = `Remote Exec via ${Config.NodeName}@${Config.Datacenter}`;
+    const name = `Remote Exec via ${agent.NodeName}@${agent.Datacenter}`;
     return RenewedSession.create(client, foregroundClock, {
       Name: name,
       Node: node,
