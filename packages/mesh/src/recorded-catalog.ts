@@ -1,5 +1,12 @@
 import type { RegisteredService } from '@tribune/config-entry';
-import { partitionOfName, type CheckServiceNode, type Node, type ServiceInstance } from '@tribune/model';
+import {
+  connectsDatacenters,
+  isMeshGateway,
+  partitionOfName,
+  type CheckServiceNode,
+  type Node,
+  type ServiceInstance,
+} from '@tribune/model';
 import {
   instanceWatch,
   maxIndex,
@@ -86,7 +93,7 @@ export class RecordedCatalog {
     return names
       .filter((name) => partitionOfName(name) === partition)
       .flatMap((name) => this.instances(name))
-      .filter(({ service }) => service.kind === MESH_GATEWAY);
+      .filter(({ service }) => isMeshGateway(service));
   }
 
   private allInstances(): Iterable<ServiceInstance> {
@@ -105,7 +112,7 @@ export class RecordedCatalog {
   }
 
   remoteGateways(datacenter: string): readonly CheckServiceNode[] | undefined {
-    return this.ask({ datacenter, service: GATEWAYS });
+    return this.ask({ datacenter, service: GATEWAYS })?.filter(({ service }) => connectsDatacenters(service));
   }
 
   queriedInstances(datacenter: string, query: string): readonly CheckServiceNode[] | undefined {
@@ -136,7 +143,7 @@ const gatewayNamesIn = (tables: ReadTables) => (): string => {
   const index = maxIndex(tables, 'services');
   if (knownGateways.get(tables)?.index !== index) {
     const names = new Set<string>();
-    for (const { kind, service } of tables.services.gateways()) if (kind === MESH_GATEWAY) names.add(service);
+    for (const instance of tables.services.gateways()) if (isMeshGateway(instance)) names.add(instance.service);
     knownGateways.set(tables, { index, names: JSON.stringify([...names]) });
   }
   return knownGateways.get(tables)!.names;

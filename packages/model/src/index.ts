@@ -83,10 +83,12 @@ export { vaultSettings, type VaultLogin, type VaultSettings } from './definition
 export { RPC_METHODS } from './rpc-methods';
 export { PROXY_REJECTION, rejectionName, type ProxyRejection, type RejectedResource } from './proxy-rejection';
 export {
+  connectsDatacenters,
   connectsServers,
   FEDERATION_STATE,
   FEDERATION_TAG,
   GOSSIP_PROTOCOLS,
+  isMeshGateway,
   serverNameOf,
   type FederationState,
 } from './federation-state';

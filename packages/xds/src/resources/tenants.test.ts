@@ -155,6 +155,15 @@ describe('a service of another partition', () => {
     expect(resources(mesh, 'web-sidecar-proxy').ports(cluster()[0])).toEqual([port]);
   });
 
+  test.each([
+    ['local', 'a/gw', 8443],
+    ['remote', 'eu/b/gw', 9443],
+  ])('is not reached in the mode %s through %s, a mesh gateway of a team', (mode, path, port) => {
+    const mesh = scene(mode).register(gateway(path, 'mesh-gateway', 6666));
+    const { endpoints, ports } = resources(mesh.entry(exported('eu', { Partition: 'default' })), 'web-sidecar-proxy');
+    expect(ports([...endpoints.keys()].find((name) => name.endsWith(CLUSTER))!)).toEqual([port]);
+  });
+
   test('is known to the gateways of its partition, to which the others pass connections', () => {
     const [own, other] = [resources(scene(''), 'eu/default/gw'), resources(scene(''), 'gw')];
     expect([...own.clusters.keys()]).toEqual([CLUSTER, `dc1.internal.${DOMAIN}`]);

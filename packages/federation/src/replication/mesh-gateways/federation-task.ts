@@ -1,7 +1,7 @@
 import { askForWhole } from '@tribune/forwarding';
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
-import { FEDERATION_STATE, type CheckServiceNode, type FederationState, type ServiceInstance } from '@tribune/model';
+import { connectsDatacenters, FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
 import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
 import type { ServerWrites } from '../server-writes';
@@ -100,11 +100,9 @@ function gatewaysIn(tables: ReadTables): readonly CheckServiceNode[] {
   const names = new Set(
     tables.services
       .gateways()
-      .filter(isMeshGateway)
+      .filter(connectsDatacenters)
       .map(({ service }) => service),
   );
   const instances = [...names].flatMap((name) => serviceHealth(tables, name).value);
-  return instances.filter(({ service }) => isMeshGateway(service));
+  return instances.filter(({ service }) => connectsDatacenters(service));
 }
-
-const isMeshGateway = ({ kind }: ServiceInstance): boolean => kind === 'mesh-gateway';
