@@ -162,6 +162,7 @@ describe("commands of a namespace's administrator", () => {
     ['the deletion of a policy of default', { type: 'entry-delete', kind: ACL_KINDS.policy, name: id(8) }],
     ['defaults', set(namespace(team, { Quota: { Keys: 5 }, ACLs: { PolicyDefaults: [id(8)] } }))],
     ['a quota', set(namespace(team, {}))],
+    ['the deletion of a quota with its namespace', set(namespace(team, { Quota: { Keys: 5 }, DeletedAt: 'now' }))],
     ['another namespace', set(namespace(other, {}))],
     ['a partition', set({ kind: PARTITION, name: 'eu', value: '{}' })],
     ['the switch', { type: 'entry-delete', ...TENANCY }],

@@ -45,8 +45,10 @@ export function enforceNamespace(
   if (after && defaultsOf(before) !== defaultsOf(after))
     enforce(grant, write('acl', inPartition(namespace.partition, '')));
   // A deletion sets `DeletedAt`, and the leader removes the entry when the namespace is empty.
-  const isForOperators =
-    !after || quotaOf(before) !== quotaOf(after) || (before && identityOf(before) !== identityOf(after));
+  if (!after) return enforce(grant, write('operator'));
+  // The quota ends with the namespace, and a new namespace of the same name has none.
+  const quotaAfter = after.DeletedAt ? '' : quotaOf(after);
+  const isForOperators = quotaOf(before) !== quotaAfter || (before && identityOf(before) !== identityOf(after));
   if (isForOperators) enforce(grant, write('operator'));
 }
 
