@@ -10,7 +10,7 @@ import { firstProblem, listOf, type Entry, type Kind } from './kind';
 import { kindNamed } from './kinds';
 import { exportedServices } from './kinds/exported-services';
 import { isSameName, nameKey } from './name';
-import { ingressGateway, type IngressGateway } from './kinds/ingress-gateway';
+import { ingressGateway } from './kinds/ingress-gateway';
 import { jwtProvider } from './kinds/jwt-provider';
 import { meshOf } from './kinds/mesh';
 import { proxyDefaults } from './kinds/proxy-defaults';
@@ -35,23 +35,58 @@ export function inconsistency(change: Change, previous: Entry | undefined, all: 
     get: (kind, name) => all.get(kind, name),
     ofKind: (kind) => all.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
   };
-  const services = changedServices(change, entries);
-  const chains = new Chains(entries, partition, new Set(services.map(nameKey)), change.kind === proxyDefaults.kind);
   return firstProblem(
     () => mutualTlsProblem(change, previous, entries),
     () => gatewayClash(change, entries),
     () => missingProvider(change, entries),
     () => usedProvider(change, entries),
     () => samenessProblem(change, entries),
-    () => chainsProblem(services, chains),
-    () => ingressProblem(change, entries, chains),
-    () => permissionsProblem(change, entries, chains),
+    () => chainProblem(change, previous, entries, all.hasTenants !== false),
   );
 }
 
-/** The chains after the change, each compiled once. */
+/** Something that does not fit a chain. Its subject is the same before and after a change, even if its text is not. */
+type Problem = readonly [subject: string, text: string];
+
+/** A deleted namespace leaves behind the references to its services. What is wrong with them is no fault of a later change. */
+function chainProblem(
+  change: Change,
+  previous: Entry | undefined,
+  entries: Entries,
+  hasTenants: boolean,
+): string | undefined {
+  let earlier: ReadonlyMap<string, string> | undefined;
+  for (const [subject, text] of chainProblems(change, entries)) {
+    if (!hasTenants) return text;
+    earlier ??= new Map(chainProblems(change, withEntry(entries, { ...change, entry: previous })));
+    if (!earlier.has(subject)) return text;
+  }
+  return undefined;
+}
+
+function* chainProblems(change: Change, entries: Entries): Generator<Problem> {
+  const services = changedServices(change, entries);
+  const partition = partitionOfName(change.name);
+  const chains = new Chains(entries, partition, new Set(services.map(nameKey)), change.kind === proxyDefaults.kind);
+  // The changed service is the first, because its problem is the one that the writer can solve.
+  for (const service of services) yield* chains.problemsOf(service);
+  yield* ingressProblems(change, entries, chains);
+  yield* permissionsProblems(change, entries, chains);
+}
+
+const withEntry = (entries: Entries, { kind: changed, name: changedName, entry }: Change): Entries => ({
+  get: <E extends Entry>(kind: Kind<E>, name: string) =>
+    kind.kind === changed && isSameName(name, changedName) ? (entry as E | undefined) : entries.get(kind, name),
+  ofKind<E extends Entry>(kind: Kind<E>) {
+    if (kind.kind !== changed) return entries.ofKind(kind);
+    const others = entries.ofKind(kind).filter(({ Name }) => !isSameName(Name, changedName));
+    return entry ? [...others, entry as E] : others;
+  },
+});
+
+/** The chains that some entries make, each compiled once. */
 class Chains {
-  private readonly compiled = new Map<string, DiscoveryChain>();
+  private readonly compiled = new Map<string, DiscoveryChain | ChainError>();
 
   constructor(
     private readonly entries: Entries,
@@ -67,16 +102,30 @@ class Chains {
     return this.isForAll || this.changed.has(nameKey(service));
   }
 
-  of(service: string): DiscoveryChain {
-    let chain = this.compiled.get(service);
+  /** Returns the chain as proxies get it. */
+  of(service: string): DiscoveryChain | ChainError {
+    if (!this.compiled.has(service)) this.compiled.set(service, this.compile(service, false));
+    return this.compiled.get(service)!;
+  }
+
+  /** A misfit with another namespace can hide a problem that breaks the chain, so both are reported. */
+  *problemsOf(service: string): Generator<Problem> {
+    const checked = this.compile(service, true);
+    if (!(checked instanceof ChainError)) return void this.compiled.set(service, checked);
+    yield [`namespaces ${nameKey(service)}`, checked.message];
+    const served = this.of(service);
+    if (served instanceof ChainError) yield [`chain ${nameKey(service)}`, served.message];
+  }
+
+  private compile(service: string, checksNamespaces: boolean): DiscoveryChain | ChainError {
     // Where the chain is used does not matter for what is checked here.
-    if (!chain)
-      chain = compileChain(
-        { service, partition: this.partition, datacenter: 'dc1', trustDomain: 'consul' },
-        this.entries,
-      );
-    this.compiled.set(service, chain);
-    return chain;
+    const place = { partition: this.partition, datacenter: 'dc1', trustDomain: 'consul' };
+    try {
+      return compileChain({ ...place, service, checksNamespaces }, this.entries);
+    } catch (error) {
+      if (error instanceof ChainError) return error;
+      throw error;
+    }
   }
 }
 
@@ -149,19 +198,6 @@ const defaultGroupsProblem = (entries: Entries): string | undefined =>
     ? 'only one sameness group of a partition can have DefaultForFailover'
     : undefined;
 
-/** The changed service first: its problem is the one that the writer can solve. */
-function chainsProblem(services: readonly string[], chains: Chains): string | undefined {
-  for (const service of services) {
-    try {
-      chains.of(service);
-    } catch (error) {
-      if (error instanceof ChainError) return error.message;
-      throw error;
-    }
-  }
-  return undefined;
-}
-
 /** Services whose chains the change can alter. */
 function changedServices({ kind, name }: Change, entries: Entries): readonly string[] {
   if (kind === proxyDefaults.kind) return ROUTING_KINDS.flatMap((one) => entries.ofKind(one)).map(({ Name }) => Name);
@@ -169,37 +205,38 @@ function changedServices({ kind, name }: Change, entries: Entries): readonly str
   return isOfService ? servicesLinkedTo(name, entries) : [];
 }
 
-function ingressProblem({ kind, name }: Change, entries: Entries, chains: Chains): string | undefined {
-  for (const { Name, Listeners } of entries.ofKind(ingressGateway))
-    for (const listener of Listeners ?? []) {
-      const isChanged = kind === ingressGateway.kind && isSameName(name, Name);
-      const problem = listenerProblem(listener, chains, isChanged);
-      if (problem !== undefined) return problem;
-    }
-  return undefined;
+function* ingressProblems({ kind, name }: Change, entries: Entries, chains: Chains): Generator<Problem> {
+  for (const { Name: gateway, Listeners } of entries.ofKind(ingressGateway)) {
+    const isChanged = kind === ingressGateway.kind && isSameName(name, gateway);
+    for (const { Protocol, Services } of Listeners ?? [])
+      for (const { Name } of Services ?? []) {
+        if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
+        const problem = listenerProblem(Protocol, Name, chains.of(Name));
+        if (problem !== undefined) yield [`listener ${nameKey(gateway)} ${Protocol} ${nameKey(Name)}`, problem];
+      }
+  }
 }
-
-type Listener = NonNullable<IngressGateway['Listeners']>[number];
 
 /** A TCP listener can lead to any service whose requests are not routed or split. */
-function listenerProblem({ Protocol, Services }: Listener, chains: Chains, isChanged: boolean): string | undefined {
-  for (const { Name } of Services ?? []) {
-    if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
-    const { protocol, start } = chains.of(Name);
-    if (protocol === Protocol || (Protocol === 'tcp' && start.startsWith('resolver:'))) continue;
-    return `service ${quoteGo(Name)} has protocol ${quoteGo(protocol)}, which does not match defined listener protocol ${quoteGo(Protocol)}`;
-  }
-  return undefined;
+function listenerProblem(listener: string, service: string, chain: DiscoveryChain | ChainError): string | undefined {
+  if (chain instanceof ChainError) return chain.message;
+  const { protocol, start } = chain;
+  if (protocol === listener || (listener === 'tcp' && start.startsWith('resolver:'))) return undefined;
+  return `service ${quoteGo(service)} has protocol ${quoteGo(protocol)}, which does not match defined listener protocol ${quoteGo(listener)}`;
 }
 
-function permissionsProblem({ kind, name }: Change, entries: Entries, chains: Chains): string | undefined {
+function* permissionsProblems({ kind, name }: Change, entries: Entries, chains: Chains): Generator<Problem> {
   for (const { Name, Sources } of entries.ofKind(serviceIntentions)) {
     const isChanged = kind === serviceIntentions.kind && isSameName(name, Name);
     if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
     if (!Sources?.some(({ Permissions }) => Permissions?.length)) continue;
-    const { protocol } = chains.of(Name);
-    if (!isHttpLike(protocol))
-      return `service ${quoteGo(Name)} has protocol ${quoteGo(protocol)}, which is incompatible with L7 intentions permissions`;
+    const chain = chains.of(Name);
+    const subject = `permissions ${nameKey(Name)}`;
+    if (chain instanceof ChainError) yield [subject, chain.message];
+    else if (!isHttpLike(chain.protocol))
+      yield [
+        subject,
+        `service ${quoteGo(Name)} has protocol ${quoteGo(chain.protocol)}, which is incompatible with L7 intentions permissions`,
+      ];
   }
-  return undefined;
 }

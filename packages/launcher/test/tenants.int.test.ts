@@ -238,3 +238,50 @@ test('a partition has a default namespace, and takes its namespaces with it', as
   expect(await ask('GET kv/k?partition=shop&ns=a')).toMatchObject({ status: 404 });
   expect(await ask('PUT namespace-restore/a?partition=shop')).toEqual(failure(410, 'deleted with its partition'));
 });
+
+describe('the entries of other namespaces that lead into a deleted one', () => {
+  const write = (Kind, Name, Namespace, more = {}) => ok('PUT config', { Kind, Name, Namespace, ...more });
+  const http = (name, namespace, more) => write('service-defaults', name, namespace, { Protocol: 'http', ...more });
+  const chainOf = async (name) => Object.keys((await ok(`GET discovery-chain/${name}`)).Chain.Targets).sort();
+  async function remove(namespace) {
+    await ok(`DELETE namespace/${namespace}`);
+    await eventually('the deletion', async () => (await ask(`GET namespace/${namespace}`)).status === 404);
+  }
+
+  test('keep their chains and block no write, also when the name is used again', async () => {
+    await ok('PUT namespace/shop', {});
+    await http('cart', 'shop');
+    await write('service-resolver', 'cart', 'shop', { Subsets: { v1: { Filter: 'Service.Meta.v == 1' } } });
+    await http('front', 'default');
+    const Destination = { Service: 'cart', Namespace: 'shop', ServiceSubset: 'v1' };
+    const Routes = [{ Match: { HTTP: { PathPrefix: '/cart' } }, Destination }];
+    await write('service-router', 'front', 'default', { Routes });
+    const Services = [{ Name: 'cart', Namespace: 'shop' }];
+    await write('ingress-gateway', 'edge', 'default', { Listeners: [{ Port: 80, Protocol: 'http', Services }] });
+    const targets = await chainOf('front');
+    for (const [round, change] of [() => remove('shop'), () => ok('PUT namespace/shop', {})].entries()) {
+      await change();
+      expect(await chainOf('front')).toEqual(targets);
+      await write('proxy-defaults', 'global', 'default', { Config: { local_connect_timeout_ms: 900 + round } });
+      await http('front', 'default', { Meta: { round: String(round) } });
+    }
+    const tcp = { Kind: 'service-defaults', Name: 'front', Protocol: 'tcp' };
+    expect(await ask('PUT config', tcp)).toEqual(failure(500, 'does not permit advanced routing'));
+  });
+
+  test('are not broken by its restore', async () => {
+    await ok('PUT namespace/back', {});
+    await write('service-resolver', 'b', 'back', { Redirect: { Service: 'loop', Namespace: 'default' } });
+    await http('c', 'back');
+    await write('ingress-gateway', 'in', 'back', {
+      Listeners: [{ Port: 80, Protocol: 'http', Services: [{ Name: 'c' }] }],
+    });
+    await remove('back');
+    await write('service-resolver', 'loop', 'default', { Redirect: { Service: 'b', Namespace: 'back' } });
+    expect(await ok('PUT namespace-restore/back')).toMatchObject({
+      Restored: { ConfigEntries: 2 },
+      NotRestored: ['configuration entries that no longer fit those of other namespaces (1)'],
+    });
+    expect(await chainOf('loop')).toEqual(['b.back.default.dc1']);
+  });
+});

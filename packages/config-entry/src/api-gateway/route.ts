@@ -1,3 +1,4 @@
+import { qualifyLike } from '@tribune/tenancy';
 import { ChainError } from '../chain/chain';
 import { compileChain } from '../chain/compile';
 import type { Entries } from '../entries';
@@ -12,13 +13,25 @@ export const isFor = (protocol: string, route: Route): boolean =>
   protocolOfRoute(route) === 'http' ? isHttpLike(protocol) : protocol === 'tcp';
 
 const VALID: Finding = ['Accepted', 'True', 'Accepted', 'route is valid'];
+const WITHOUT_SERVICES: Finding = [
+  'Accepted',
+  'False',
+  'NoUpstreamServicesTargeted',
+  'route must target at least one upstream service',
+];
 const unusable = (problem: string): Finding => ['Accepted', 'False', 'InvalidDiscoveryChain', problem];
 
-/** Whether the services of a route can serve it. As in Consul, the last one decides. */
+/**
+ * Whether the services of a route can serve it. As in Consul, the last one decides. Each namespace has a last one and any of them is
+ * enough, so that the deletion of a namespace does not end the requests for the others.
+ */
 export function acceptanceOf(route: Route, entries: Entries): Finding {
-  const service = servicesOfRoute(route).at(-1);
-  if (service === undefined)
-    return ['Accepted', 'False', 'NoUpstreamServicesTargeted', 'route must target at least one upstream service'];
+  const lastOfTenants = new Map(servicesOfRoute(route).map((service) => [qualifyLike(service, ''), service]));
+  const findings = [...lastOfTenants.values()].map((service) => acceptanceBy(service, route, entries));
+  return findings.includes(VALID) ? VALID : (findings.at(-1) ?? WITHOUT_SERVICES);
+}
+
+function acceptanceBy(service: string, route: Route, entries: Entries): Finding {
   try {
     // Where the chain is used does not matter here.
     const { protocol } = compileChain({ service, datacenter: 'dc1', trustDomain: 'consul.domain' }, entries);

@@ -1,6 +1,6 @@
 import { MapReading } from '@tribune/http-api';
 import { chainNodeName, movedTo, partitionOfName } from '@tribune/model';
-import { tenantOf } from '@tribune/tenancy';
+import { isSameTenant, tenantOf } from '@tribune/tenancy';
 import { isHashBased } from '../kinds/load-balancer';
 import { protocolOf } from '../gateway-services';
 import { isHttpLike } from '../settings/protocol';
@@ -28,6 +28,11 @@ export interface ChainRequest {
   readonly partition?: string | undefined;
   /** Callers from other clusters get only the instances of the service's own partition. */
   readonly ignoresGroups?: boolean | undefined;
+  /**
+   * Whether the services of other namespaces must have the chain's protocol and subsets. Only writes demand that, because a namespace
+   * can be deleted with its entries at any time.
+   */
+  readonly checksNamespaces?: boolean | undefined;
   readonly trustDomain: string;
   /** Replace what the entries say. */
   readonly overrides?: ChainOverrides;
@@ -105,6 +110,11 @@ class Compilation {
   /** The entries of a service in another partition count only if it is exported to the callers. */
   private isHidden(service: string): boolean {
     return !isUsableIn(this.allEntries, service, this.request.partition ?? partitionOfName(this.request.service));
+  }
+
+  /** Another tenant writes the entries of such a service, and their absence must not break the chain. */
+  private isOfOtherNamespace(service: string): boolean {
+    return !this.request.checksNamespaces && !isSameTenant(tenantOf(service), tenantOf(this.request.service));
   }
 
   private finalProtocol(): string {
@@ -257,7 +267,8 @@ class Compilation {
   }
 
   private resolverNode(target: Target, entry: ServiceResolver): ResolverNode {
-    if (target.subset !== '' && !hasSubset(entry, target.subset) && !this.isHidden(target.service))
+    const lacksSubset = target.subset !== '' && !hasSubset(entry, target.subset);
+    if (lacksSubset && !this.isHidden(target.service) && !this.isOfOtherNamespace(target.service))
       throw new ChainError(
         `service ${JSON.stringify(target.service)} does not have a subset named ${JSON.stringify(target.subset)}`,
       );
@@ -319,7 +330,8 @@ class Compilation {
   /** All services of a chain speak the same protocol. Other partitions write their own entries, which must not break it. */
   private checkProtocol(service: string): void {
     const { service: start } = this.request;
-    const isForeign = partitionOfName(service) !== partitionOfName(start) || this.isHidden(service);
+    const isForeign =
+      partitionOfName(service) !== partitionOfName(start) || this.isHidden(service) || this.isOfOtherNamespace(service);
     const protocol = protocolOf(this.entries, isForeign ? start : service);
     if (this.protocol === '') this.protocol = protocol;
     if (this.protocol === protocol) return;

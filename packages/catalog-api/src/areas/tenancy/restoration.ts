@@ -1,3 +1,5 @@
+import { entryOf, inconsistency } from '@tribune/config-entry';
+import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import {
   ACL_KINDS,
   CONFIG_ENTRY_KINDS,
@@ -16,6 +18,7 @@ const LOSSES = {
   token: 'ACL tokens: the history does not keep their secrets, so create new ones',
   method: 'auth methods with their binding rules: the history does not keep their secrets',
   certificate: 'inline certificates: the history does not keep their private keys',
+  misfit: 'configuration entries that no longer fit those of other namespaces',
   session: 'sessions with their locks: their clients create new ones',
   sessionKey: 'keys that existed only as long as their session',
   ofAgent: 'service instances of agents and leases: these register them again',
@@ -38,6 +41,8 @@ export class Restoration {
   private keyBytes = 0;
   /** The checks of an instance were deleted just before it. */
   private checks: HealthCheck[] = [];
+  /** These configuration entries do not fit yet, perhaps because they need one that comes later. */
+  private misfits: EntryRow[] = [];
 
   constructor(
     private readonly view: View,
@@ -58,6 +63,22 @@ export class Restoration {
       else if (change.table === 'sessions') this.lose('session');
     }
     await this.writeKeys();
+    await this.retryMisfits();
+  }
+
+  private async retryMisfits(): Promise<void> {
+    for (let before = Infinity; this.misfits.length < before;) {
+      before = this.misfits.length;
+      for (const row of this.misfits.splice(0)) await this.restoreEntry(row);
+    }
+    for (const _ of this.misfits.splice(0)) this.lose('misfit');
+  }
+
+  /** Other namespaces may have changed their entries since the deletion. */
+  private fits(row: EntryRow): boolean {
+    const { tables } = this.view;
+    const change = { kind: row.kind, name: row.name, entry: entryOf(row) };
+    return inconsistency(change, undefined, new StoredEntries(tables, change)) === undefined;
   }
 
   /** A session releases its keys before they are deleted, unless they are meant to end with it. */
@@ -98,7 +119,8 @@ export class Restoration {
     this.restored.Instances++;
   }
 
-  private async restoreEntry({ kind, name, value }: EntryRow): Promise<void> {
+  private async restoreEntry(row: EntryRow): Promise<void> {
+    const { kind, name, value } = row;
     const { Type, AuthMethod = '' } = JSON.parse(value) as { readonly Type?: unknown; readonly AuthMethod?: string };
     if (kind === ACL_KINDS.token) return this.lose('token');
     if (kind === 'inline-certificate') return this.lose('certificate');
@@ -108,7 +130,10 @@ export class Restoration {
     }
     if (kind === ACL_KINDS.bindingRule && this.lostMethods.has(AuthMethod.toLowerCase())) return;
     const count = ACL_OBJECTS.includes(kind) ? 'ACLObjects' : 'ConfigEntries';
-    if (count === 'ConfigEntries' && !CONFIG_ENTRY_KINDS.includes(kind)) return;
+    if (count === 'ConfigEntries') {
+      if (!CONFIG_ENTRY_KINDS.includes(kind) || this.view.tables.entries.named(kind, name)) return;
+      if (!this.fits(row)) return void this.misfits.push(row);
+    }
     const outcome = await this.write({ type: 'entry-set', kind, name, value, cas: 0 });
     if (outcome.kind === 'done' && outcome.ok) this.restored[count]++;
   }
