@@ -318,6 +318,9 @@ importers:
       '@tribune/cloud':
         specifier: workspace:*
         version: link:../cloud
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -412,6 +415,45 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/config:
+    dependencies:
+      '@tribune/catalog-api':
+        specifier: workspace:*
+        version: link:../catalog-api
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
+      '@tribune/config-entry':
+        specifier: workspace:*
+        version: link:../config-entry
+      '@tribune/dns-gateway':
+        specifier: workspace:*
+        version: link:../dns-gateway
+      '@tribune/gossip':
+        specifier: workspace:*
+        version: link:../gossip
+      '@tribune/health-runner':
+        specifier: workspace:*
+        version: link:../health-runner
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@tribune/raft-core':
+        specifier: workspace:*
+        version: link:../raft-core
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/config-entry:
     dependencies:
@@ -700,6 +742,9 @@ importers:
       '@tribune/cloud':
         specifier: workspace:*
         version: link:../cloud
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry

@@ -11,6 +11,5 @@ export const LAYERS = {
     ['channel'],
     ['options'],
     ['components', 'host', 'supervisor'],
-    ['config'],
   ],
 };

@@ -6,6 +6,9 @@ import { RecordedAgent } from './golden/recorded-agent';
 jest.mock('@tribune/launcher', () => {
   throw new Error('the launcher was loaded');
 });
+jest.mock('@tribune/config', () => {
+  throw new Error('the configuration was loaded');
+});
 jest.mock('@tribune/platform', () => {
   throw new Error('the platform was loaded');
 });

@@ -5,11 +5,6 @@
 import type * as RaftModule from '@tribune/raft-core';
 import type * as XdsModule from '@tribune/xds';
 
-export { agentManual } from './config/load/agent-manual';
-export { snapshotAgentProblems } from './config/snapshot-agent';
-export { readServiceFiles } from './config/read-service-files';
-export { expandAddress } from './config/sockaddr/expand-address';
-export { readSource } from './config/load/read-source';
 export { runAgent } from './agent/agent-main';
 export { inspectConfig, type ConfigInspection } from './agent/inspect-config';
 export { runValidate, validateManual } from './agent/run-validate';

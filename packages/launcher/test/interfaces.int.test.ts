@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { systemInterfaces } from '../src/config/sockaddr/interfaces';
+import { systemInterfaces } from '@tribune/config';
 
 test('lists every address that Node knows, with its network', () => {
   const found = systemInterfaces().map(({ name, ip }) => `${name} ${ip.address}/${ip.prefixLength}`);

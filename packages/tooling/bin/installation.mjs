@@ -55,11 +55,17 @@ const wantsLess = (wanted) => wanted === 'agent' && !installed()?.settings.dev;
 
 const installed = () => (existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : undefined);
 
+/** The directories in `packages`, which also holds a README. */
+export const packageNames = () =>
+  readdirSync(join(root, 'packages'), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
 /** Whether no list of packages has changed after the last installation. */
 function isCurrent(wanted) {
   const last = installed();
   if (!last || (wanted === 'all' && !last.settings.dev)) return false;
-  const folders = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/package.json`);
+  const folders = packageNames().map((name) => `packages/${name}/package.json`);
   return ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', ...folders]
     .map((path) => statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0)
     .every((changedAt) => changedAt <= last.lastValidatedTimestamp);

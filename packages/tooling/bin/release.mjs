@@ -2,12 +2,12 @@
 // `npm run release -- 1.2.3`: tests, sets the version everywhere, dates the section "Unreleased" of the changelog, commits, tags, and makes
 // the artefacts of the tag. `npm run release -- v1.2.3` only makes those of an existing tag. Nothing is pushed or published.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeArtefacts } from '../release/artefacts.mjs';
 import { datedChangelog } from '../release/changelog.mjs';
 import { check, ReleaseError } from '../release/release-error.mjs';
-import { install, root } from './installation.mjs';
+import { install, packageNames, root } from './installation.mjs';
 
 const USAGE = `Usage: npm run release -- X.Y.Z [--dry-run] [--skip-tests] [--skip-images]   tags a version and makes its artefacts
        npm run release -- vX.Y.Z [--dry-run] [--skip-images]                 makes the artefacts of an existing tag
@@ -33,10 +33,9 @@ function options(argv) {
 async function changedFiles(version) {
   // It needs a dependency, which is installed only now.
   const { versionedManifest } = await import('../release/manifest.mjs');
-  const manifests = [
-    'package.json',
-    ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/package.json`),
-  ].filter((path) => existsSync(join(root, path)));
+  const manifests = ['package.json', ...packageNames().map((name) => `packages/${name}/package.json`)].filter((path) =>
+    existsSync(join(root, path)),
+  );
   const edits = [
     ['deploy/kubernetes/chart/Chart.yaml', /(?<=^(version|appVersion): ).*/gm],
     ['deploy/kubernetes/base/server.yaml', /(?<=tribune\/agent:).*/g],

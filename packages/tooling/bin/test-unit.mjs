@@ -2,18 +2,17 @@
 // `npm run test:unit` runs the quick tests of all packages from the sources, without compiling or bundling.
 // Words select files by their path: `npm run test:unit -- acl kv`.
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { groupTests, testsOf } from '../test-groups.mjs';
 import { isQuick } from '../quick-tests.mjs';
-import { install, root } from './installation.mjs';
+import { install, packageNames, root } from './installation.mjs';
 import { runTasks } from './turbo.mjs';
 
 const GROUP_SIZE = 80;
 const words = process.argv.slice(2);
 const isWanted = (path) => isQuick(path) && (words.length === 0 || words.some((word) => path.includes(word)));
 
-const packages = readdirSync(join(root, 'packages'))
+const packages = packageNames()
   .map((name) => {
     const directory = join(root, 'packages', name);
     return { directory, files: testsOf(directory).filter((file) => isWanted(`${name}/${file}`)) };

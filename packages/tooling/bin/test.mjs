@@ -2,8 +2,9 @@
 // `npm test`: builds, then runs the tests of each package that has changed, or that uses one; the results of the others are kept.
 // The last line is the total. To test one package:
 // `npm test -- --filter=@tribune/cli`.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { packageNames } from './installation.mjs';
 import { root, setUp } from './setup.mjs';
 import { runTasks } from './turbo.mjs';
 
@@ -11,7 +12,7 @@ const TASKS = ['test', 'test:cluster'];
 
 /** The summary of a task in each package that has it; without one, the task did not run to its end. */
 function summaries(task) {
-  return readdirSync(join(root, 'packages'))
+  return packageNames()
     .map((name) => join(root, 'packages', name))
     .filter((folder) => task in (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).scripts ?? {}))
     .map((folder) => join(folder, `dist/tests/${task}.json`))

@@ -43,6 +43,7 @@ const SHARED = [
   'acl',
   'catalog-api',
   'cloud',
+  'config',
   'config-entry',
   'consul-data',
   'launcher',

@@ -234,7 +234,7 @@ export const commands: Group['commands'] = {
   agent: {
     kind: 'delegated',
     synopsis: 'Runs a Tribune agent',
-    manual: () => launcher().agentManual(),
+    manual: () => (require('@tribune/config') as typeof import('@tribune/config')).agentManual(),
     run: (argv, terminal) => (require('./agent') as typeof import('./agent')).runAgent(argv, terminal),
   },
   catalog,

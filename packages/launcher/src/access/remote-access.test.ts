@@ -1,10 +1,8 @@
 import { unknownToken } from '@tribune/acl';
+import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
+import { testMachine } from '@tribune/config/testing';
 import { silentLogger } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
-import { testMachine } from '../../test/machine';
-import type { AgentConfig } from '../config/agent-config';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
 import { RemoteAccess, type KnownToken } from './remote-access';
 
 type DownPolicy = AgentConfig['accessControl']['downPolicy'];

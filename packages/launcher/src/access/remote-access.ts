@@ -8,9 +8,9 @@ import {
   type Grant,
   type PolicyText,
 } from '@tribune/acl';
+import type { AccessControlConfig } from '@tribune/config';
 import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
-import type { AccessControlConfig } from '../config/agent-config';
 
 /** A token with everything that gives it rights, as a server knows it. */
 export interface KnownToken {

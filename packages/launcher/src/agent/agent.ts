@@ -1,3 +1,4 @@
+import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import {
   hostMetrics,
   messageOf,
@@ -11,12 +12,10 @@ import {
 import type { AgentControl } from '@tribune/catalog-api';
 import { ownTokenOf, type AgentTokenName, type ControlApi, type PieceControl } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
-import type { AgentConfig } from '../config/agent-config';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../telemetry/certificate-metric';
 import { MetricsPush } from '../telemetry/metrics-push';
-import { telemetryOptionsOf } from '../config/telemetry-settings';
 import type { OwningAgent } from '../channel/owning-agent';
 import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
@@ -27,11 +26,9 @@ import type { AgentIdentity } from '../options/identity';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
 import { Daily } from './daily';
-import { discoveryFindings } from '../config/discovery-query';
 import { joinPool, rejoinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
 import { ownApi, type ApiAddress } from '../composition/own-api';
-import { advertisedRpcHost } from '../config/own-rpc';
 import { AgentSecurity } from '../composition/security';
 
 export interface AgentHooks {

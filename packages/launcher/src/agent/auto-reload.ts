@@ -1,10 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { findFiles, type AgentConfig, type Flags, type SourceFormat } from '@tribune/config';
 import { messageOf } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
-import { findFiles } from '../config/load/find-files';
-import type { Flags } from '../config/load/flags';
-import type { SourceFormat } from '../config/load/read-source';
 import type { ConfigWatcherOptions } from '../host/config-watcher';
 
 /** What `auto_reload_config` watches: the configuration files, and the certificates that the latest configuration names. */

@@ -1,5 +1,5 @@
+import type { AgentConfig, ListenAddress } from '@tribune/config';
 import { BUILD, CONSUL_VERSION } from '@tribune/platform';
-import type { AgentConfig, ListenAddress } from '../config/agent-config';
 
 /** The block that Consul prints before its log. */
 export function banner(config: AgentConfig, nodeId: string): string {

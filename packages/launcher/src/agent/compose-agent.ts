@@ -1,5 +1,5 @@
+import type { PieceName } from '@tribune/config';
 import type { Composition, CompositionInput } from '../composition/composition';
-import type { PieceName } from '../config/schema/pieces';
 import type * as PiecesModule from '../pieces/connect-pieces';
 import type * as ProcessesModule from '../processes/agent-processes';
 import type * as LimitsModule from './limited-clients';

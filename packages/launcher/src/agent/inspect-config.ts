@@ -1,7 +1,4 @@
-import { parseFlags } from '../config/load/flags';
-import { discoveryFindings } from '../config/discovery-query';
-import { loadConfig } from '../config/load-config';
-import { ConfigError, problemLine } from '../config/schema/problem';
+import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine } from '@tribune/config';
 
 /** What `tribune migrate check` needs to know about the configuration of one agent. */
 export interface ConfigInspection {

@@ -1,7 +1,7 @@
 import * as cloud from '@tribune/cloud';
+import type { JoinPlan } from '@tribune/config';
 import { seededRandom } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
-import type { JoinPlan } from '../config/agent-config';
 import { joinPool, rejoinPool } from './join';
 
 jest.mock('@tribune/cloud', () => ({ ...jest.requireActual('@tribune/cloud'), discover: jest.fn() }));

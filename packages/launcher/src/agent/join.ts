@@ -1,9 +1,7 @@
+import { isDiscoveryQuery, parseHostPort, type HostPort, type JoinPlan } from '@tribune/config';
 import { serverOf, type Member } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { MembershipApi, Pool } from '@tribune/protocol';
-import { parseHostPort } from '../config/build/addresses';
-import type { HostPort, JoinPlan } from '../config/agent-config';
-import { isDiscoveryQuery } from '../config/discovery-query';
 import { discoverAddresses } from '../host/discovery';
 
 export interface JoinCollaborators {

@@ -1,6 +1,5 @@
-import { TOPICS } from '../config/meanings';
-import { agentFields, leavesOf, type PathedLeaf } from '../config/schema/agent-fields';
-import type { AnyLeaf } from '../config/schema/field';
+import { agentFields, leavesOf, type AnyLeaf, type PathedLeaf } from '@tribune/config';
+import { TOPICS } from '@tribune/config/meanings';
 import { isReloaded } from './reload';
 
 /** One row of the configuration reference describes one key. */

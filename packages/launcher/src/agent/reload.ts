@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AgentConfig } from '../config/agent-config';
-import { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } from '../config/schema/agent-fields';
+import { agentFields, leavesOf, valueAt, type AgentConfig, type DecodedAgent, type PathedLeaf } from '@tribune/config';
 
 /** The keys that a running agent takes over. A group stands for all its keys. */
 const RELOADED = [

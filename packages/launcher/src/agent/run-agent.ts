@@ -1,4 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig, type Flags } from '@tribune/config';
 import {
   AdminServer,
   eventLoopLag,
@@ -11,11 +12,7 @@ import {
   type LogSource,
   type Startable,
 } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
-import { parseFlags, type Flags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
 import { withPeeringPort } from '../host/peering-port';
-import { ConfigError, problemLine } from '../config/schema/problem';
 import { Agent } from './agent';
 import { watchedFiles } from './auto-reload';
 import { banner } from './banner';

@@ -1,3 +1,4 @@
+import type { AgentConfig } from '@tribune/config';
 import {
   createLogger,
   endProcess,
@@ -13,7 +14,6 @@ import {
 import { Agent } from './agent';
 import { composeAgent } from './compose-agent';
 import { keepHeapSmall } from '../host/heap-size';
-import type { AgentConfig } from '../config/agent-config';
 import { OwningAgent } from '../channel/owning-agent';
 import type { AgentCalls, PieceCalls, WorkerAssignment } from '../channel/process-calls';
 import { ProcessChannel } from '../channel/process-channel';

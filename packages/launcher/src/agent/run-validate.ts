@@ -1,10 +1,13 @@
-import { discoveryFindings } from '../config/discovery-query';
-import type { Manual } from '../config/load/agent-manual';
-import type { Flags } from '../config/load/flags';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
-import { ConfigError, problemLine } from '../config/schema/problem';
-import { snapshotAgentProblems } from '../config/snapshot-agent';
+import {
+  ConfigError,
+  discoveryFindings,
+  loadConfig,
+  parseFlags,
+  problemLine,
+  snapshotAgentProblems,
+  type Flags,
+  type Manual,
+} from '@tribune/config';
 
 export const validateManual: Manual = {
   usage: 'validate [options] FILE_OR_DIRECTORY...',

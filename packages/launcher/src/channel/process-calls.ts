@@ -1,8 +1,8 @@
 import type { Spent } from '@tribune/client-limits';
+import type { AgentConfig } from '@tribune/config';
 import type { Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
 import type { AgentTokenName, ControlApi, ProgramMetrics } from '@tribune/protocol';
 import type { AgentIdentity } from '../options/identity';
-import type { AgentConfig } from '../config/agent-config';
 
 /** What a process is to run: some pieces of its agent, with the configuration that is in force. */
 export interface WorkerAssignment {

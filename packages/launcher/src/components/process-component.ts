@@ -2,8 +2,8 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import type { ListenAddress } from '@tribune/config';
 import { sleep, type Clock, type Readiness } from '@tribune/platform';
-import type { ListenAddress } from '../config/agent-config';
 import { endChild, exitError, processError, withoutDebugger } from './child-process';
 import type { Component } from './component';
 

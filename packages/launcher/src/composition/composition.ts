@@ -2,6 +2,7 @@ import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { AgentControl } from '@tribune/catalog-api';
 import type { ClientLimits } from '@tribune/client-limits';
+import type { AgentConfig } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
 import type { Clock, LogSource, Metrics, Random, Telemetry } from '@tribune/platform';
@@ -22,7 +23,6 @@ import type { View } from '@tribune/state-store';
 import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
 import type { AgentTokenStore } from './agent-token-store';
-import type { AgentConfig } from '../config/agent-config';
 import type { AgentIdentity } from '../options/identity';
 import type { AgentSecurity } from './security';
 

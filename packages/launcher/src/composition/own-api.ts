@@ -1,8 +1,8 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { ConnectionOptions } from 'node:tls';
+import type { AgentConfig, ListenAddress } from '@tribune/config';
 import type { Security } from '@tribune/platform';
 import { sendRequest, type Asked, type RequestBody } from '@tribune/platform/http';
-import type { AgentConfig, ListenAddress } from '../config/agent-config';
 import type { Listening } from './composition';
 
 /** Where this process reaches the agent's own HTTP API. */

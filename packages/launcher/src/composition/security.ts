@@ -1,3 +1,4 @@
+import type { AgentConfig } from '@tribune/config';
 import {
   tlsDefaults,
   TransportSecurity,
@@ -7,7 +8,6 @@ import {
   type Security,
   type TlsSettings,
 } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
 
 type Tls = AgentConfig['tls'];
 type Settings = Pick<AgentConfig, 'tls' | 'https' | 'grpcTls'> & {

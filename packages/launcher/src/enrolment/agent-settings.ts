@@ -1,10 +1,10 @@
 import { newToken, serverSecret, tokenEntry } from '@tribune/acl';
+import type { AgentConfig } from '@tribune/config';
 import { joinHostPort, type Clock, type Random } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, tenant } from '@tribune/tenancy';
-import type { AgentConfig } from '../config/agent-config';
 
 export interface SettingsCollaborators {
   readonly view: View;

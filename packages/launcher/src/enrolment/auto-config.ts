@@ -1,8 +1,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parseHostPort, type AgentConfig } from '@tribune/config';
 import { fileErrorText, joinHostPort, type IssuedCertificate, type Logger, makeFolder } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
-import { parseHostPort } from '../config/build/addresses';
 import { discoverAddresses } from '../host/discovery';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
 

@@ -1,9 +1,7 @@
 import { NO_ACCESS_CONTROL, UNLIMITED, type LocalAccessControl } from '@tribune/acl';
+import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
 import type { CertificateRequest } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import type { AgentConfig } from '../config/agent-config';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
 import { CertificateIssuer } from './certificate-issuer';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };

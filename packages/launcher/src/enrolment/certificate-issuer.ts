@@ -1,11 +1,11 @@
 import { AccessError, enforce, write, type LocalAccessControl } from '@tribune/acl';
 import { isServerName, type ServerAuthority } from '@tribune/authority';
+import type { AgentConfig } from '@tribune/config';
 import { nameProblem } from '@tribune/gossip';
 import type { Security } from '@tribune/platform';
 import { permissionDenied, type CertificateRequest, type EnrolmentCertificate } from '@tribune/protocol';
 import { partitionOf, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
-import type { AgentConfig } from '../config/agent-config';
 import { rootsOf } from './trust-issued';
 
 export interface IssuerCollaborators {

@@ -1,8 +1,7 @@
+import { parseHostPort, type AgentConfig } from '@tribune/config';
 import { joinHostPort, type IssuedCertificate, type Logger, type Startable } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
-import type { AgentConfig } from '../config/agent-config';
-import { parseHostPort } from '../config/build/addresses';
 import { discoverAddresses } from '../host/discovery';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';

@@ -1,7 +1,7 @@
 import { introTokens, type CheckIntroToken } from '@tribune/catalog-api';
+import type { AgentConfig } from '@tribune/config';
 import { enrolmentService, type EnrolmentApi, type GrpcServer } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
-import type { AgentConfig } from '../config/agent-config';
 import { agentSettings, type SettingsCollaborators } from './agent-settings';
 import { CertificateIssuer, type IssuerCollaborators } from './certificate-issuer';
 import { issuesCertificates } from './trust-issued';

@@ -1,7 +1,7 @@
 import { issuingChain, type ServerAuthority } from '@tribune/authority';
+import type { AgentConfig } from '@tribune/config';
 import { sleep, type Clock, type IssuedCertificate, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
-import type { AgentConfig } from '../config/agent-config';
 import { CertificateRenewal } from './certificate-renewal';
 import { rootsOf } from './trust-issued';
 

@@ -1,7 +1,7 @@
+import type { AgentConfig } from '@tribune/config';
 import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { AgentSecurity } from '../composition/security';
-import type { AgentConfig } from '../config/agent-config';
 
 export const issuesCertificates = ({ autoEncrypt, autoConfig }: AgentConfig): boolean =>
   autoEncrypt.allowTls || autoConfig.authorization !== undefined;

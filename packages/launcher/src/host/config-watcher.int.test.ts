@@ -1,9 +1,9 @@
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findFiles } from '@tribune/config';
 import { silentLogger } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
-import { findFiles } from '../config/load/find-files';
 import { ConfigWatcher } from './config-watcher';
 
 let folder: string;

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { AgentConfig } from '@tribune/config';
 import { CodedError } from '@tribune/platform';
 import type { Predecessor, PredecessorState } from '@tribune/raft-core';
-import type { AgentConfig } from '../config/agent-config';
 
 class ConsulStateError extends CodedError<{ code: 'CONSUL_STATE_REFUSED' }> {}
 

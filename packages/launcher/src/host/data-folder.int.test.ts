@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { AgentConfig } from '@tribune/config';
 import { seededRandom } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
 import { openDataFolder } from './data-folder';
 
 const ID = '01234567-89ab-cdef-0123-456789abcdef';

@@ -1,8 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { AgentConfig, PieceName } from '@tribune/config';
 import { CodedError, fileErrorText, makeFolder, type Random } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
-import type { PieceName } from '../config/schema/pieces';
 import { continuesConsul, refuseConsulState } from './consul-predecessor';
 import { nodeIdOfHost } from './host-id';
 import { makeTemporaryFolder } from './temporary-folder';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
+import type { AgentConfig } from '@tribune/config';
 import { createLogger, RotatingFile, type LogSource } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
 import { Syslog } from './syslog';
 
 /** Modules are called `agent.…`, as in Consul. */

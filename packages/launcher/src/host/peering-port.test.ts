@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
+import { loadConfig, parseFlags } from '@tribune/config';
 import { withPeeringPort } from './peering-port';
 
 test("only the successor of a Consul server opens Consul's default port for peers", () => {

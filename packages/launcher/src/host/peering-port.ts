@@ -1,8 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AgentConfig } from '../config/agent-config';
-import { isConnectEnabled } from '../config/build/certificate-authority';
-import type { Flags } from '../config/load/flags';
+import { isConnectEnabled, type AgentConfig, type Flags } from '@tribune/config';
 
 /** A `data_dir` has one of these before and after Tribune takes it over from a Consul server. */
 const CONSUL_FILES = ['raft/raft.db', 'raft/wal', 'raft.consul'];

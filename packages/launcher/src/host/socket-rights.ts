@@ -1,6 +1,6 @@
 import { chmodSync, chownSync, readFileSync } from 'node:fs';
+import type { AgentConfig } from '@tribune/config';
 import type { Startable } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
 
 /** Gives the HTTP API's Unix sockets the owner and mode of `unix_sockets`, once they exist. */
 export function withSocketRights({ http, https, unixSockets }: AgentConfig, server: Startable): Startable {

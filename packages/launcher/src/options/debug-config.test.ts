@@ -1,5 +1,4 @@
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
+import { loadConfig, parseFlags } from '@tribune/config';
 import { debugConfigOf } from './debug-config';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };

@@ -1,7 +1,6 @@
+import { shownEntry, type AgentConfig, type HostPort, type ListenAddress } from '@tribune/config';
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort, type TlsSettings } from '@tribune/platform';
-import type { AgentConfig, HostPort, ListenAddress } from '../config/agent-config';
-import { shownEntry } from '../config/discovery-query';
 import { taggedAddressesOf } from './identity';
 
 type Shown = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
+import type { AgentConfig } from '@tribune/config';
 import { dnsBoundsDefaults, type DnsGatewayOptions, type DnsSettings } from '@tribune/dns-gateway';
 import { joinHostPort } from '@tribune/platform';
 import type { CatalogApiSettings } from '@tribune/catalog-api';
-import type { AgentConfig } from '../config/agent-config';
 
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 const withoutDot = (domain: string): string => domain.replace(/\.$/, '').toLowerCase();

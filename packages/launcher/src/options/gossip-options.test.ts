@@ -1,7 +1,5 @@
+import { gossipTags, loadConfig, parseFlags } from '@tribune/config';
 import { PROFILES } from '@tribune/gossip';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
-import { gossipTags } from '../config/gossip-tags';
 import { gossipOptionsOf } from './gossip-options';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };

@@ -1,7 +1,6 @@
+import { gossipTags, type AgentConfig, type HostPort } from '@tribune/config';
 import type { GossipOptions, PoolOptions, ProfileName } from '@tribune/gossip';
-import type { AgentConfig, HostPort } from '../config/agent-config';
 import type { AgentIdentity } from './identity';
-import { gossipTags } from '../config/gossip-tags';
 import { followerTags, waitingTags } from '@tribune/model';
 import { beginsBehindConsul, followsConsul } from '../host/consul-predecessor';
 

@@ -1,5 +1,5 @@
+import type { AgentConfig } from '@tribune/config';
 import type { HealthRunnerOptions } from '@tribune/health-runner';
-import type { AgentConfig } from '../config/agent-config';
 import { localNodeOf, type AgentIdentity } from './identity';
 
 const NS_PER_MS = 1e6;

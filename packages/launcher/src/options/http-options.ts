@@ -1,12 +1,10 @@
 import { catalogApiDefaults, type CatalogApiSettings } from '@tribune/catalog-api';
-import type { AgentConfig } from '../config/agent-config';
+import { grpcPortsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { debugConfigOf } from './debug-config';
 import { dnsOptionsOf, dnsRulesOf } from './dns-options';
-import { grpcPortsOf } from '../config/grpc-ports';
 import { rpcRateOf } from './rpc-rate';
-import { telemetryOptionsOf } from '../config/telemetry-settings';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
   const { limits, http_config: httpConfig } = config.keys;

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
+import type { AgentConfig } from '@tribune/config';
 import type { LocalNode } from '@tribune/protocol';
-import type { AgentConfig } from '../config/agent-config';
 
 /** Known once the data folder is open. */
 export interface AgentIdentity {

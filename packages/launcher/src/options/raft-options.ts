@@ -1,9 +1,8 @@
 import { join } from 'node:path';
+import { advertisedRpcHost, type AgentConfig } from '@tribune/config';
 import { joinHostPort } from '@tribune/platform';
 import type { RaftServerOptions } from '@tribune/raft-core';
-import type { AgentConfig } from '../config/agent-config';
 import { taggedAddressesOf, type AgentIdentity } from './identity';
-import { advertisedRpcHost } from '../config/own-rpc';
 
 export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): RaftServerOptions {
   const { host, port } = config.serverRpc;

@@ -1,5 +1,5 @@
+import type { AgentConfig } from '@tribune/config';
 import type { Rate } from '@tribune/platform';
-import type { AgentConfig } from '../config/agent-config';
 
 /** Of the requests of a client agent to its servers. Undefined: no limit. */
 export const rpcRateOf = ({ keys: { limits } }: AgentConfig): Rate | undefined =>

@@ -1,7 +1,7 @@
+import type { PieceName } from '@tribune/config';
 import type { Composition, CompositionInput } from '../composition/composition';
 import { gatewayFederation } from './gateway-federation';
 import type { Step } from '../supervisor/supervisor';
-import type { PieceName } from '../config/schema/pieces';
 import type * as CatalogModule from './catalog-api';
 import type * as DnsModule from './dns-gateway';
 import type * as ElsewhereModule from './elsewhere';

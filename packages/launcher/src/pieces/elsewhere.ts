@@ -1,5 +1,6 @@
 import { pipeline } from 'node:stream';
 import { NO_ACCESS_CONTROL, TokenResolver, withRecoveryToken } from '@tribune/acl';
+import type { PieceName } from '@tribune/config';
 import type * as FederationModule from '@tribune/federation';
 import {
   addRelay,
@@ -27,7 +28,6 @@ import { createReplica, TokenUseReport } from '@tribune/replica';
 import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent, type Component } from '../components/component';
-import type { PieceName } from '../config/schema/pieces';
 import { trustIssued } from '../enrolment/trust-issued';
 import { channelsTo, channelTo } from './piece-channel';
 import { xdsElsewhere } from './xds-elsewhere';

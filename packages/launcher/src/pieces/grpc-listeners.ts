@@ -1,6 +1,6 @@
+import type { ListenAddress } from '@tribune/config';
 import { joinHostPort, type Logger, type Security, type Startable } from '@tribune/platform';
 import { GrpcServer, PEER_MESSAGE_BYTES_MAX, type GrpcServerOptions } from '@tribune/protocol';
-import type { ListenAddress } from '../config/agent-config';
 
 export interface PublicGrpc extends Startable {
   /** Of the first address. */

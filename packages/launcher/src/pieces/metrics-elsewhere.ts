@@ -1,8 +1,8 @@
+import type { PieceName } from '@tribune/config';
 import { messageOf, type MetricReading } from '@tribune/platform';
 import { connectControl } from '@tribune/protocol';
 import { InlineComponent, type Component } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
-import type { PieceName } from '../config/schema/pieces';
 import { channelTo } from './piece-channel';
 
 /** Adds the metrics of the pieces that other programs run to those of this one, which serves the API. */

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { catalogApiDefaults, type PeeringAddress } from '@tribune/catalog-api';
+import type { AgentConfig } from '@tribune/config';
 import { sleep, type Clock, type Security, type TransportSecurity } from '@tribune/platform';
 import { unavailable } from '@tribune/protocol';
-import type { AgentConfig } from '../config/agent-config';
 
 /** Milliseconds. */
 const CERTIFICATE_POLL_MS = 50;

@@ -1,9 +1,7 @@
+import { isLocal, type AgentConfig, type PieceName } from '@tribune/config';
 import type { Security } from '@tribune/platform';
 import type { CompositionInput } from '../composition/composition';
 import type { AgentSecurity } from '../composition/security';
-import type { AgentConfig } from '../config/agent-config';
-import { isLocal } from '../config/build/pieces';
-import type { PieceName } from '../config/schema/pieces';
 
 export interface PieceChannel {
   readonly address: string;

@@ -1,9 +1,8 @@
+import { isLocal, type PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { InlineComponent, type Component } from '../components/component';
-import { isLocal } from '../config/build/pieces';
-import type { PieceName } from '../config/schema/pieces';
 import type { Piece } from './piece';
 import { securityAt } from './piece-channel';
 

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { AgentConfig } from '@tribune/config';
 import type { FarConnection } from '@tribune/gossip';
 import type {
   AgentApi,
@@ -13,7 +14,6 @@ import type {
 } from '@tribune/protocol';
 import type { ClientPlane, DataPlane, Listening } from '../composition/composition';
 import type { Component } from '../components/component';
-import type { AgentConfig } from '../config/agent-config';
 
 /** A service of the agent. Whether it runs in this process or in another one, the others see the same interface. */
 export interface Piece {

@@ -1,5 +1,6 @@
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { auditInterceptor, AuditLog, servePublicGrpc, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
+import type { ListenAddress } from '@tribune/config';
 import {
   DNS_SERVICE,
   dnsService,
@@ -12,7 +13,6 @@ import {
 } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from './grpc-listeners';
-import type { ListenAddress } from '../config/agent-config';
 import type { CatalogNeeds } from './catalog-api';
 
 export interface PublicGrpcNeeds extends CatalogNeeds {

@@ -1,4 +1,5 @@
 import { serverSecret, withRecoveryToken, type AccessControl } from '@tribune/acl';
+import { ownRpcAddress } from '@tribune/config';
 import type { ConsulFollower } from '@tribune/consul-rpc/follower';
 import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/raft-core';
 import { TokenUseReport } from '@tribune/replica';
@@ -9,7 +10,6 @@ import { consulAgents, type ConsulAgents } from './consul-agents';
 import { consulPredecessor, continuesConsul, followsConsul } from '../host/consul-predecessor';
 import type { GatewayFederationPart } from './gateway-federation';
 import { raftOptionsOf } from '../options/raft-options';
-import { ownRpcAddress } from '../config/own-rpc';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
 import { enrolmentOf, type Enrolment } from '../enrolment/serve-enrolment';

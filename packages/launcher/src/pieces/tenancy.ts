@@ -1,8 +1,8 @@
+import type { PieceName } from '@tribune/config';
 import { TenancySwitch } from '@tribune/replica';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { InlineComponent } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
-import type { PieceName } from '../config/schema/pieces';
 import { tenancyFile } from '../host/tenancy-file';
 import type { StatePiece } from './piece';
 

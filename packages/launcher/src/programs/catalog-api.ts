@@ -1,3 +1,4 @@
+import type { AgentConfig, ListenAddress } from '@tribune/config';
 import {
   accessOptions,
   accessSpecs,
@@ -12,7 +13,6 @@ import {
   type OptionSpec,
 } from '@tribune/platform';
 import { catalogApiDefaults, type CatalogApiOptions } from '@tribune/catalog-api';
-import type { AgentConfig, ListenAddress } from '../config/agent-config';
 import { refuse, splitAddress, type Program } from './program';
 
 /** Flags of the front end; also as `TRIBUNE_<NAME>` in the environment. */

@@ -1,3 +1,4 @@
+import type { AgentConfig, HostPort } from '@tribune/config';
 import {
   AdminServer,
   endProcess,
@@ -17,7 +18,6 @@ import { connectControl, type ControlApi } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
 import type { Composition } from '../composition/composition';
 import { AgentSecurity } from '../composition/security';
-import type { AgentConfig, HostPort } from '../config/agent-config';
 import { connectPieces } from '../pieces/connect-pieces';
 import { securityAt } from '../pieces/piece-channel';
 import { Supervisor } from '../supervisor/supervisor';

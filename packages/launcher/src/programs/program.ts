@@ -1,4 +1,13 @@
 import {
+  loadConfig,
+  parseFlags,
+  PIECES,
+  type AgentConfig,
+  type HostPort,
+  type PieceName,
+  type ProgramConfig,
+} from '@tribune/config';
+import {
   OptionsError,
   tlsSettingsOf,
   type Logger,
@@ -7,10 +16,6 @@ import {
   type tlsSpecs,
 } from '@tribune/platform';
 import type { Listening } from '../composition/composition';
-import type { AgentConfig, HostPort, ProgramConfig } from '../config/agent-config';
-import { parseFlags } from '../config/load/flags';
-import { loadConfig } from '../config/load-config';
-import { PIECES, type PieceName } from '../config/schema/pieces';
 
 type CommonFlag = keyof typeof tlsSpecs | 'log-level' | 'log-json';
 export type ProgramFlags<Name extends string = never> = Readonly<Record<Name | CommonFlag, string>>;

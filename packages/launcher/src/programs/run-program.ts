@@ -1,6 +1,6 @@
+import type { PieceName } from '@tribune/config';
 import { createLogger, readOptions, runService, useHostResolver, type LogLevel } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
-import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program } from './program';
 import { ProgramRun } from './program-run';
 import { hostWarnings } from '../host/host-warnings';

@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
+import type { PieceName } from '@tribune/config';
 import { restartWithinMemoryLimit } from '@tribune/platform/memory-limit';
 import { endProcess, outliveReaders } from '@tribune/platform/process';
 import type * as LauncherModule from '../agent/agent-main';
-import type { PieceName } from '../config/schema/pieces';
 import type * as ProgramModule from './run-program';
 import { usesAgentFiles } from './uses-agent-files';
 

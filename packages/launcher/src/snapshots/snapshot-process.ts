@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
+import { snapshotAgentSettings, type AgentConfig } from '@tribune/config';
 import {
   joinHostPort,
   makeFolder,
@@ -14,8 +15,6 @@ import {
 import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 import type { Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
-import type { AgentConfig } from '../config/agent-config';
-import { snapshotAgentSettings } from '../config/snapshot-agent';
 
 export interface SnapshotProcessParts {
   readonly clock: Clock;

@@ -1,9 +1,9 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
+import type { MetricsPushOptions } from '@tribune/config';
 import { Metrics, Telemetry, TELEMETRY_DEFAULTS } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
-import type { MetricsPushOptions } from '../config/agent-config';
 import { MetricsPush } from './metrics-push';
 
 const OPTIONS: MetricsPushOptions = { dogstatsdTags: ['env:test'] };

@@ -1,3 +1,4 @@
+import type { HostPort, MetricsPushOptions } from '@tribune/config';
 import {
   joinedName,
   messageOf,
@@ -8,7 +9,6 @@ import {
   type Telemetry,
   type Timer,
 } from '@tribune/platform';
-import type { HostPort, MetricsPushOptions } from '../config/agent-config';
 import { Measurements, type Measurement } from './measurements';
 import { TcpSink, UdpSink, UnixSink, type Outcome, type Sink } from './sinks';
 

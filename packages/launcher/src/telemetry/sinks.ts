@@ -1,7 +1,7 @@
 import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { lookup } from 'node:dns';
 import { connect, type Socket } from 'node:net';
-import type { HostPort } from '../config/agent-config';
+import type { HostPort } from '@tribune/config';
 import { UnixDatagram } from '../host/unix-datagram';
 
 /** Takes lines and never waits: what its receiver is too slow for is dropped. */

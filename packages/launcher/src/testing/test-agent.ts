@@ -2,13 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
 import { createLogger, Metrics, systemClock, systemRandom } from '@tribune/platform';
 import { Agent } from '../agent/agent';
 import { composeAgent } from '../agent/compose-agent';
 import { openDataFolder } from '../host/data-folder';
-import type { AgentConfig } from '../config/agent-config';
-import { loadConfig } from '../config/load-config';
-import { parseFlags } from '../config/load/flags';
 
 const PORTS = 'ports { serf_wan = -1 }\n';
 

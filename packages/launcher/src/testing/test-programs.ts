@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
+import type { PieceName } from '@tribune/config';
 import { createLogger, readOptions } from '@tribune/platform';
-import type { PieceName } from '../config/schema/pieces';
 import { configOf, type Program, type ProgramPorts } from '../programs/program';
 import { ProgramRun } from '../programs/program-run';
 

@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
+import type { WatchHandler } from '@tribune/config';
 import { startChild, type ChildEnd } from '@tribune/platform/child';
 import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform/http';
-import type { WatchHandler } from '../config/watch-plan';
 
 /** Bytes of a handler's output that are worth a log line. */
 const OUTPUT_MAX = 4096;

@@ -4,9 +4,9 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readWatchPlan, type WatchPlan } from '@tribune/config';
 import { RecordingLogger } from '@tribune/testkit';
 import { systemClock, type PlainObject } from '@tribune/platform';
-import { readWatchPlan, type WatchPlan } from '../config/watch-plan';
 import { WatchRunner } from './watch-runner';
 
 const plan = (entry: PlainObject): WatchPlan =>

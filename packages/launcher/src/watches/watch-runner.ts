@@ -1,9 +1,9 @@
+import type { WatchPlan } from '@tribune/config';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import { parseWholeJson, printJson, type JsonValue } from '@tribune/http-api/exact-json';
 import { watchedValue } from '@tribune/model/watched-value';
 import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 import { callHandler } from './handlers';
-import type { WatchPlan } from '../config/watch-plan';
 
 export interface WatchCollaborators {
   /** Where this agent's HTTP API listens. */

@@ -1,5 +1,5 @@
+import type { AgentConfig } from '@tribune/config';
 import { dnsOptionsOf } from '../options/dns-options';
-import type { AgentConfig } from '../config/agent-config';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);

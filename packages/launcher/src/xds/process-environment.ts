@@ -1,4 +1,4 @@
-import type { AgentConfig } from '../config/agent-config';
+import type { AgentConfig } from '@tribune/config';
 import { childEnvironment } from '../host/child-environment';
 
 /** TRIBUNE_ variables are options of the agent; the process gets its own. Secrets are never arguments, which everybody on the machine can read. */

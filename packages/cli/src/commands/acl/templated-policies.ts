@@ -37,7 +37,7 @@ async function fromFile(path: string): Promise<readonly TemplatedPolicy[]> {
   const text = await readFileValue(path).catch((error: Error) => {
     throw new CommandError(error.message);
   });
-  const { readSource } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const reading = readSource({ name: path, format: 'hcl', text: text.toString() });
   if ('problem' in reading) throw new CommandError(`${path}: ${reading.problem}`);
   return objects(reading.tree['TemplatedPolicy']).flatMap((blocks) =>

@@ -19,7 +19,7 @@ export async function readEntryFile(path: string, stdin: Readable): Promise<Entr
 }
 
 function parse(bytes: Buffer): EntryInFile {
-  const { readSource } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const { entryRequest, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
   const reading = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
   if ('problem' in reading) throw new Error(`Failed to decode config entry input: ${reading.problem}`);

@@ -141,7 +141,7 @@ export interface FoundService {
 
 /** Reads the services from HCL or JSON files. The launcher has the parser. */
 export function readDefinitions(paths: readonly string[]): readonly FoundService[] {
-  const { readServiceFiles } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { readServiceFiles } = require('@tribune/config') as typeof import('@tribune/config');
   const { services, problems } = readServiceFiles(paths);
   if (problems.length > 0) throw new CommandError(`Error: ${problems.join('\n       ')}`);
   return services as readonly FoundService[];

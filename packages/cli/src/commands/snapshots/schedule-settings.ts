@@ -50,7 +50,7 @@ export function readScheduleSettings(
   env: Readonly<Record<string, string | undefined>>,
   warn: (line: string) => void,
 ): ScheduleSettings {
-  const { snapshotAgentProblems } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { snapshotAgentProblems } = require('@tribune/config') as typeof import('@tribune/config');
   const given = new Map<string, unknown>();
   const files = [...flags['config-file'], ...flags['config-dir'].flatMap(jsonFilesIn)];
   // The variable comes from a server that has the settings in its own configuration.

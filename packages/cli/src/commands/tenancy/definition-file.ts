@@ -14,7 +14,7 @@ export async function readDefinition<T>(type: Type<T>, path: string, stdin: Read
 }
 
 function parse<T>(type: Type<T>, bytes: Buffer): Definition {
-  const { readSource } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const source = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
   if ('problem' in source) throw new Error(source.problem);
   const reading = new MapReading();

@@ -25,7 +25,7 @@ export function gatewayAddress(flag: string, text: string): HostPort {
 }
 
 function expanded(text: string): string {
-  const { expandAddress } = require('@tribune/launcher') as typeof import('@tribune/launcher');
+  const { expandAddress } = require('@tribune/config') as typeof import('@tribune/config');
   return expandAddress(text);
 }
 

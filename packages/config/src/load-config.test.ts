@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AgentConfig } from './agent-config';
-import { testMachine } from '../../test/machine';
+import { testMachine } from './testing';
 import { parseFlags } from './load/flags';
 import { loadConfig } from './load-config';
 import { ConfigError, problemLine } from './schema/problem';

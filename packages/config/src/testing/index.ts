@@ -1,6 +1,6 @@
 import { IpAddress } from '@tribune/platform';
-import type { Machine } from '../src/config/build/build-config';
-import type { InterfaceAddress } from '../src/config/sockaddr/interfaces';
+import type { Machine } from '../build/build-config';
+import type { InterfaceAddress } from '../sockaddr/interfaces';
 
 /** `eth0 10.0.0.1/8`; the default route leaves through the interface that is marked with `default`. */
 export function interfaceAddress(text: string): InterfaceAddress {

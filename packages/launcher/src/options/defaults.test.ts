@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { debugConfigOf } from '../options/debug-config';
-import { loadConfig } from './load-config';
-import { parseFlags } from './load/flags';
-import { agentFields, leavesOf } from './schema/agent-fields';
+import { agentFields, leavesOf, loadConfig, parseFlags } from '@tribune/config';
+import { debugConfigOf } from './debug-config';
 
 /** What Consul 1.22 uses where a configuration says nothing, as it would stand in a file. Other keys are empty, 0 or false there. */
 const CONSUL: Readonly<Record<string, string | number | boolean>> = {

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { testMachine } from '../../../test/machine';
+import { testMachine } from '../testing';
 import { loadConfig } from '../load-config';
 import { parseFlags } from '../load/flags';
 import { ConfigError, problemLine } from '../schema/problem';

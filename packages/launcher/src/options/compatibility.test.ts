@@ -1,12 +1,9 @@
-import { gossipOptionsOf } from '../options/gossip-options';
-import { healthOptionsOf } from '../options/health-options';
-import { httpOptionsOf } from '../options/http-options';
-import { raftOptionsOf } from '../options/raft-options';
-import type { AgentConfig } from './agent-config';
-import { testMachine } from '../../test/machine';
-import { parseFlags } from './load/flags';
-import { loadConfig } from './load-config';
-import { ConfigError, problemLine } from './schema/problem';
+import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig } from '@tribune/config';
+import { testMachine } from '@tribune/config/testing';
+import { gossipOptionsOf } from './gossip-options';
+import { healthOptionsOf } from './health-options';
+import { httpOptionsOf } from './http-options';
+import { raftOptionsOf } from './raft-options';
 
 const machine = testMachine('eth0 10.1.2.3/16');
 const load = (...argv: string[]): AgentConfig => loadConfig(parseFlags(['-data-dir=/d', ...argv]), machine);

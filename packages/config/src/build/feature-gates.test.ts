@@ -1,4 +1,4 @@
-import { testMachine } from '../../../test/machine';
+import { testMachine } from '../testing';
 import { loadConfig } from '../load-config';
 import { parseFlags } from '../load/flags';
 

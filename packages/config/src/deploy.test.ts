@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { loadConfig } from './load-config';
 import { parseFlags } from './load/flags';
-import { testMachine } from '../../test/machine';
+import { testMachine } from './testing';
 
-const deploy = join(__dirname, '../../../../deploy');
+const deploy = join(__dirname, '../../../deploy');
 const machine = testMachine('eth0 10.0.0.11/24');
 const load = (...argv: string[]) => loadConfig(parseFlags(argv), machine);
 

@@ -1,8 +1,6 @@
-import { testMachine } from '../../test/machine';
-import { debugConfigOf } from '../options/debug-config';
-import type { AgentConfig } from './agent-config';
-import { parseFlags } from './load/flags';
-import { loadConfig } from './load-config';
+import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
+import { testMachine } from '@tribune/config/testing';
+import { debugConfigOf } from './debug-config';
 
 const load = (...hcl: string[]): AgentConfig =>
   loadConfig(parseFlags(['-data-dir=/d', ...hcl.flatMap((text) => ['-hcl', text])]), testMachine('eth0 10.1.2.3/16'));

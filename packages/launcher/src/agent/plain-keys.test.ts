@@ -1,9 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { keysForRestart, takenOver } from '../agent/reload';
-import { loadConfig } from './load-config';
-import { parseFlags } from './load/flags';
-import { agentFields, leavesOf, valueAt } from './schema/agent-fields';
+import { agentFields, leavesOf, loadConfig, parseFlags, valueAt } from '@tribune/config';
+import { keysForRestart, takenOver } from './reload';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };
 const load = (json: object) =>
@@ -22,10 +18,4 @@ test('a key of the schema reaches its use, and a reload either takes it over or 
     const isTakenOver = valueAt(reloaded.keys, path) === valueAt(next.keys, path);
     expect(keysForRestart(reloaded, next)).toEqual(isTakenOver ? [] : [path.join('.')]);
   }
-});
-
-test('no key is copied into AgentConfig under another name: its use reads config.keys', () => {
-  const source = readFileSync(join(__dirname, 'build/build-config.ts'), 'utf8');
-  // `log` is one value, which differs between the agent and its processes.
-  expect(source.replace(/function buildLog[^]*?\n}/, '').match(/^ {4}\w+: !?given\.[\w.]+,$/gm) ?? []).toEqual([]);
 });

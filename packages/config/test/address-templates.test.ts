@@ -1,6 +1,6 @@
-import { expandTemplate } from '../src/config/sockaddr/template';
+import { expandTemplate } from '../src/sockaddr/template';
 import answers from './address-templates.json';
-import { interfaceAddress } from './machine';
+import { interfaceAddress } from '../src/testing';
 
 const rows = [
   'lo 127.0.0.1/8',

@@ -1,0 +1,35 @@
+/**
+ * The agent's configuration: files and flags become one validated `AgentConfig`.
+ * @packageDocumentation
+ */
+export type {
+  AccessControlConfig,
+  AgentConfig,
+  HostPort,
+  JoinPlan,
+  ListenAddress,
+  MetricsPushOptions,
+  ProgramConfig,
+} from './agent-config';
+export { parseHostPort } from './build/addresses';
+export { isConnectEnabled } from './build/certificate-authority';
+export { isLocal } from './build/pieces';
+export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
+export { gossipTags } from './gossip-tags';
+export { grpcPortsOf } from './grpc-ports';
+export { loadConfig } from './load-config';
+export { agentManual, type Manual } from './load/agent-manual';
+export { findFiles } from './load/find-files';
+export { parseFlags, type Flags } from './load/flags';
+export { readSource, type SourceFormat } from './load/read-source';
+export { advertisedRpcHost, ownRpcAddress } from './own-rpc';
+export { readServiceFiles } from './read-service-files';
+export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } from './schema/agent-fields';
+export type { AnyLeaf } from './schema/field';
+export { PIECES, type PieceName } from './schema/pieces';
+export { ConfigError, problemLine } from './schema/problem';
+export { snapshotAgentProblems, snapshotAgentSettings } from './snapshot-agent';
+export { expandAddress } from './sockaddr/expand-address';
+export { systemInterfaces } from './sockaddr/interfaces';
+export { telemetryOptionsOf } from './telemetry-settings';
+export { readWatchPlan, type WatchHandler, type WatchPlan } from './watch-plan';
