@@ -1,6 +1,6 @@
 export { API_GATEWAY_KINDS, bindApiGateways } from './api-gateway/controller';
 export { hostChains, type HostChain } from './api-gateway/host-chains';
-export { boundRoutes, type Route as BoundRoute } from './api-gateway/services-of-route';
+export { boundRoutes, servicesOfRoute, type Route as BoundRoute } from './api-gateway/services-of-route';
 export { mutualTlsMode, rateLimitsOf, upstreamName, withCentralConfig, type Proxy } from './central-config';
 export {
   isUnlimited,

@@ -11,6 +11,7 @@ import {
   CERTIFICATE_ROOT,
   FEATURE_GATE_SETTING,
   gateChoices,
+  namedPort,
   PARTITION,
   partitionOfName,
   TENANCY,
@@ -28,6 +29,7 @@ import {
 } from '@tribune/state-store';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { Recorder, SharedResults, type Condition, type ReadSources, type ResultKey } from './results';
+import type { ProxyAccess } from './sources';
 
 /** Reads everything that is not about single instances: configuration entries, trusted certificates and virtual addresses. */
 export class Configuration {
@@ -39,6 +41,7 @@ export class Configuration {
     /** The partition of the proxies. Each partition has results of its own, so their keys need not name it. */
     readonly partition: string,
     readonly hasTenants: boolean,
+    private readonly access: ProxyAccess | undefined,
   ) {
     this.entries = entriesIn(
       {
@@ -68,6 +71,13 @@ export class Configuration {
   /** Whether a stored name belongs to the partition of the proxies. */
   isOwn(name: string): boolean {
     return partitionOfName(name) === this.partition;
+  }
+
+  /** Whether the token may read a service, or the service of a named port. It has no say in another partition, whose exports decide. */
+  mayRead(service: string): boolean {
+    if (!this.access || !this.isOwn(service) || this.access.readsCatalog('service', service)) return true;
+    const port = namedPort(service);
+    return port !== undefined && this.mayRead(port.service);
   }
 
   /** See {@link Recorder.once}. */
@@ -185,5 +195,5 @@ export function readingOf(
     byPartition.set(partition, new SharedResults(tables));
   }
   const recorder = new Recorder(sources, byPartition.get(partition)!);
-  return { recorder, configuration: new Configuration(tables, recorder, partition, isOn) };
+  return { recorder, configuration: new Configuration(tables, recorder, partition, isOn, sources.access) };
 }

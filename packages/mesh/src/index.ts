@@ -30,7 +30,7 @@ export type { ExposedPath } from './sidecar/exposed-paths';
 export type { LocalPort } from './sidecar/local-ports';
 export type { LocalService, Sidecar } from './sidecar/sidecar';
 export type { Destination, TransparentProxy, VirtualUpstream } from './sidecar/transparent-proxy';
-export { GATEWAYS, type RemoteDatacenters, type RemoteQuestion, type Sources } from './sources';
+export { GATEWAYS, type ProxyAccess, type RemoteDatacenters, type RemoteQuestion, type Sources } from './sources';
 export { failoverOrder } from './upstream/failover-order';
 export type { LambdaFunction } from './upstream/function';
 export type { Binding, BoundUpstream, Upstream, UpstreamTarget } from './upstream/upstream';

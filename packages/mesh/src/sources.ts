@@ -6,6 +6,8 @@ export interface Sources {
   readonly tables: ReadTables;
   /** A proxy reads the exported services and the gateways of other partitions here, whatever its token may read. @default `tables` */
   readonly allTables?: ReadTables;
+  /** What the token of the proxy may read. @default everything */
+  readonly access?: ProxyAccess | undefined;
   /** A value that changes with every change of the tables. With it, shared results are checked once for all proxies. */
   readonly revision?: number | object | undefined;
   /**
@@ -25,6 +27,13 @@ export interface Sources {
   readonly dnsRecursors?: readonly string[];
   /** Without it, there is only this datacenter. */
   readonly remote?: RemoteDatacenters | undefined;
+}
+
+export interface ProxyAccess {
+  /** Shared results depend on this. For the proxy's partition, it must be the same in all sources with the same `tables`. */
+  readsCatalog(resource: 'service' | 'node', name: string): boolean;
+  /** Proxies with the same `tables` can differ in this, so it must be a part of the key of a result that depends on it. */
+  readsEntry(kind: string, name: string): boolean;
 }
 
 /** What the other datacenters have answered, and prepared queries. */

@@ -6,7 +6,6 @@ import {
   hostChains,
   isHttpLike,
   type ApiGateway,
-  type BoundApiGateway,
   type BoundRoute,
   type HostChain,
   type JwtProvider,
@@ -23,9 +22,9 @@ import { upstreamOf } from '../upstream/targets';
 import type { Upstream, UpstreamLimits, UpstreamTarget } from '../upstream/upstream';
 import { hostSecrets, routedServices, serviceLimits, type HostSecret } from './route-services';
 import { listenerCertificates, type ListenerCertificate } from './certificates';
+import { readableBinding, readableRoutes, type Binding } from './readable-binding';
 
 type Listener = NonNullable<ApiGateway['Listeners']>[number];
-type Bound = NonNullable<BoundApiGateway['Listeners']>[number];
 
 /** What requests for some hosts reach. */
 export interface HostUpstream extends Upstream {
@@ -64,7 +63,8 @@ export function apiGatewayState(instance: ServiceInstance, surroundings: Surroun
     const binding = bound.find(({ Name }) => Name === listener.Name);
     if (!binding || isConflicted(listener, gateway!)) continue;
     try {
-      listeners.push(gatewayListener(gateway!, listener, binding, surroundings));
+      const readable = readableBinding(instance.service, binding, surroundings, problems);
+      listeners.push(gatewayListener(gateway!, listener, readable, surroundings, problems));
     } catch (error) {
       if (!(error instanceof ChainError)) throw error;
       problems.push(`listener ${JSON.stringify(listener.Name)}: ${error.message}`);
@@ -90,17 +90,19 @@ const isConflicted = ({ Name }: Listener, { Status }: ApiGateway): boolean =>
 function gatewayListener(
   gateway: ApiGateway,
   listener: Listener,
-  binding: Bound,
+  binding: Binding,
   surroundings: Surroundings,
+  problems: string[],
 ): ApiGatewayListener {
   const { Port: port, Protocol: protocol, MaxRequestHeadersKB } = listener;
   const { configuration } = surroundings;
   const { entries } = configuration;
   // This list is another object after each change of the gateway, its binding or a route, so it is the key of what follows from them.
-  const routes = configuration.once([binding, 'routes'], () => {
+  const { routes, denials } = configuration.once([binding, 'routes'], () => {
     entries.get(apiGateway, gateway.Name);
-    return boundRoutes(binding.Routes, entries);
+    return readableRoutes(boundRoutes(binding.Routes, entries), surroundings);
   });
+  problems.push(...denials);
   const services = routedServices(routes);
   const limitsOf = serviceLimits(services, gateway);
   const tls = listenerTls(gateway.TLS, ownTls(listener, gateway));

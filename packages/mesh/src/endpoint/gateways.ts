@@ -39,7 +39,7 @@ function accepting(name: string, proxiesOf: (service: string) => Accepting['inst
 export function terminatingGateways(name: string, linking: Linking): Instances {
   const { configuration, catalog } = linking;
   const gateways = configuration.stored(terminatingGateway).filter(({ entry }) => mayLeadTo(name, entry));
-  if (gateways.length === 0) return [];
+  if (gateways.length === 0 || !configuration.mayRead(name)) return [];
   const named = linkedPort(name, linking);
   if (named && !portNames(catalog.instances(named.service)).includes(named.port)) return [];
   const service = named?.service ?? name;

@@ -31,6 +31,8 @@ export function federatedServers(instance: ServiceInstance, surroundings: Surrou
     node: server.node.node,
     endpoint: { ...endpointOf(server), isHealthy: true },
   }));
+  const mayRead = ({ node, service }: FederationState['gateways'][number]): boolean =>
+    configuration.mayRead(service.service) && sources.access?.readsCatalog('node', node.node) !== false;
   const here = { datacenter, isRemote: false };
   return [
     { ...here, name: nameIn(datacenter), aliases: [], endpoints: own.map(({ endpoint }) => endpoint) },
@@ -43,6 +45,7 @@ export function federatedServers(instance: ServiceInstance, surroundings: Surrou
     ...configuration
       .rows(FEDERATION_STATE)
       .map(({ value }) => JSON.parse(value) as FederationState)
+      .map((state) => ({ ...state, gateways: state.gateways.filter(mayRead) }))
       .filter((state) => state.datacenter !== datacenter && state.gateways.some(connectsServers))
       .map((state) => ({
         ...{ datacenter: state.datacenter, isRemote: true },

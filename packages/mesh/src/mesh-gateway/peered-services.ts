@@ -46,14 +46,15 @@ export function exportedUpstreams(surroundings: Surroundings): Resolved<Exported
 }
 
 /** A wildcard stands for all services, also those that only entries define. */
-function exportedNames({ configuration: { entries, partition }, catalog }: Surroundings): readonly string[] {
+function exportedNames({ configuration, catalog }: Surroundings): readonly string[] {
+  const { entries, partition } = configuration;
   const given = (exportsOf(entries, partition)?.Services ?? []).map(({ Name }) => Name);
   const all = (): readonly string[] => [
     ...catalog.registeredServices().map(({ name }) => name),
     ...ROUTING_KINDS.flatMap((kind) => entries.ofKind(kind)).map(({ Name }) => Name),
   ];
   const names = given.flatMap((name) => (isWildcard(name) ? all().filter((one) => isCoveredBy(name, one)) : [name]));
-  return [...new Set(names)].filter((name) => name !== 'consul').sort();
+  return [...new Set(names)].filter((name) => name !== 'consul' && configuration.mayRead(name)).sort();
 }
 
 const peersOf = (service: string, { configuration }: Surroundings): readonly Peer[] =>

@@ -114,6 +114,7 @@ function reachableServices(
     (service) =>
       service !== own &&
       decisions.mayConnect(service) &&
+      configuration.mayRead(service) &&
       (kind === 'service' ? isUsable(service, configuration) : configuration.isOwn(service) && isDestination(service)),
   );
 }

@@ -1,6 +1,11 @@
 import { isUsableIn } from '@tribune/config-entry';
+import { displayName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 
 /** Whether a service is in the proxy's partition, or exported to it. */
 export const isUsable = (service: string, { entries, partition }: Configuration): boolean =>
   isUsableIn(entries, service, partition);
+
+/** Says why a proxy gets nothing of a service. */
+export const denialOf = (service: string): string =>
+  `the token lacks service:read on ${JSON.stringify(displayName(service))}`;

@@ -1,9 +1,10 @@
-import { enforce, write, type Authorizer, type Grant } from '@tribune/acl';
+import { canReadEntry, enforce, write, type Authorizer, type Grant } from '@tribune/acl';
 import type { Logger, Random } from '@tribune/platform';
 import {
   identityOf,
   proxyState,
   refreshLiveValues,
+  type ProxyAccess,
   type ProxyResult,
   type ProxyState,
   type Sources,
@@ -29,7 +30,7 @@ export interface XdsCollaborators extends StateCollaborators {
   readonly logger: Logger;
 }
 
-export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'remote' | 'revision' | 'isLive'>;
+export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'access' | 'remote' | 'revision' | 'isLive'>;
 
 /** A proxy, and the token that it shows. */
 export interface ProxyKey {
@@ -104,7 +105,8 @@ export class ProxyConfiguration {
     const { options, remote, proxy } = this;
     this.last = undefined;
     this.authorize(grant);
-    const sources = { ...options, tables, allTables: this.collaborators.view.tables, revision, remote, isLive: true };
+    const readable = { tables, allTables: this.collaborators.view.tables, access: accessOf(grant.authorizer) };
+    const sources = { ...options, ...readable, revision, remote, isLive: true };
     const { state, watchGroups, asked } = proxyState(sources, proxy.node, proxy.id);
     remote.follow(asked);
     const made = state && this.resources(state, grant);
@@ -147,6 +149,12 @@ export class ProxyConfiguration {
     this.problems = problems;
   }
 }
+
+/** Tokens share their tables only if they read the whole catalog of the partition, or have the same authorizer. */
+const accessOf = (authorizer: Authorizer): ProxyAccess => ({
+  readsCatalog: (resource, name) => authorizer.allows(resource, 'read', name),
+  readsEntry: (kind, name) => canReadEntry(authorizer, { kind, name }),
+});
 
 const refusal = ({ service }: CertificateOwner): string =>
   localName(service) === ''
