@@ -94,10 +94,17 @@ test('a team manages its own namespace, but not its quota, and sees no other', a
   ])
     expect([line, (await ask(line, body, team)).status]).toEqual([line, 403]);
 
+  const [{ Usage: before }] = await ok('GET namespace-usage', undefined, team);
+  expect(before.Bytes).toBeGreaterThan(0);
   await ok('PUT kv/one', 'abc', team);
   expect(await ask('PUT kv/two', '', team)).toEqual(failure(400, 'quota exceeded: namespace "team" uses 1 of 1 keys'));
   expect(await ok('GET namespace-usage', undefined, team)).toEqual([
-    { Name: 'team', Partition: 'default', Usage: { Keys: 1, Bytes: 6, Instances: 0, Sessions: 0 }, Quota: { Keys: 1 } },
+    {
+      Name: 'team',
+      Partition: 'default',
+      Usage: { Keys: 1, Bytes: before.Bytes + 6, Instances: 0, Sessions: 0 },
+      Quota: { Keys: 1 },
+    },
   ]);
 });
 
@@ -144,7 +151,7 @@ test('only operators see the metrics of namespaces', async () => {
     );
   expect(await ofTeam(ROOT)).toContainEqual({
     Name: 'tribune_raft_core_namespace_usage',
-    Value: 6,
+    Value: (await ok('GET namespace-usage')).find(({ Name }) => Name === 'team').Usage.Bytes,
     Labels: { partition: 'default', namespace: 'team', resource: 'bytes' },
   });
   expect(await ofTeam(SecretID)).toEqual([]);
@@ -284,4 +291,33 @@ describe('the entries of other namespaces that lead into a deleted one', () => {
     });
     expect(await chainOf('loop')).toEqual(['b.back.default.dc1']);
   });
+});
+
+test('a namespace above its byte quota gets its policy, stores nothing more, and still reports its health', async () => {
+  await ok('PUT namespace/tiny', { Quota: { Bytes: 1 } });
+  expect(await ok('GET acl/policies?ns=tiny')).toMatchObject([{ Name: 'namespace-management' }]);
+  await ok('PUT namespace/tiny', { Quota: {} });
+  const team = await teamToken('tiny');
+  const service = { Name: 'web', Check: { TTL: '1h' } };
+  const health = async () => (await ok('GET health/service/web', undefined, team))[0];
+  await ok('PUT agent/service/register', service, team);
+  await eventually('the registration', health);
+  const { ID: Session } = await ok('PUT session/create', {}, team);
+  await ok('PUT namespace/tiny', { Quota: { Bytes: 1 } });
+  for (const [line, body] of [
+    ['PUT acl/policy', { Name: 'p' }],
+    ['PUT acl/token', {}],
+    ['PUT config', { Kind: 'service-defaults', Name: 'web' }],
+    ['POST query', { Session, Service: { Service: 'web' } }],
+  ])
+    expect([line, await ask(line, body, team)]).toEqual([line, failure(400, 'quota exceeded')]);
+  expect(await ask('DELETE namespace/tiny', undefined, team)).toEqual(failure(403, 'operator:write'));
+  await ok('PUT agent/service/register', { ...service, Tags: ['more'] }, team);
+  await ok('PUT agent/check/pass/service:web?note=fine', undefined, team);
+  await eventually(
+    'the health update',
+    async () => (await health()).Checks.every(({ Status }) => Status === 'passing'),
+    30_000,
+  );
+  expect((await health()).Service.Tags).toEqual([]);
 });

@@ -141,6 +141,8 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
 
 const KINDS: ReadonlyMap<string, EntryKind> = new Map(Object.entries({ ...CONFIG_KINDS, ...OTHER_KINDS }));
 
+export const ENTRY_KINDS: readonly string[] = [...KINDS.keys()];
+
 /** Kinds of configuration entries. Their value is the entry as `GET /v1/config/<kind>/<name>` shows it, without the indexes. */
 export const CONFIG_ENTRY_KINDS: readonly string[] = Object.keys(CONFIG_KINDS);
 

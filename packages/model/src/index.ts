@@ -94,6 +94,7 @@ export {
 } from './federation-state';
 export {
   DELETED_PEERING,
+  isOfPeer,
   PEER_EXPORTS,
   PEER_INSTANCES,
   PEER_MESH,
@@ -136,7 +137,7 @@ export {
 export { ANY_CASE, KEY_RULES } from './config-entry';
 export { HISTORY_PURGE } from './history-purge';
 export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
-export { CONFIG_ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
+export { CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
 export { ENTRIES_LEVEL, LEVEL, LEVEL_SETTING, LEVEL_TAGS } from './cluster-level';
 export { LEVEL_MARKS, RELEASED_LEVEL, type LevelMark } from './released-levels';
 export {
@@ -233,6 +234,7 @@ export {
   NAMESPACE,
   namespaceEntryName,
   namespaceOfEntry,
+  isQuotaRefusal,
   isTenantRefusal,
   NAMESPACE_METRICS,
   PARTITION_POOLS_MAX,

@@ -1,4 +1,5 @@
 import type { Locality } from './catalog';
+import { PEER_ADDRESS } from './virtual-address';
 
 /** The kind of the entries that hold peered clusters, by their name. Their values contain secrets. */
 export const PEERING = 'peering';
@@ -20,6 +21,10 @@ export const PEER_EXPORTS = 'peer-exports';
 
 /** All kinds of {@link peerInstances} begin with it. */
 export const PEER_INSTANCES = 'peer-instances/';
+
+/** Entries of these kinds name the namespaces of a peered cluster, and belong to the partition that has the peering. */
+export const isOfPeer = (kind: string): boolean =>
+  [PEER_ADDRESS, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH].some((start) => kind.startsWith(start));
 
 /** The kind of the entries with the instances of a service of a peered cluster; without a service, what those of all begin with. */
 export const peerInstances = (peer: string, service = ''): string =>

@@ -28,10 +28,13 @@ export const NAMESPACE_METRICS = 'tribune_raft_core_namespace_';
 
 export const QUOTA_EXCEEDED = 'quota exceeded';
 export const QUOTA_RATE_EXCEEDED = 'rate limit exceeded for namespace';
-const TENANT_REFUSALS = ['Namespace "', 'Partition "', QUOTA_EXCEEDED, QUOTA_RATE_EXCEEDED];
+
+export const isQuotaRefusal = (reason: string): boolean =>
+  reason.startsWith(QUOTA_EXCEEDED) || reason.startsWith(QUOTA_RATE_EXCEEDED);
 
 /** Whether a write was refused because of its tenant, so that writes in other tenants can still succeed. */
-export const isTenantRefusal = (reason: string): boolean => TENANT_REFUSALS.some((start) => reason.startsWith(start));
+export const isTenantRefusal = (reason: string): boolean =>
+  reason.startsWith('Namespace "') || reason.startsWith('Partition "') || isQuotaRefusal(reason);
 
 export interface Namespace {
   /** This UUID tells a namespace from an earlier one with the same name. A namespace `default` has none. */

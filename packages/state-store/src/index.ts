@@ -4,7 +4,15 @@
  */
 export { StateMachine, type Applied } from './state-machine';
 export { forEarlierServers } from './commands/earlier-servers';
-export { adds } from './commands/growth';
+export { forecast } from './commands/forecast';
+export {
+  adds,
+  isStatusChange,
+  limitedBytesAfter,
+  limitedBytesBefore,
+  STATUS_BYTES,
+  withShortOutputs,
+} from './commands/growth';
 export { isKnownCommand } from './commands/command-shape';
 export { readProposal, type Proposal } from './commands/proposal';
 export { changesNode } from './commands/register';
@@ -135,4 +143,14 @@ export {
   partitionNames,
   partitionOf,
 } from './queries/tenancy';
-export { bytesOfKey, noAmounts, RESOURCES, usageIn, type Amounts } from './tenancy/tenant-usage';
+export {
+  bytesOf,
+  bytesOfKey,
+  bytesOfRow,
+  COUNTED_AS,
+  noAmounts,
+  payerOfRow,
+  RESOURCES,
+  type Amounts,
+} from './tenancy/row-usage';
+export { usageIn } from './tenancy/tenant-usage';

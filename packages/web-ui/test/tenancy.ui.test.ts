@@ -94,10 +94,10 @@ describe('with namespaces', () => {
     await row(page, 'billing').getByText('1 of 4').waitFor();
     await button(page, 'New namespace').click();
     await dialog.getByLabel('Name', { exact: true }).fill('search');
-    await dialog.getByLabel('Size of keys').fill('much');
+    await dialog.getByLabel('Total size').fill('much');
     await button(dialog, 'Create').click();
     await dialog.getByText('write a size such as 64 MB').waitFor();
-    await dialog.getByLabel('Size of keys').fill('2 MB');
+    await dialog.getByLabel('Total size').fill('2 MB');
     await button(dialog, 'Create').click();
     await row(page, 'search').getByText('of 2.0 MB').waitFor();
     await shop.call('PUT /v1/kv/index?ns=search', '1');

@@ -1,6 +1,13 @@
 import { sleep, type Clock } from '@tribune/platform';
-import { isTenantRefusal, overrideKind } from '@tribune/model';
-import { ownChange, type AgentOutcome, type LocalNode, type StateApi, type Topic } from '@tribune/protocol';
+import { isQuotaRefusal, isTenantRefusal, overrideKind } from '@tribune/model';
+import {
+  ownChange,
+  type AgentOutcome,
+  type LocalNode,
+  type Origin,
+  type StateApi,
+  type Topic,
+} from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
 import { isQualified, localName } from '@tribune/tenancy';
 import { DONE, failed } from '../local/outcomes';
@@ -8,7 +15,7 @@ import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';
 import { NO_TOKENS, type SyncLog } from './sync-log';
 import type { SyncTokens } from './sync-tokens';
-import { worseChecks } from './worse-checks';
+import { changedHealth, worseChecks } from './worse-checks';
 
 export interface CatalogLinkCollaborators {
   readonly node: () => LocalNode;
@@ -111,6 +118,13 @@ export class CatalogLink {
     return DONE;
   }
 
+  /** A change of a service that exceeds the quota must not hold back the health of its registered version. */
+  private async writeHealth(refused: Command, token: string, origin: Origin): Promise<void> {
+    const command = changedHealth(refused, this.tables);
+    const result = command && (await this.collaborators.state.propose(encodeCommand(command), token, origin));
+    if (result?.kind === 'applied') this.requiredRevision = Math.max(this.requiredRevision, result.revision);
+  }
+
   /** A missing namespace or an exhausted quota is the problem of one team. */
   private postpone(command: Command, reason: string): AgentOutcome {
     this.collaborators.log.postponed(command, reason);
@@ -148,6 +162,7 @@ export class CatalogLink {
       case 'noLeader':
         return failed('No cluster leader');
       case 'refused':
+        if (isQuotaRefusal(result.reason)) await this.writeHealth(command, token, origin);
         if (!result.denied)
           return isOfTenant || isTenantRefusal(result.reason)
             ? this.postpone(command, result.reason)

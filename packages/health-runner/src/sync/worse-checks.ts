@@ -1,15 +1,39 @@
-import type { HealthCheck } from '@tribune/model';
+import { isMaintenance, type HealthCheck } from '@tribune/model';
 import { registeredCheck, type Command, type ReadTables, type RegisterCommand } from '@tribune/state-store';
 
 /**
  * What the agent's own token may write of a registration that was refused: checks in the catalog that are not passing any more.
  * Nothing else of them changes. Otherwise a service that has died would stay healthy when its token was deleted before.
  */
-export function worseChecks(command: Command, tables: ReadTables): RegisterCommand | undefined {
+export const worseChecks = (command: Command, tables: ReadTables): RegisterCommand | undefined =>
+  onlyStates(command, tables, ({ status }) => status !== 'passing');
+
+/** What a quota still accepts of a registration that it has refused: the new status of checks in the catalog, and maintenance. */
+export function changedHealth(command: Command, tables: ReadTables): RegisterCommand | undefined {
   if (command.type !== 'register') return undefined;
-  const checks = command.checks.flatMap(({ node, checkId, status, output }) => {
-    const known = registeredCheck(tables, node, checkId);
-    return status === 'passing' || !known ? [] : [{ ...withoutIndexes(known), status, output }];
+  const { type, node } = command;
+  const isNewMaintenance = (check: Check): boolean =>
+    isMaintenance(check) &&
+    !registeredCheck(tables, check.node, check.checkId) &&
+    !!tables.services.get(check.node, check.serviceId);
+  const changed = onlyStates(command, tables, (check, known) => check.status !== known.status)?.checks ?? [];
+  const checks = [...changed, ...command.checks.filter(isNewMaintenance)];
+  return checks.length === 0 ? undefined : { type, node, skipNodeUpdate: true, checks };
+}
+
+type Check = RegisterCommand['checks'][number];
+
+function onlyStates(
+  command: Command,
+  tables: ReadTables,
+  isWanted: (check: Check, known: HealthCheck) => boolean,
+): RegisterCommand | undefined {
+  if (command.type !== 'register') return undefined;
+  const checks = command.checks.flatMap((check) => {
+    const known = registeredCheck(tables, check.node, check.checkId);
+    return known && isWanted(check, known)
+      ? [{ ...withoutIndexes(known), status: check.status, output: check.output }]
+      : [];
   });
   if (checks.length === 0) return undefined;
   const { type, node } = command;

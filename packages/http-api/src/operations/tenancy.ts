@@ -47,7 +47,7 @@ const namespaces = operations(
               Partition: string,
               Usage: object({
                 Keys: integer,
-                Bytes: described('Of the names and values of its keys', integer),
+                Bytes: described('Of everything that it stores', integer),
                 Instances: integer,
                 Sessions: integer,
               }),

@@ -1,13 +1,5 @@
 /** Finds what is left of a tenant that is being deleted, as the commands that remove it. */
-import {
-  entryKind,
-  HISTORY_PURGE,
-  NAMESPACE,
-  PEER_ADDRESS,
-  PEER_EXPORTS,
-  PEER_INSTANCES,
-  PEER_MESH,
-} from '@tribune/model';
+import { entryKind, HISTORY_PURGE, isOfPeer, NAMESPACE } from '@tribune/model';
 import {
   inTenant,
   isWithin,
@@ -55,13 +47,10 @@ function first<Row>(rows: Iterable<Row>, count: number): Row[] {
   return found;
 }
 
-/** These kinds name the namespaces of a peered cluster, and belong to the partition that has the peering. */
-const OF_PEERS = [PEER_ADDRESS, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH];
-
 /** Whether an entry is deleted with a tenant. Purges of the history stay, for servers that were down. */
 export function isEntryOf(scope: Tenant, row: EntryRow): boolean {
   if (row.kind === HISTORY_PURGE) return false;
-  const isOfPartition = row.kind === NAMESPACE || OF_PEERS.some((kind) => row.kind.startsWith(kind));
+  const isOfPartition = row.kind === NAMESPACE || isOfPeer(row.kind);
   if (isOfPartition && scope.namespace !== ANY_NAMESPACE) return false;
   return isWithin(scope, tenantOfRow({ table: 'entries', row }));
 }

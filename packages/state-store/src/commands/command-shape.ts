@@ -191,6 +191,8 @@ export const ROWS: { readonly [T in TableName]: Shape } = {
   indexes: record({ name: text, index }),
 };
 
+export const COMMAND_TYPES = Object.keys(COMMANDS) as readonly Command['type'][];
+
 export function isKnownCommand(type: unknown): type is Command['type'] {
   return typeof type === 'string' && Object.hasOwn(COMMANDS, type);
 }

@@ -1,3 +1,4 @@
+import { aCheck, aService } from '../testing/builders';
 import { harness } from '../testing/harness';
 import type { Command, KvOperation } from './command';
 import { adds } from './growth';
@@ -6,6 +7,14 @@ const value = (length: number): Uint8Array => new Uint8Array(length);
 const set = (key: string, length: number): KvOperation => ({ verb: 'set', key, value: value(length), flags: 0n });
 const node = (name: string) => ({
   ...{ id: '', node: name, address: '10.0.0.1', datacenter: 'dc1', taggedAddresses: null, meta: null },
+});
+
+const registration = (more: object): Command => ({
+  type: 'register',
+  node: node('n1'),
+  skipNodeUpdate: true,
+  checks: [],
+  ...more,
 });
 
 const known = harness();
@@ -41,6 +50,12 @@ test.each<[string, boolean, Command]>([
       ],
     },
   ],
+  ['a new entry', true, { type: 'entry-set', kind: 'acl-policy', name: 'p', value: '{}' }],
+  ['more tags', true, registration({ service: aService({ id: 'web', tags: ['a'] }) })],
+  ['longer notes of a check', true, registration({ checks: [aCheck({ checkId: 'c', notes: 'a' })] })],
+  ['a health update', false, registration({ checks: [aCheck({ checkId: 'c', output: 'x'.repeat(4_096) })] })],
+  ['a huge output', true, registration({ checks: [aCheck({ checkId: 'c', output: 'x'.repeat(99_999) })] })],
+  ['a drain', false, { type: 'override', node: 'n1', serviceId: 'web', drain: true }],
   ['the end of a session', false, { type: 'session-destroy', id: 's' }],
 ])('%s adds to the state: %s', (_, expected, command) => {
   expect(adds(known.tables, command)).toBe(expected);

@@ -1,16 +1,10 @@
-import { TENANCY, type KvEntry } from '@tribune/model';
-import { DEFAULT_TENANT, localName, qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
-import { rowAfter, rowBefore, type Delta, type Rows } from '../view/delta';
+import { TENANCY } from '@tribune/model';
+import { qualify, type Tenant } from '@tribune/tenancy';
+import { TABLE_NAMES } from '../tables/tables';
+import { rowAfter, rowBefore, type Delta } from '../view/delta';
 import type { View } from '../view/view';
-
-/** The resources that a quota limits. `Bytes` are those of the names and values of keys. */
-export const RESOURCES = ['Keys', 'Bytes', 'Instances', 'Sessions'] as const;
-export type Amounts = Record<(typeof RESOURCES)[number], number>;
-
-export const noAmounts = (): Amounts => ({ Keys: 0, Bytes: 0, Instances: 0, Sessions: 0 });
-
-export const bytesOfKey = ({ key, value }: Pick<KvEntry, 'key' | 'value'>): number =>
-  Buffer.byteLength(localName(key)) + value.length;
+import type { TableRow } from './row-tenant';
+import { bytesOfRow, COUNTED_AS, noAmounts, payerOfRow, RESOURCES, type Amounts } from './row-usage';
 
 const counters = new WeakMap<View, TenantUsage>();
 
@@ -25,13 +19,13 @@ export function usageIn(view: View, tenant: Tenant): Readonly<Amounts> {
 class TenantUsage {
   /** The keys are the qualifiers of the tenants that have any rows. */
   private readonly amounts = new Map<string, Amounts>();
+  /** An entry that ends with a session counts for the session's tenant, which the tables no longer tell at that end. */
+  private readonly payersBySession = new WeakMap<object, string>();
   private readonly unfollow: () => void;
 
   constructor(private readonly view: View) {
-    const { kv, services, sessions } = view.tables;
-    for (const row of kv.rows()) this.countKey(row, 1);
-    for (const row of services.rows()) this.countInstance(row, 1);
-    for (const row of sessions.rows()) this.countSession(row, 1);
+    for (const table of TABLE_NAMES)
+      for (const row of view.tables[table].rows()) this.count({ table, row } as TableRow, 1);
     this.unfollow = view.follow((_, deltas, isReplaced) => (isReplaced ? this.end() : this.follow(deltas)), []);
   }
 
@@ -41,37 +35,32 @@ class TenantUsage {
 
   private follow(deltas: readonly Delta[]): void {
     for (const delta of deltas) {
-      if (delta.table === 'kv') {
-        this.countKey(rowAfter(delta), 1);
-        this.countKey(rowBefore(delta), -1);
-      } else if (delta.table === 'services') {
-        this.countInstance(rowAfter(delta), 1);
-        this.countInstance(rowBefore(delta), -1);
-      } else if (delta.table === 'sessions') {
-        this.countSession(rowAfter(delta), 1);
-        this.countSession(rowBefore(delta), -1);
-      } else if (delta.table === 'entries' && delta.op === 'delete' && delta.row.kind === TENANCY.kind) this.end();
+      const { table } = delta;
+      if (table === 'entries' && delta.op === 'delete' && delta.row.kind === TENANCY.kind) return this.end();
+      const [before, after] = [rowBefore(delta), rowAfter(delta)];
+      if (after) this.count(delta, 1);
+      if (before) this.count({ table, row: before } as TableRow, -1);
     }
   }
 
-  private countKey(row: KvEntry | undefined, sign: number): void {
-    if (row) this.add(qualifyLike(row.key, ''), 'Keys', sign, sign * bytesOfKey(row));
+  private count(of: TableRow, sign: number): void {
+    const bytes = bytesOfRow(of);
+    const resource = COUNTED_AS[of.table];
+    if (bytes === 0 && !resource) return;
+    const payer = this.payerOf(of);
+    let amounts = this.amounts.get(payer);
+    if (!amounts) this.amounts.set(payer, (amounts = noAmounts()));
+    if (resource) amounts[resource] += sign;
+    amounts.Bytes += sign * bytes;
+    if (sign < 0 && RESOURCES.every((one) => amounts[one] === 0)) this.amounts.delete(payer);
   }
 
-  private countInstance(row: Rows['services'] | undefined, sign: number): void {
-    if (row) this.add(qualifyLike(row.id, ''), 'Instances', sign);
-  }
-
-  private countSession(row: Rows['sessions'] | undefined, sign: number): void {
-    if (row) this.add(qualify(row.tenant ?? DEFAULT_TENANT, ''), 'Sessions', sign);
-  }
-
-  private add(qualifier: string, resource: keyof Amounts, count: number, bytes = 0): void {
-    let amounts = this.amounts.get(qualifier);
-    if (!amounts) this.amounts.set(qualifier, (amounts = noAmounts()));
-    amounts[resource] += count;
-    amounts.Bytes += bytes;
-    if (amounts.Keys + amounts.Instances + amounts.Sessions === 0) this.amounts.delete(qualifier);
+  private payerOf(of: TableRow): string {
+    const hasSession = of.table === 'entries' && of.row.session !== '';
+    const payer =
+      (hasSession ? this.payersBySession.get(of.row) : undefined) ?? qualify(payerOfRow(this.view.tables, of), '');
+    if (hasSession) this.payersBySession.set(of.row, payer);
+    return payer;
   }
 
   private end(): void {

@@ -5,3 +5,4 @@
 export { aCheck, aNode, aService, aSession } from './builders';
 export { harness, Harness } from './harness';
 export { randomCommands } from './random-commands';
+export { COMMAND_TYPES } from '../commands/command-shape';

@@ -1,5 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { namespaceOf, usageIn, type View } from '@tribune/state-store';
+import { ACL_KINDS, CONFIG_ENTRY_KINDS, KEY_PROPOSAL, PREPARED_QUERY, STAGED_KEY } from '@tribune/model';
+import { latestEntryIndex, namespaceOf, usageIn, type View } from '@tribune/state-store';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -8,7 +9,10 @@ import { Serves } from '../../http/route';
 import { VIEW } from '../../http/tokens';
 import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
 
-const COUNTED = ['kv', 'services', 'sessions'];
+const COUNTED = ['kv', 'nodes', 'services', 'checks', 'sessions'];
+/** Entries of other kinds count, too, but wake no blocking query. */
+const KINDS = [...CONFIG_ENTRY_KINDS, ...Object.values(ACL_KINDS), KEY_PROPOSAL, STAGED_KEY, PREPARED_QUERY];
+const WATCHED = [...COUNTED, ...KINDS.map((kind) => `entries/${kind}`)];
 
 @Controller()
 export class NamespaceUsageController {
@@ -33,7 +37,11 @@ export class NamespaceUsageController {
         }));
         const { index, watch, content } = tenantResponse(tables, rows);
         const indexes = COUNTED.map((table) => tables.indexes.get(table));
-        return { index: Math.max(index, ...indexes), watch: [...watch, ...COUNTED], content };
+        return {
+          index: Math.max(index, ...indexes, latestEntryIndex(tables, KINDS)),
+          watch: [...watch, ...WATCHED],
+          content,
+        };
       },
     });
   }

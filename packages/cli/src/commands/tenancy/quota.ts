@@ -19,7 +19,7 @@ const size = (help: string): Flag<bigint | undefined> => ({
 });
 
 export const quotaFlags = {
-  'quota-bytes': size('The maximum size of all keys and values, such as 64MB. 0 means no limit.'),
+  'quota-bytes': size('The maximum size of everything in the namespace, such as 64MB. 0 means no limit.'),
   'quota-instances': optionalUint('The maximum number of service instances. 0 means no limit.', 'uint'),
   'quota-keys': optionalUint('The maximum number of keys. 0 means no limit.', 'uint'),
   'quota-requests': optionalUint('The maximum number of requests per second. 0 means no limit.', 'uint'),

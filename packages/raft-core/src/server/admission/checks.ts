@@ -1,7 +1,14 @@
 /** The checks that a write passes before it enters the log, in their order. */
-import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL } from '@tribune/model';
+import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL, NAMESPACE, PARTITION } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
-import { adds, forEarlierServers, isKnownCommand, type EntrySetCommand, type View } from '@tribune/state-store';
+import {
+  adds,
+  forEarlierServers,
+  isKnownCommand,
+  type EntrySetCommand,
+  type ReadTables,
+  type View,
+} from '@tribune/state-store';
 import type { ClusterLevel } from '../cluster-level';
 import type { KeyRulesCheck } from '../key-rules/key-rules';
 import type { LeaderGate } from '../leader-gate';
@@ -80,8 +87,18 @@ function knownKind(write: Write): Finding {
   return refused(`invalid command: unknown kind of entry ${quoteGo(kind)}`, false);
 }
 
-function memory(write: Write, { view, isMemoryFull }: CheckParts): Finding {
-  return isMemoryFull() && adds(view.tables, write.command) ? MEMORY_FULL : undefined;
+function memory(write: Write, { view: { tables }, isMemoryFull }: CheckParts): Finding {
+  if (!isMemoryFull() || keepsClusterWorking(write, tables) || !adds(tables, write.command)) return undefined;
+  return write.shortenOutputs(tables) && !adds(tables, write.command) ? undefined : MEMORY_FULL;
+}
+
+/** The servers still renew their authority, and operators still limit or delete a tenant, although that makes its entry longer. */
+function keepsClusterWorking(write: Write, { entries }: ReadTables): boolean {
+  const { kind, source } = write;
+  if (kind === NAMESPACE || kind === PARTITION)
+    return entries.get(kind, (write.command as EntrySetCommand).name) !== undefined;
+  const writers = entryKind(kind)?.writtenBy;
+  return writers !== undefined && (source === 'leader' || writers !== 'clients');
 }
 
 /** A follower checks the level, too, because the leader may be the older server. The stored level of old tables is only too low. */
@@ -122,7 +139,7 @@ function keyRules(write: Write, parts: CheckParts): Finding {
 
 /** This check must be the last, because it counts the writes that pass it as being in the log. */
 function tenants(write: Write, parts: CheckParts): Finding {
-  return confirmed(parts.tenants.findingOn(write), parts);
+  return confirmed(parts.tenants.findingOn(write, parts.access.isEnabled), parts);
 }
 
 /** A leader that was replaced without knowing it has old tables. The log stops what it allows; a quorum must confirm what it refuses. */

@@ -1,5 +1,13 @@
+import { serverSecret } from '@tribune/acl';
 import type { ProposeResult } from '@tribune/protocol';
-import { commandKind, decodeCommand, type Command } from '@tribune/state-store';
+import {
+  commandKind,
+  decodeCommand,
+  encodeCommand,
+  withShortOutputs,
+  type Command,
+  type ReadTables,
+} from '@tribune/state-store';
 import type { Proponent } from '../stamps';
 
 /** Where a write comes from: a duty of this leader, this process, another process, or a server that forwards it to its leader. */
@@ -32,6 +40,13 @@ export class Write {
     this.head = { kind: deletes || command.type === 'entry-set' ? command.kind : command.type, deletes };
   }
 
+  /** Cuts the long outputs of checks whose status changes, so that no limit refuses the change. Returns false if there are none. */
+  shortenOutputs(tables: ReadTables): boolean {
+    const command = withShortOutputs(tables, this.command);
+    if (command) [this.known, this.bytes] = [command, encodeCommand(command)];
+    return command !== undefined;
+  }
+
   /** The type of the command, or the kind of the entry that it writes or deletes. */
   get kind(): string {
     return (this.head ??= commandKind(this.bytes)).kind;
@@ -40,6 +55,12 @@ export class Write {
   get deletesEntry(): boolean {
     return (this.head ??= commandKind(this.bytes)).deletes;
   }
+}
+
+/** Whether the servers make a write that no client has asked for, such as a copy from another datacenter. */
+export function isOfServer({ source, by: { token, origin } }: Write, hasAcls: boolean, tables: ReadTables): boolean {
+  if (source === 'leader') return true;
+  return origin.address === '' && (!hasAcls || token === serverSecret(tables));
 }
 
 /**

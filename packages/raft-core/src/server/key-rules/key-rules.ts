@@ -1,4 +1,3 @@
-import { serverSecret } from '@tribune/acl';
 import { KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import type { ProposeResult } from '@tribune/protocol';
@@ -10,7 +9,7 @@ import {
   type TxnOperation,
   type View,
 } from '@tribune/state-store';
-import type { Finding, Write } from '../admission/write';
+import { isOfServer, type Finding, type Write } from '../admission/write';
 import type { RequestAccess } from '../request-access';
 import { Approvals } from './approvals';
 import { Comparisons, type Schemas } from './comparisons';
@@ -61,10 +60,9 @@ export class KeyRulesCheck {
     return this.schemas.stop();
   }
 
-  /** No client has asked for the write. What servers copy from another datacenter was checked there. */
-  private isOfServer({ source, by: { token, origin } }: Write): boolean {
-    if (source === 'leader') return true;
-    return origin.address === '' && (!this.access.isEnabled || token === serverSecret(this.view.tables));
+  /** What servers copy from another datacenter was checked there. */
+  private isOfServer(write: Write): boolean {
+    return isOfServer(write, this.access.isEnabled, this.view.tables);
   }
 
   private accessorOf({ by }: Write): string {

@@ -12,7 +12,7 @@ test.each([
 test.each([
   ['Keys', '1 KB', 'Keys: write a whole number.'],
   ['Sessions', '-1', 'Sessions: write a whole number.'],
-  ['Bytes', '1.5 GB', 'Size of keys: write a size such as 64 MB.'],
+  ['Bytes', '1.5 GB', 'Total size: write a size such as 64 MB.'],
 ])('%s = %s is refused', (limit, typed, message) => {
   expect(() => limitFrom(limit, typed)).toThrow(message);
 });

@@ -8,7 +8,7 @@ export type Quota = Readonly<Partial<Record<Limit, number>>>;
 
 export const LIMIT_TITLES: Readonly<Record<Limit, string>> = {
   Keys: 'Keys',
-  Bytes: 'Size of keys',
+  Bytes: 'Total size',
   Instances: 'Instances',
   Sessions: 'Sessions',
   RequestsPerSecond: 'Requests/s',

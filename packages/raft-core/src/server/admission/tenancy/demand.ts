@@ -1,14 +1,24 @@
 /** Computes what a command would add to a namespace, judged by the applied tables. */
+import { entryKind } from '@tribune/model';
 import {
-  bytesOfKey,
+  bytesOf,
+  bytesOfRow,
+  COUNTED_AS,
+  isStatusChange,
+  limitedBytesAfter,
+  limitedBytesBefore,
   noAmounts,
+  payerOfRow,
+  RESOURCES,
+  rowBefore,
   type Amounts,
   type Command,
-  type KvOperation,
+  type Delta,
+  type EntryRow,
   type ReadTables,
-  type TxnOperation,
+  type TableRow,
 } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant, isSameTenant, isUnder, type Tenant } from '@tribune/tenancy';
+import { isSameTenant, tenantOf, type Tenant } from '@tribune/tenancy';
 
 export interface Demand {
   /** The size of the rows that the command writes. It adds no more than this, whatever is applied before it. */
@@ -17,66 +27,64 @@ export interface Demand {
   readonly growth: Amounts;
   /** The same, less what the command's other rows would free. */
   readonly net: Amounts;
+  /** The rate never refuses a health update, an unchanged registration, or a write that makes the namespace smaller. */
+  readonly countsForRate: boolean;
+  /** Whether the command only gives an instance its first check, without which it counts as healthy. */
+  readonly isFirstCheck: boolean;
+  /** Whether the command changes what later ones add, because their checks copy its long tags. */
+  readonly isCopied: boolean;
 }
 
-export function demandOf(command: Command, tenant: Tenant, tables: ReadTables): Demand {
-  const rows = new PlannedRows(tenant, tables);
-  if (command.type === 'kv') rows.changeKey(command.operation);
-  if (command.type === 'txn') for (const operation of command.operations) rows.change(operation);
-  if (command.type === 'register' && command.service) rows.changeInstance(command.node.node, command.service.id, 1);
-  const demand = rows.demand();
-  if (command.type === 'session-create' && isSameTenant(command.session.tenant ?? DEFAULT_TENANT, tenant))
-    count(demand, 'Sessions', 0, 1);
-  return demand;
+/** Checks of an instance with shorter tags are at most a few times as large as their command. */
+const COPIED_BYTES_MIN = 512;
+
+/** Returns the namespaces whose quotas can refuse a command. `written` are those in which it writes rows. */
+export function payersOf(command: Command, written: readonly Tenant[], tables: ReadTables): readonly Tenant[] {
+  if (command.type === 'override') return [tenantOf(command.serviceId || command.node)];
+  if (command.type !== 'entry-set') return written;
+  // No quota may keep an operator from setting limits or purging the history.
+  if (entryKind(command.kind)?.write === 'operator') return [];
+  return [payerOfRow(tables, { table: 'entries', row: command as Partial<EntryRow> as EntryRow })];
 }
 
-/** The rows of one tenant as a command leaves them. */
-class PlannedRows {
-  /** The size of a deleted key is undefined. */
-  private readonly keys = new Map<string, number | undefined>();
-  private readonly instances = new Map<string, { readonly before: number; readonly after: number }>();
-
-  constructor(
-    private readonly tenant: Tenant,
-    private readonly tables: ReadTables,
-  ) {}
-
-  change(one: TxnOperation): void {
-    if (one.kind === 'kv') this.changeKey(one.operation as KvOperation);
-    if (one.kind === 'service' && one.verb !== 'get')
-      this.changeInstance(one.node, one.service.id, one.verb.startsWith('delete') ? 0 : 1);
+/** @param deltas the forecast of the command */
+export function demandOf(deltas: readonly Delta[], tenant: Tenant, tables: ReadTables): Demand {
+  const [written, growth, net] = [noAmounts(), noAmounts(), noAmounts()];
+  const count = (resource: keyof Amounts, before: number, after: number, whole = after): void => {
+    written[resource] += whole;
+    growth[resource] += Math.max(0, after - before);
+    net[resource] += after - before;
+  };
+  const isOwn = (of: TableRow): boolean => isSameTenant(payerOfRow(tables, of), tenant);
+  const own = deltas.filter(isOwn);
+  for (const delta of own) {
+    const [row, isPut, resource] = [rowBefore(delta), delta.op === 'put', COUNTED_AS[delta.table]];
+    // A row can move between namespaces with its session, and makes no room in the new one.
+    const wasOwn = row !== undefined && isOwn({ table: delta.table, row } as TableRow);
+    if (resource) count(resource, wasOwn ? 1 : 0, isPut ? 1 : 0);
+    const before = wasOwn ? limitedBytesBefore(tables, delta) : 0;
+    count('Bytes', before, limitedBytesAfter(tables, delta), isPut ? bytesOfRow(delta) : 0);
   }
-
-  changeKey(operation: KvOperation): void {
-    const { key, verb } = operation;
-    if (!isInTenant(this.tenant, key)) return;
-    if ('value' in operation) this.keys.set(key, bytesOfKey(operation));
-    else if (verb === 'delete' || verb === 'delete-cas') this.keys.set(key, undefined);
-    else if (verb === 'delete-tree') {
-      const known = [...this.keys.keys(), ...this.tables.kv.withPrefix(key).map((row) => row.key)];
-      for (const below of known) if (isUnder(key, below)) this.keys.set(below, undefined);
-    }
-  }
-
-  changeInstance(node: string, id: string, after: number): void {
-    if (!isInTenant(this.tenant, id)) return;
-    this.instances.set(`${node}\0${id}`.toLowerCase(), { before: this.tables.services.get(node, id) ? 1 : 0, after });
-  }
-
-  demand(): Demand {
-    const demand = { written: noAmounts(), growth: noAmounts(), net: noAmounts() };
-    for (const [key, bytes] of this.keys) {
-      const row = this.tables.kv.get(key);
-      count(demand, 'Keys', row ? 1 : 0, bytes === undefined ? 0 : 1);
-      count(demand, 'Bytes', row ? bytesOfKey(row) : 0, bytes ?? 0);
-    }
-    for (const { before, after } of this.instances.values()) count(demand, 'Instances', before, after);
-    return demand;
-  }
+  const shrinks = RESOURCES.some((one) => net[one] < 0) && RESOURCES.every((one) => net[one] <= 0);
+  const requests = own.filter((delta) => isRequest(delta, tables));
+  const isFirstCheck = requests.length === 1 && addsFirstCheck(requests[0]!, tables);
+  const countsForRate = requests.length > 0 && !shrinks && !isFirstCheck;
+  return { written, growth, net, countsForRate, isFirstCheck, isCopied: own.some(changesLongTags) };
 }
 
-function count({ written, growth, net }: Demand, resource: keyof Amounts, before: number, after: number): void {
-  written[resource] += after;
-  growth[resource] += Math.max(0, after - before);
-  net[resource] += after - before;
+/** Agents repeat their registrations, so these count only if they change something. */
+function isRequest(delta: Delta, tables: ReadTables): boolean {
+  if (delta.op === 'delete' || delta.table === 'tombstones' || isStatusChange(tables, delta)) return false;
+  return delta.row !== delta.before || delta.table === 'entries';
 }
+
+const addsFirstCheck = ({ table, row }: Delta, { services, checks }: ReadTables): boolean =>
+  table === 'checks' &&
+  !!services.get(row.node, row.serviceId) &&
+  checks.ofInstance(row.node, row.serviceId).length === 0;
+
+const changesLongTags = (delta: Delta): boolean =>
+  delta.table === 'services' &&
+  delta.op === 'put' &&
+  delta.row !== delta.before &&
+  bytesOf(delta.row.tags) + bytesOf(delta.row.service) >= COPIED_BYTES_MIN;

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import { namespaceEntryName, QUOTA_EXCEEDED, type Quota } from '@tribune/model';
-import { noAmounts, RESOURCES, usageIn, type Amounts, type View } from '@tribune/state-store';
+import { noAmounts, RESOURCES, STATUS_BYTES, usageIn, type Amounts, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Write } from '../write';
 import type { Demand } from './demand';
@@ -26,9 +26,11 @@ export class Quotas {
   constructor(private readonly view: View) {}
 
   /** Says which limit the write would exceed. A namespace that is above a limit can still be changed, as long as it does not grow. */
-  excessOf({ tenant, quota, net }: Claim): string | undefined {
+  excessOf({ tenant, quota, net, isFirstCheck }: Claim): string | undefined {
     const usage = usageIn(this.view, tenant);
-    const resource = RESOURCES.find((one) => net[one] > 0 && usage[one] + net[one] > (quota[one] || Infinity));
+    // A first check is a health update, for which each instance has some room beyond the quota.
+    const room = isFirstCheck && net.Bytes <= STATUS_BYTES ? usage.Instances * STATUS_BYTES : 0;
+    const resource = RESOURCES.find((one) => net[one] > 0 && usage[one] + net[one] > (quota[one] || Infinity) + room);
     if (resource === undefined) return undefined;
     const partition = tenant.partition === DEFAULT_NAME ? '' : ` of partition ${quoteGo(tenant.partition)}`;
     const use = `${usage[resource]} of ${quota[resource]} ${resource.toLowerCase()}`;
@@ -36,7 +38,8 @@ export class Quotas {
   }
 
   /** Whether the write fits, whatever the unapplied writes do. Otherwise it must be the only one of its namespace in the log. */
-  fitsAnyway({ tenant, quota, growth }: Claim): boolean {
+  fitsAnyway({ tenant, quota, growth, isCopied }: Claim): boolean {
+    if (isCopied && quota.Bytes) return false;
     const usage = usageIn(this.view, tenant);
     const reserved = this.reserved.get(namespaceEntryName(tenant))?.amounts ?? noAmounts();
     return RESOURCES.every(

@@ -1,8 +1,22 @@
-import { NAMESPACE, PARTITION, TENANCY } from '@tribune/model';
+import {
+  ACL_KINDS,
+  ENTRY_KINDS,
+  entryKind,
+  HISTORY_PURGE,
+  isOfPeer,
+  KEY_PROPOSAL,
+  maintenanceCheck,
+  NAMESPACE,
+  PARTITION,
+  PREPARED_QUERY,
+  PROXY_REJECTION,
+  TENANCY,
+  WITHDRAWN_PROPOSAL,
+} from '@tribune/model';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { seededRandom } from '@tribune/platform';
 import { encodeCommand, StateMachine, usageIn } from '@tribune/state-store';
-import { aCheck, aService } from '@tribune/state-store/testing';
+import { aCheck, aNode, aService, COMMAND_TYPES } from '@tribune/state-store/testing';
 import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import { nodeCommand, sessionCommand } from '../../../testing/duty-world';
@@ -40,7 +54,9 @@ const refusal = (pattern) => ({ kind: 'refused', reason: expect.stringMatching(p
 const settle = () => new Promise(setImmediate);
 
 /** Makes a leader without access control, whose log is applied when the test says so. */
-function leader(...stored) {
+const leader = (...stored) => leaderWith({}, ...stored);
+
+function leaderWith(parts, ...stored) {
   const machine = new StateMachine();
   const { view } = machine;
   const log = [];
@@ -59,6 +75,7 @@ function leader(...stored) {
     clock: new SimClock(),
     schemas: {},
     access: new RequestAccess(NO_ACCESS_CONTROL, view),
+    ...parts,
     tenants: new TenantAdmission({ view, isSecondary: false, refusalByRate: () => rate.refusal, exceeded() {} }),
   });
   const applyOne = () => {
@@ -75,7 +92,17 @@ function leader(...stored) {
     await commit();
     return verdicts;
   };
-  return { view, log, rate, admit, applyOne, commit, together, write: async (one) => (await together(one))[0] };
+  return {
+    machine,
+    view,
+    log,
+    rate,
+    admit,
+    applyOne,
+    commit,
+    together,
+    write: async (one) => (await together(one))[0],
+  };
 }
 
 describe('the switch', () => {
@@ -216,6 +243,76 @@ describe('a quota', () => {
     expect(kinds(verdicts)).toEqual(['applied', 'applied', 'applied', 'applied']);
   });
 
+  describe('on bytes, in a namespace that is above it', () => {
+    const tags = ['a'];
+    const registered = { ...instance('w'), checks: [checkOf('w', 'passing')] };
+    const withChecks = (...checks) => ({ ...nodeCommand('n'), checks });
+    const health = (status, output) => withChecks({ ...checkOf('w', status), output });
+    const policy = (Description) => entry('acl-policy', 'id', { Namespace: 'a', Description });
+    const override = (more) => ({ type: 'override', node: 'n', serviceId: qualify(A, 'w'), ...more });
+    const above = () => {
+      const tagged = { ...registered, service: { ...registered.service, tags }, checks: [] };
+      return limited({ Bytes: 1 }, registered, tagged, policy('long'), entry(KEY_PROPOSAL, qualify(A, 'k')));
+    };
+
+    test.each([
+      ['a health update', health('critical', 'x'.repeat(4_096))],
+      ['the same registration', { ...registered, service: { ...registered.service, tags } }],
+      ['fewer tags', registered],
+      ['a policy of the same size', policy('same')],
+      ['a drain', override({ drain: true, reason: 'deployment' })],
+      ['maintenance', withChecks({ ...checkOf('w', 'critical'), ...maintenanceCheck(qualify(A, 'w')) })],
+      ['the note about a withdrawn proposal', entry(WITHDRAWN_PROPOSAL, qualify(A, 'k'), 7)],
+      ['a purge of the history', entry(HISTORY_PURGE, qualify(A, 'k'))],
+    ])('admits %s', async (_, command) => expect(await above().write(command)).toMatchObject(APPLIED));
+
+    test.each([
+      ['a longer policy', policy('longer')],
+      ['a huge output without a change of the status', health('passing', 'x'.repeat(99_999))],
+      ['output that is traded for notes', withChecks({ ...checkOf('w', 'passing'), notes: 'n' })],
+      [
+        'a check that only looks like maintenance',
+        withChecks({ ...checkOf('w'), checkId: qualify(A, '_service_maintenance:x') }),
+      ],
+      ['a note about a proposal that does not exist', entry(WITHDRAWN_PROPOSAL, qualify(A, 'other'), 7)],
+    ])('refuses %s', async (_, command) => {
+      const { write } = above();
+      await write(health('passing', 'output'));
+      expect(await write(command)).toMatchObject(refusal('^quota exceeded'));
+    });
+
+    test('takes a new status with the end of a huge output', async () => {
+      const { write, view } = above();
+      expect(await write(health('critical', `${'x'.repeat(99_999)}end`))).toMatchObject(APPLIED);
+      const { status, output } = view.tables.checks.get('n', qualify(A, 'check:w'));
+      expect([status, output.length, output.slice(-3)]).toEqual(['critical', 2_048, 'end']);
+    });
+  });
+
+  test('counts the copies that checks make of tags which are still in the log', async () => {
+    const tagged = { ...instance('w'), service: { ...instance('w').service, tags: ['x'.repeat(9_000)] } };
+    const checks = { ...nodeCommand('n'), checks: [checkOf('w', 'passing')] };
+    const verdicts = await limited({ Bytes: 10_000 }, instance('w')).together(tagged, checks);
+    expect(verdicts).toMatchObject([APPLIED, refusal('^quota exceeded')]);
+  });
+
+  test('counts the long names of deleted keys until they are forgotten', async () => {
+    const [first, second] = ['x', 'y'].map((letter) => letter.repeat(6_000));
+    const { write, view } = limited({ Bytes: 10_000 }, kv(set(first)), kv(remove(first)));
+    expect(await write(kv(set(second)))).toMatchObject(refusal('^quota exceeded'));
+    await write({ type: 'tombstone-reap', throughIndex: view.revision });
+    expect(await write(kv(set(second)))).toMatchObject(APPLIED);
+  });
+
+  test('on the request rate counts changed registrations, and spares repeated ones', async () => {
+    const tagged = (tag) => ({ ...instance('w'), service: { ...instance('w').service, tags: [tag] } });
+    const checked = (notes) => ({ ...tagged('a'), checks: [{ ...checkOf('w', 'passing'), notes }] });
+    const { together, rate } = limited({ RequestsPerSecond: 1 }, checked('a'));
+    rate.refusal = 'too fast';
+    const verdicts = await together(tagged('b'), checked('b'), tagged('a'), checked('a'));
+    expect(kinds(verdicts)).toEqual(['refused', 'refused', 'applied', 'applied']);
+  });
+
   test('does not delay writes far below it, nor those of other namespaces', () => {
     const { admit, log } = limited({ Keys: 3 });
     for (const key of 'abcde') void admit(kv(set(key)), '');
@@ -262,4 +359,128 @@ describe('a quota', () => {
     expect(excesses).toEqual([]);
     expect(usageIn(view, A).Keys).toBe(view.tables.kv.size);
   });
+});
+
+describe('every stored byte counts for a tenant', () => {
+  const LONG = 'x'.repeat(20_000);
+  const [TEAM, NODE, SESSION] = [tenant('shop', 'a'), inPartition('shop', 'n'), '11111111-1111-1111-1111-111111111111'];
+  const own = (name) => qualify(TEAM, name);
+  const text = { text: 't' };
+  const node = aNode({ node: NODE, meta: text, taggedAddresses: text, locality: { region: 'r', zone: 'z' } });
+  const service = aService({
+    ...{ node: NODE, id: own('w'), service: own('w'), tags: ['t'], meta: text, proxy: { Config: text } },
+    taggedAddresses: { lan: { address: 'a', port: 1 } },
+    ports: [{ name: 'p', port: 1, isDefault: true }],
+  });
+  const check = aCheck({ node: NODE, checkId: own('c'), serviceId: own('w'), definition: text });
+  const registration = { type: 'register', node, skipNodeUpdate: false, service, checks: [check] };
+  const leased = { ...node, node: inPartition('shop', 'leased') };
+  const session = sessionCommand(SESSION, { node: NODE, tenant: TEAM, nodeChecks: null });
+  const catalog = (kind, more) => ({ kind, verb: 'set', index: 0, ...more });
+
+  /** A command of each type that stores what its sender chooses. */
+  const WRITES = [
+    kv(set('k', 'v', TEAM)),
+    txn(set('k', 'v', TEAM)),
+    {
+      type: 'txn',
+      operations: [catalog('node', { node }), catalog('service', { node: NODE, service }), catalog('check', { check })],
+    },
+    registration,
+    { ...registration, node: leased, service: { ...service, lease: { id: 'l', ttlMs: 1 } }, checks: [] },
+    { type: 'override', node: NODE, serviceId: own('w'), maintenance: true, reason: 'r' },
+    { ...session, session: { ...session.session, id: SESSION.replaceAll('1', '2') } },
+    { ...entry(PREPARED_QUERY, 'id'), session: SESSION },
+  ];
+  const REMOVALS = [
+    'deregister',
+    'lease-end',
+    'session-destroy',
+    'lock-delay-expire',
+    'tombstone-reap',
+    'entry-delete',
+  ];
+  const OF_CLUSTER = [
+    'coordinate-update',
+    'setting',
+    'audit',
+    ...COMMAND_TYPES.filter((type) => type.startsWith('restore-')),
+  ];
+
+  const scene = (Quota) =>
+    leaderWith(
+      // The rules for keys would refuse the made-up values of their kinds.
+      { keyRules: { approvals: {}, refusalOfRule() {}, refusalOf() {} } },
+      ...[ON, entry(PARTITION, 'shop'), registration, session],
+      ...['default', 'a'].map((name) => namespace(inPartition('shop', name), { Quota })),
+    );
+
+  /** Yields the value with one of its texts made long, for each of them. */
+  function* inflated(value, path = '') {
+    if (typeof value === 'string') yield [path, value + LONG];
+    else if (value instanceof Uint8Array) yield [path, Buffer.from(LONG)];
+    else if (typeof value === 'object' && value !== null)
+      for (const [name, part] of Object.entries(value)) {
+        if (['type', 'kind', 'verb'].includes(name)) continue;
+        for (const [inner, long] of inflated(part, `${path}.${name}`))
+          yield [inner, Object.assign(Array.isArray(value) ? [...value] : { ...value }, { [name]: long })];
+      }
+  }
+
+  /** Returns for whom the long text counts, or undefined if it is not stored. */
+  async function payerOf(command) {
+    const { write, view, machine } = scene(undefined);
+    const measure = () => [TEAM, SHOP].map((one) => usageIn(view, one).Bytes);
+    const before = measure();
+    await write(command);
+    if (![...machine.snapshot().chunks()].some((chunk) => Buffer.from(chunk).includes(LONG))) return undefined;
+    const payer = ['namespace', 'partition'][measure().findIndex((bytes, at) => bytes - before[at] >= LONG.length / 2)];
+    return payer ?? 'nobody';
+  }
+  const verdictOn = async (command) => (await scene({ Bytes: 10_000 }).write(command)).reason?.slice(0, 14);
+
+  test('each type of command is tested, or stores nothing for a tenant', () => {
+    expect(new Set([...WRITES.map(({ type }) => type), ...REMOVALS, ...OF_CLUSTER])).toEqual(new Set(COMMAND_TYPES));
+  });
+
+  test.each(WRITES)('in each field of $type (%#)', async (sample) => {
+    const stored = [];
+    for (const [path, command] of inflated(sample)) {
+      const payer = await payerOf(command);
+      if (payer) stored.push([path, payer, await verdictOn(command)]);
+    }
+    const expected = (path) => [path, /\.node\.|^\.node$/.test(path) ? 'partition' : 'namespace', 'quota exceeded'];
+    expect(stored).toEqual(stored.map(([path]) => expected(path)));
+    expect(stored).not.toEqual([]);
+  });
+
+  test.each(ENTRY_KINDS.filter((kind) => ![TENANCY.kind, NAMESPACE, PARTITION].includes(kind)))(
+    'in an entry of the kind %s',
+    async (kind) => {
+      const isNamedById = Object.values(ACL_KINDS).includes(kind) || kind === PROXY_REJECTION;
+      const value = { Partition: 'shop', Namespace: 'a', proxy: kind === PROXY_REJECTION ? own('w') : undefined, LONG };
+      const command = entry(kind, isNamedById ? 'id' : own('e'), value);
+      const isOfOperator = entryKind(kind).write === 'operator';
+      expect(await payerOf(command)).toBe(isOfOperator || isOfPeer(kind) ? 'partition' : 'namespace');
+      expect(await verdictOn(command)).toBe(isOfOperator ? undefined : 'quota exceeded');
+    },
+  );
+});
+
+describe('a server whose memory is full', () => {
+  const full = () => leaderWith({ isMemoryFull: () => true }, ON, namespace('a'), entry('acl-role', 'id', { a: 1 }));
+
+  test.each([entry('acl-policy', 'id'), entry('acl-role', 'id', { a: 10 }), namespace('b')])(
+    'refuses a $kind',
+    async (command) => {
+      expect(await full().write(command)).toMatchObject(refusal('nearly full'));
+    },
+  );
+
+  test.each([entry('acl-role', 'id'), namespace('a', DELETED), namespace('a', { Quota: { Keys: 1 } })])(
+    'admits $value for a $kind',
+    async (command) => {
+      expect(await full().write(command)).toMatchObject(APPLIED);
+    },
+  );
 });

@@ -1,18 +1,20 @@
 import { NAMESPACE, namespaceOfEntry, PARTITION, TENANCY } from '@tribune/model';
 import type { ProposeResult } from '@tribune/protocol';
 import {
+  forecast,
   hasTenants,
   namespaceOf,
   RESOURCES,
   type Command,
+  type Delta,
   type EntryDeleteCommand,
   type EntrySetCommand,
   type View,
 } from '@tribune/state-store';
 import { isQualified, QUALIFIED_RANGE, type Tenant } from '@tribune/tenancy';
-import { refused, type Finding, type Write } from '../write';
+import { isOfServer, refused, type Finding, type Write } from '../write';
 import { isWellFormed, problemOf, subjectsOf, writtenTenants } from './command-names';
-import { demandOf } from './demand';
+import { demandOf, payersOf } from './demand';
 import { Holds, Unapplied } from './holds';
 import { Quotas, type Claim } from './quotas';
 import { obstacleToDisabling, obstacleToEnabling } from './switch-rules';
@@ -50,8 +52,8 @@ export class TenantAdmission {
     this.quotas = new Quotas(parts.view);
   }
 
-  findingOn(write: Write): Finding {
-    const finding = (this.holds.isEmpty ? undefined : this.holds.endOf(EVERYTHING)) ?? this.judge(write);
+  findingOn(write: Write, hasAcls: boolean): Finding {
+    const finding = (this.holds.isEmpty ? undefined : this.holds.endOf(EVERYTHING)) ?? this.judge(write, hasAcls);
     if (finding !== undefined) return finding;
     write.isInLog = true;
     this.unapplied.add();
@@ -67,14 +69,14 @@ export class TenantAdmission {
     this.unapplied.remove();
   }
 
-  private judge(write: Write): Finding {
+  private judge(write: Write, hasAcls: boolean): Finding {
     const { kind } = write;
     if (kind === TENANCY.kind) return this.judgeSwitch(write);
     // A snapshot can have other tenants, or another position of the switch.
     if (kind === 'restore-commit') return void this.holds.take(write, EVERYTHING);
     const isOfTenant = kind === NAMESPACE || kind === PARTITION;
     if (!hasTenants(this.parts.view.tables)) return isOfTenant || registersInTenant(write) ? DISABLED : undefined;
-    return isOfTenant ? this.judgeTenant(write) : this.judgeRows(write);
+    return isOfTenant ? this.judgeTenant(write) : this.judgeRows(write, hasAcls);
   }
 
   private judgeSwitch(write: Write): Finding {
@@ -108,7 +110,7 @@ export class TenantAdmission {
     return void this.holds.take(write, kind === PARTITION ? scopes : scopes.slice(1));
   }
 
-  private judgeRows(write: Write): Finding {
+  private judgeRows(write: Write, hasAcls: boolean): Finding {
     const { tables } = this.parts.view;
     const subjects = subjectsOf(write.command);
     for (const subject of subjects) {
@@ -118,14 +120,30 @@ export class TenantAdmission {
     const tenants = writtenTenants(subjects);
     const earlier = this.holds.isEmpty ? undefined : this.holds.endOf(tenants.flatMap(scopesOf));
     if (earlier) return earlier;
-    const claims: Claim[] = [];
     for (const tenant of tenants) {
       const absence = absenceOf(tables, tenant);
       if (absence !== undefined) return refused(absence, false);
-      const quota = write.source === 'leader' ? undefined : namespaceOf(tables, tenant)!.Quota;
-      if (quota) claims.push({ tenant, quota, ...demandOf(write.command, tenant, tables) });
     }
-    return claims.length === 0 ? undefined : this.judgeClaims(write, claims);
+    // The entries of the servers count as usage, but replication and the duties must not stop at a team's quota.
+    if (write.source === 'leader' || (write.command.type === 'entry-set' && isOfServer(write, hasAcls, tables)))
+      return undefined;
+    return this.judgeQuotas(write, payersOf(write.command, tenants, tables));
+  }
+
+  private judgeQuotas(write: Write, payers: readonly Tenant[]): Finding {
+    const { tables } = this.parts.view;
+    const claims: Claim[] = [];
+    let deltas: readonly Delta[] | undefined;
+    for (const tenant of payers) {
+      const quota = namespaceOf(tables, tenant)?.Quota;
+      if (quota)
+        claims.push({ tenant, quota, ...demandOf((deltas ??= forecast(tables, write.command)), tenant, tables) });
+    }
+    if (claims.length === 0) return undefined;
+    const isTooLarge = claims.some((claim) => this.quotas.excessOf(claim) !== undefined);
+    return isTooLarge && write.shortenOutputs(tables)
+      ? this.judgeQuotas(write, payers)
+      : this.judgeClaims(write, claims);
   }
 
   private judgeClaims(write: Write, all: readonly Claim[]): Finding {
@@ -156,10 +174,8 @@ function registersInTenant(write: Write): boolean {
   return subjectsOf(write.command).some(({ names }) => names.some((name) => isQualified(name) && isWellFormed(name)));
 }
 
-/** The rate never refuses a health update, the release of a lock, or a write that makes the namespace smaller. */
-function countsForRate(command: Command, { quota, written, net }: Claim): boolean {
-  if (!quota.RequestsPerSecond) return false;
-  if (command.type === 'kv' && command.operation.verb === 'unlock') return false;
-  if (command.type === 'entry-set' || RESOURCES.some((one) => net[one] > 0)) return true;
-  return written.Keys > 0 && RESOURCES.every((one) => net[one] === 0);
-}
+/** The rate never refuses the release of a lock. */
+const countsForRate = (command: Command, claim: Claim): boolean =>
+  claim.countsForRate &&
+  Boolean(claim.quota.RequestsPerSecond) &&
+  !(command.type === 'kv' && command.operation.verb === 'unlock');
