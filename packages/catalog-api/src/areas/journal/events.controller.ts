@@ -84,8 +84,11 @@ export class EventsController {
   }
 }
 
-const queryIn = (call: Call, query: JournalQuery): JournalQuery =>
-  call.hasTenants ? { ...query, tenant: call.tenant, subject: query.subject && subjectIn(call, query.subject) } : query;
+const queryIn = (call: Call, query: JournalQuery): JournalQuery => ({
+  ...query,
+  tenant: call.tenant,
+  subject: query.subject && subjectIn(call, query.subject),
+});
 
 /** The journal knows an entry by the spelling of its name, which questions about it need not have. */
 function asStored(query: JournalQuery, { entries }: ReadTables): JournalQuery {

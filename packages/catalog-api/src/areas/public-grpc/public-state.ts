@@ -23,7 +23,14 @@ import {
 } from '@tribune/protocol';
 import type { KvEntry } from '@tribune/model';
 import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
-import { hasStaged, historyStart, inTenant, StagedTables, type Command, type ReadTables } from '@tribune/state-store';
+import {
+  hasStaged,
+  resumptionStart,
+  inTenant,
+  StagedTables,
+  type Command,
+  type ReadTables,
+} from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
 import type { GrantedWaits } from '../../http/answers/granted-waits';
 import { HistoryError } from '../../http/history-error';
@@ -204,8 +211,7 @@ export class PublicState {
       const isKnown = (options.history ?? history) === history;
       const asked = isKnown ? (options.fromRevision ?? 0) : 0;
       await watches.catchUp(asked, either);
-      // Earlier changes are those of a deleted namespace of the same name.
-      const fromRevision = asked < historyStart(watches.view.tables, tenant) ? 0 : asked;
+      const fromRevision = asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked;
       const { subject, release } = await withApiErrors(() => open(grant));
       try {
         if (fromRevision > 0) await subject.recall(fromRevision);

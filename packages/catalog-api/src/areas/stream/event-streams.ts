@@ -6,7 +6,7 @@ import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
-import { historyStart } from '@tribune/state-store';
+import { resumptionStart } from '@tribune/state-store';
 import { withLocalNames } from '@tribune/tenancy';
 import { GrantedWaits } from '../../http/answers/granted-waits';
 import type { Call } from '../../http/call';
@@ -84,7 +84,7 @@ export class EventStreams {
     // With other rules, other values for some clients, or an earlier namespace of this name, the client has seen other rows.
     const { tables } = watches.view;
     const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;
-    const changedAt = Math.max(grant.changedAt ?? 0, staged, historyStart(tables, call.tenant));
+    const changedAt = Math.max(grant.changedAt ?? 0, staged, resumptionStart(tables, call.tenant));
     if (since > 0 && changedAt > since) stream.reset();
     const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.queue);
     this.add(connection, grant);
