@@ -13,7 +13,7 @@ import { Purger, type Purge } from './retention/purges';
 import { Retention } from './retention/retention';
 import { VersionLimit } from './retention/versions';
 import { Reader } from './search/reader';
-import type { HistoryStart } from './search/tenants';
+import type { HistoryOf } from './search/tenants';
 import { Store } from './store/store';
 
 export interface JournalCollaborators {
@@ -26,7 +26,7 @@ export interface JournalCollaborators {
   /** What operators have purged. @default nothing */
   readonly purges?: () => readonly Purge[];
   /** @default every tenant has all changes with its name */
-  readonly historyStart?: HistoryStart;
+  readonly tenantHistory?: HistoryOf;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -147,7 +147,7 @@ export class Journal implements JournalApi, Startable {
     return {
       store,
       recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
-      reader: new Reader(store, clock, purges, this.collaborators.historyStart ?? (() => 0)),
+      reader: new Reader(store, clock, purges, this.collaborators.tenantHistory ?? (() => ({ start: 0 }))),
       retention: new Retention(store, new Purger(store, purges, logger), this.options, { clock, logger, metrics }),
       filler: new GapFiller(store, { clock, logger, others, token }),
     };

@@ -89,3 +89,54 @@ test.each(['disabled', 'restored'])('the history of namespaces stays hidden when
   const topics = `topic=events&topic=kv:${encodeURIComponent(prefix)}`;
   expect(await streamed(`${topics}&since=${before}`, reader)).not.toMatch(MARKER);
 });
+
+test.each(['namespace', 'partition'] as const)(
+  'a restored %s has nothing of a later one with its name',
+  async (kind) => {
+    await ok('PUT operator/tenancy', { Enabled: true });
+    const register = (Status: string): Promise<unknown> =>
+      ok(`PUT catalog/register?${kind}=app`, {
+        ...{ Node: 'far', Address: '192.0.2.1', Service: { Service: 'db' } },
+        Check: { CheckID: 'up', ServiceID: 'db', Status },
+      });
+    const first = await create(kind, 'app');
+    await ok('PUT kv/deal', 'first', first);
+    await register('passing');
+    const earlier = await backup();
+    await remove(kind, 'app');
+    const second = await create(kind, 'app');
+    await ok('PUT kv/deal?message=SECRET', 'SECRET', second);
+    await ok('PUT kv/SECRET', '', second);
+    await register('critical');
+    const during = await revision();
+    expect(JSON.parse(await read('health/timeline/services', second)).Services.db).toContain('c');
+    await ok('PUT snapshot', earlier);
+
+    const expectNothing = async (token: string): Promise<void> => {
+      const paths = ['events', 'kv/deal?history', `kv/deal?revision=${during}`, `kv/?recurse&revision=${during}`];
+      for (const path of [...paths, 'health/timeline/service/db', 'health/timeline/node/far'])
+        expect([path, await read(path, token)]).toEqual([path, expect.not.stringMatching(/SECRET|U0VDUkVU|critical/)]);
+      expect(JSON.parse(await read('health/timeline/services', token)).Services.db ?? '').not.toContain('c');
+      expect(JSON.parse(await read('health/timeline/instances', token)).Critical).not.toContain(1);
+      expect(await streamed(`topic=events&topic=kv:&since=${during - 3}`, token, `${kind}=app`)).not.toMatch(MARKER);
+      await send(`PUT kv/?recurse&restore=${during}`, undefined, token);
+      expect(await read('kv/?recurse', token)).not.toMatch(MARKER);
+    };
+    await expectNothing(first);
+    await remove(kind, 'app');
+    if (kind === 'partition') return;
+    await ok('PUT namespace-restore/app');
+    await expectNothing((await ok('PUT acl/token?ns=app', { Policies: [{ Name: 'namespace-management' }] })).SecretID);
+  },
+);
+
+test('a namespace that has always had its name keeps its history across a restore', async () => {
+  const team = await create('namespace', 'steady');
+  await ok('PUT kv/color', 'red', team);
+  const earlier = await backup();
+  await ok('PUT kv/color', 'blue', team);
+  await ok('PUT namespace/steady', { Description: 'changed' });
+  await ok('PUT snapshot', earlier);
+  const { Versions } = await ok('GET kv/color?history', undefined, team);
+  expect(Versions.map(({ Value }: { Value: string }) => atob(Value))).toEqual(['red', 'blue', 'red']);
+});

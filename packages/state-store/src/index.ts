@@ -72,7 +72,7 @@ export { tagsByService } from './tables/service-tags';
 export { kvGet, kvKeys, kvList, prefixWatch } from './queries/kv';
 export { coversKey, plainPrefixes, spansNamespaces } from './tables/key-prefix';
 export { isRowIn, isWithin, tenantOfRow, type TableRow } from './tenancy/row-tenant';
-export { historyStart, resumptionStart } from './tenancy/history-start';
+export { resumptionStart, tenantHistory, type TenantHistory } from './tenancy/history-start';
 export { allTenants, inTenant } from './tenancy/tenant-tables';
 export {
   findNode,

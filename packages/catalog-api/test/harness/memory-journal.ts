@@ -2,7 +2,7 @@ import { NO_ACCESS_CONTROL, type AccessControl, type LocalAccessControl } from '
 import { Journal, journalDefaults, type JournalOptions } from '@tribune/journal';
 import { MemoryDatabase } from '@tribune/journal/testing';
 import { Metrics, silentLogger, systemClock } from '@tribune/platform';
-import { historyStart } from '@tribune/state-store';
+import { tenantHistory } from '@tribune/state-store';
 import type { LocalState } from '@tribune/testkit';
 
 /** A journal without a disk, which gets all changes of the state from now on. */
@@ -15,7 +15,7 @@ export async function memoryJournal(
     open: async () => new MemoryDatabase(),
     // Everything is in this process, so no token has to be asked for elsewhere.
     access: access as LocalAccessControl,
-    historyStart: (tenant) => historyStart(state.view.tables, tenant),
+    tenantHistory: (tenant) => tenantHistory(state.view.tables, tenant),
     clock: systemClock,
     logger: silentLogger,
     metrics: new Metrics(),

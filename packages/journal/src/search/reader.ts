@@ -15,7 +15,7 @@ import { completeAfter } from '../store/state';
 import type { Store } from '../store/store';
 import { cursorAt, directionOf, greatest, least } from './query';
 import { changesBy, changesListed, changesOf, changesUnder, type Direction, type Found, type Step } from './steps';
-import { tenantFilter, type HistoryStart } from './tenants';
+import { tenantFilter, type HistoryOf } from './tenants';
 import { aroundTime } from './times';
 
 /** A page ends after this time, with what was found until then. */
@@ -31,14 +31,14 @@ export class Reader {
     private readonly store: Store,
     private readonly clock: Clock,
     private readonly purges: () => readonly Purge[],
-    private readonly historyStart: HistoryStart,
+    private readonly historyOf: HistoryOf,
   ) {}
 
   async read(query: JournalQuery, authorizer: Authorizer, signal?: AbortSignal): Promise<JournalPage> {
     const direction = await this.withinTimes(query, directionOf(query));
     const deadlineMs = this.clock.monotonicMs() + SEARCH_MS;
     const accepts = filterOf(query);
-    const isOfTenant = tenantFilter(query, authorizer, this.historyStart);
+    const isOfTenant = tenantFilter(query, authorizer, this.historyOf, this.store);
     const purges = this.purges();
     const entries: JournalEntry[] = [];
     const page = (next?: Place): Promise<JournalPage> => this.page(entries, this.beginningOf(query, purges), next);
@@ -46,7 +46,10 @@ export class Reader {
     for await (const { found, through } of await this.steps(query, direction)) {
       signal?.throwIfAborted();
       for (const each of found) {
-        const entry = isPurged(each, purges) ? undefined : entryOf(each, authorizer, isOfTenant);
+        const stored = isPurged(each, purges) ? undefined : readRecord(each.record, each.entity);
+        const isOwn = stored && isOfTenant(stored.change, each.place.revision);
+        if (!stored || !(isOwn instanceof Promise ? await isOwn : isOwn)) continue;
+        const entry = entryOf(each.place, stored, authorizer);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
         if (entries.push(entry) === query.limit || bytes >= PAGE_BYTES) return page(each.place);
@@ -127,12 +130,10 @@ function filterOf({ kinds, author, sinceMs = 0, untilMs = Infinity }: JournalQue
 
 /** Undefined if the token may not see it. */
 function entryOf(
-  { place, entity, record }: Found,
+  place: Place,
+  stored: NonNullable<ReturnType<typeof readRecord>>,
   authorizer: Authorizer,
-  isOfTenant: ReturnType<typeof tenantFilter>,
 ): JournalEntry | undefined {
-  const stored = readRecord(record, entity);
-  if (!stored || !isOfTenant(stored.change, place.revision)) return undefined;
   const visible = authorizer.isUnlimited ? stored.change : visibleChange(authorizer, stored.change);
   if (!visible) return undefined;
   const { author = NOBODY, message = '' } = readStamp(stored.stamp) ?? {};

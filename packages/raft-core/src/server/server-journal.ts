@@ -4,7 +4,7 @@ import { Journal, journalDefaults, LevelDatabase, type OtherServer } from '@trib
 import { HISTORY_PURGE } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
 import { connectJournal, connectState, unavailable } from '@tribune/protocol';
-import { historyStart, type View } from '@tribune/state-store';
+import { tenantHistory, type View } from '@tribune/state-store';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
 /** Then the client asks another server. */
@@ -30,7 +30,7 @@ export function serverJournal({ options, collaborators, access, view, dataDir, o
     others: () => others().map((address) => otherServer(address, collaborators)),
     purges: () =>
       view.tables.entries.ofKind(HISTORY_PURGE).map((row) => ({ prefix: row.name, throughRevision: row.modifyIndex })),
-    historyStart: (tenant) => historyStart(view.tables, tenant),
+    tenantHistory: (tenant) => tenantHistory(view.tables, tenant),
     serverToken: () => serverSecret(view.tables) ?? '',
   });
 }

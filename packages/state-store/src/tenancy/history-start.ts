@@ -1,21 +1,28 @@
-import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Namespace } from '@tribune/model';
 import { ANY_NAMESPACE, DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import { latestEntryIndex } from '../queries/records';
 import type { ReadTables } from '../tables/tables';
 
-/**
- * Returns the first revision that belongs to a tenant as it exists now. Earlier changes with its name are those of a deleted one, and
- * so are all changes of a tenant that does not exist. A tenant whose deletion was undone keeps its first start, as `HistoryAfter`.
- */
-export function historyStart(tables: Pick<ReadTables, 'entries'>, tenant: Tenant): number {
+/** Says which changes with the name of a tenant are those of the tenant that exists now. */
+export interface TenantHistory {
+  /** Earlier changes are those of a deleted tenant. This is Infinity for a tenant that does not exist. */
+  readonly start: number;
+  /** The namespace comes from a restored backup. Up to that revision, its entry can have had another ID. */
+  readonly restored?: { readonly revision: number; readonly entry: string; readonly id: string };
+}
+
+/** A tenant whose deletion was undone keeps its first start, as `HistoryAfter`. */
+export function tenantHistory({ entries, indexes }: ReadTables, tenant: Tenant): TenantHistory {
   const isPartition = tenant.namespace === DEFAULT_NAME || tenant.namespace === ANY_NAMESPACE;
-  if (isPartition && tenant.partition === DEFAULT_NAME) return 0;
-  const { entries } = tables;
-  const row = isPartition
+  if (isPartition && tenant.partition === DEFAULT_NAME) return { start: 0 };
+  const entry = isPartition
     ? entries.get(PARTITION, tenant.partition)
     : entries.get(NAMESPACE, namespaceEntryName(tenant));
-  if (!row) return Infinity;
-  return (JSON.parse(row.value) as { readonly HistoryAfter?: number }).HistoryAfter ?? row.createIndex;
+  if (!entry) return { start: Infinity };
+  const { ID: id, HistoryAfter: start = entry.createIndex } = JSON.parse(entry.value) as Namespace;
+  if (start > indexes.floor) return { start };
+  // Without an ID, which partitions lack, nothing tells it from another tenant that the backup has replaced.
+  return id ? { start, restored: { revision: indexes.floor, entry: entry.name, id } } : { start: indexes.floor + 1 };
 }
 
 /**
@@ -23,4 +30,4 @@ export function historyStart(tables: Pick<ReadTables, 'entries'>, tenant: Tenant
  * tenant: of a deleted one, of one that a backup has replaced, or of any while the switch for tenants was in its other position.
  */
 export const resumptionStart = (tables: ReadTables, tenant: Tenant): number =>
-  Math.max(historyStart(tables, tenant), tables.indexes.floor, latestEntryIndex(tables, [TENANCY.kind]));
+  Math.max(tenantHistory(tables, tenant).start, tables.indexes.floor, latestEntryIndex(tables, [TENANCY.kind]));

@@ -4,7 +4,7 @@ import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { CheckServiceNode, KvEntry } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
-import { historyStart, type KeyReader } from '@tribune/state-store';
+import { resumptionStart, type KeyReader } from '@tribune/state-store';
 import { ANY_NAMESPACE, localName, qualify, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
@@ -81,7 +81,7 @@ function topicNamed(topic: string, call: Call): Topic {
 
 /** Subjects keep encoded rows and past changes, so each tenant has its own, and so has a later one of the same name. */
 const subjectName = ({ view }: Watches, tenant: Tenant, name: string): string =>
-  showsTenants() ? `${qualify(tenant, name)}#${historyStart(view.tables, tenant)}` : name;
+  showsTenants() ? `${qualify(tenant, name)}#${resumptionStart(view.tables, tenant)}` : name;
 
 /** A removed row is named by a string. In a stream of all namespaces, an object tells its tenant, too. */
 const removedText = (scope: Tenant, member: string, name: string): string =>

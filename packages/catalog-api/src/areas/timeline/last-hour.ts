@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Clock, Logger, Timer } from '@tribune/platform';
-import type { View } from '@tribune/state-store';
+import type { ReadTables, View } from '@tribune/state-store';
 import { JournalReads } from '../journal/journal-reads';
 import type { QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, QUERY_RESOURCES, VIEW } from '../../http/tokens';
@@ -15,6 +15,7 @@ const UNUSED_MS = 3_600_000;
 @Injectable()
 export class LastHour {
   private recording: HealthRecording | undefined;
+  private recorded: ReadTables | undefined;
   private unused: Timer | undefined;
 
   constructor(
@@ -28,6 +29,9 @@ export class LastHour {
 
   async pulses(of: keyof HealthRecords): Promise<Pulses> {
     await this.past.ready();
+    // In a state that has replaced the recorded one, the same names can be those of other tenants.
+    if (this.recorded !== this.view.tables) this.stop();
+    this.recorded = this.view.tables;
     this.unused?.cancel();
     this.unused = this.clock.setTimer(UNUSED_MS, () => this.stop());
     this.recording ??= this.begin();

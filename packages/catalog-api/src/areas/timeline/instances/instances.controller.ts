@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadCatalog } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
-import { allTenants, historyStart } from '@tribune/state-store';
+import { allTenants, resumptionStart } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
 import { CATALOG } from '../../../http/answers/discovery';
 import { SingleReads } from '../../../http/answers/single-reads';
@@ -39,7 +39,7 @@ export class InstancesController {
       const { index: revision } = catalogVersion(tables);
       const present = { tables: allTenants(tables), revision, timeMs: this.clock.wallMs() };
       const seesAll = canReadCatalog(authorizer);
-      const own = { ...span, tenant, tenantStart: historyStart(tables, tenant) };
+      const own = { ...span, tenant, tenantStart: resumptionStart(tables, tenant) };
       return { members: troubleJson(await this.history.of(own, authorizer, present)), isFiltered: !seesAll };
     });
   }
