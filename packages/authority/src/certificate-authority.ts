@@ -13,7 +13,7 @@ import {
   type ShownConfiguration,
 } from '@tribune/protocol';
 import type { Command, View } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import { CertificateSigner } from './certificate-signer';
 import { ConfigurationChanges } from './configuration-changes';
 
@@ -36,6 +36,8 @@ export interface AuthorityCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly random: Random;
+  /** Counts a certificate for the request rate of a namespace, and says why it is refused. @default no rates */
+  readonly refusalByRate?: (tenant: Tenant) => string | undefined;
   /** Writes in the name of this server. False if the condition of the command does not hold. */
   readonly ask: (command: Command, message: string) => Promise<boolean>;
 }
@@ -78,6 +80,7 @@ export class CertificateAuthority implements ServerAuthority {
       token,
       localName(service) === '' ? write('mesh', service) : write('service', service),
     );
+    if (localName(service) !== '') this.countFor(service);
     return signer.signLeaf(request);
   }
 
@@ -85,7 +88,9 @@ export class CertificateAuthority implements ServerAuthority {
     const { signer } = this.enabled();
     const identity = signer.identityIn(request);
     await this.allowed(token, identity.requirement);
-    return signer.signIdentity(identity);
+    const { resource, name } = identity.requirement;
+    if (resource === 'service') this.countFor(name);
+    return signer.signIdentity(identity, name);
   }
 
   async signIntermediate(request: IntermediateRequest, token: string): Promise<IssuedIntermediate> {
@@ -115,6 +120,11 @@ export class CertificateAuthority implements ServerAuthority {
     const denial = access.denialOf(token, requirement);
     if (denial !== undefined) throw new ApiError({ code: 'PERMISSION_DENIED' }, denial);
     return parts;
+  }
+
+  private countFor(service: string): void {
+    const reason = this.collaborators.refusalByRate?.(tenantOf(service));
+    if (reason !== undefined) throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, reason);
   }
 
   private enabled() {

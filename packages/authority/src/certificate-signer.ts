@@ -22,7 +22,7 @@ import {
   type LeafRequest,
 } from '@tribune/protocol';
 import { hasTenants, namespaceOf, type View } from '@tribune/state-store';
-import { displayName, isQualified, localName, qualify, tenantOf } from '@tribune/tenancy';
+import { displayName, isQualified, localName, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { isRoot } from './root-id';
@@ -70,7 +70,7 @@ export class CertificateSigner {
     const chain = this.chain();
     const { leafTtlMs } = this.settings;
     const content = meshCertificate(this.identity(request, chain), leafTtlMs, this.collaborators);
-    const issued = await this.sign(content, request.publicKey, chain);
+    const issued = await this.sign(content, request.publicKey, chain, request.service);
     const { revision } = this.collaborators.view;
     return { certificate: this.withChain(issued, chain), rootId: chain.root.id, revision };
   }
@@ -87,11 +87,11 @@ export class CertificateSigner {
     return identity;
   }
 
-  /** PEM. */
-  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>): Promise<string> {
+  /** PEM. `name` is the stored name of what is identified. */
+  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>, name = ''): Promise<string> {
     const chain = this.chain();
     const content = meshCertificate(identity, this.settings.leafTtlMs, this.collaborators);
-    return this.withChain(await this.sign(content, identity.publicKey, chain), chain);
+    return this.withChain(await this.sign(content, identity.publicKey, chain, name), chain);
   }
 
   /** As Consul's `auto_encrypt` does it. PEM. */
@@ -128,10 +128,15 @@ export class CertificateSigner {
     return authoritySettings(storedConfiguration(this.collaborators.view, this.options.initial).configuration.config);
   }
 
-  private sign(content: CertificateContent, publicKey: string, { authority }: IssuingChain): Promise<string> {
+  private sign(
+    content: CertificateContent,
+    publicKey: string,
+    { authority }: IssuingChain,
+    name = '',
+  ): Promise<string> {
     const key = keyIn(publicKey);
     const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
-    return this.limits.run(this.settings.rates, () => issue(content, key, authority));
+    return this.limits.run(this.settings.rates, () => issue(content, key, authority), qualifyLike(name, ''));
   }
 
   private withChain(issued: string, chain: IssuingChain): string {

@@ -321,3 +321,15 @@ test('a namespace above its byte quota gets its policy, stores nothing more, and
   );
   expect((await health()).Service.Tags).toEqual([]);
 });
+
+test('certificates count for the request rate of their namespace', async () => {
+  await ok('PUT namespace/signing', { Quota: { RequestsPerSecond: 1 } });
+  const team = await teamToken('signing');
+  let count = 0;
+  const refused = await eventually('a refusal', async () => {
+    const leaves = Array.from({ length: 12 }, () => ask(`GET agent/connect/ca/leaf/s${count++}`, undefined, team));
+    return (await Promise.all(leaves)).find(({ status }) => status === 429);
+  });
+  expect(refused).toEqual(failure(429, 'rate limit exceeded for namespace "signing"'));
+  await ok('GET agent/connect/ca/leaf/web');
+});

@@ -123,6 +123,7 @@ class Server implements RaftServer {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
       whenCurrent: (token) => this.whenCurrent(token),
+      refusalByRate: (tenant) => this.limits.refusalOfWriteIn(tenant),
     });
     this.changes = this.replicated.journal = serverJournal({
       ...{ options, collaborators, access: this.access, view: this.view },

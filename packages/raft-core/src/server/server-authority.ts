@@ -2,6 +2,7 @@ import { serverSecret } from '@tribune/acl';
 import { CertificateAuthority, initialConfiguration } from '@tribune/authority';
 import { ownChange, unavailable, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 import type { RequestAccess } from './request-access';
 
@@ -12,12 +13,13 @@ export interface ServerAuthorityParts {
   /** Where changes of the authority are written. */
   readonly state: () => StateApi;
   readonly whenCurrent: (token: string) => Promise<void>;
+  readonly refusalByRate: (tenant: Tenant) => string | undefined;
 }
 
 /** The certificate authority of a server. Its changes are commands of the servers. */
 export function serverAuthority(
   { certificateAuthority, datacenter, primaryDatacenter = datacenter, nodeName }: RaftServerOptions,
-  { collaborators, view, access, state, whenCurrent }: ServerAuthorityParts,
+  { collaborators, view, access, state, whenCurrent, refusalByRate }: ServerAuthorityParts,
 ): CertificateAuthority {
   const configuration = certificateAuthority && initialConfiguration(certificateAuthority);
   return new CertificateAuthority(
@@ -25,6 +27,7 @@ export function serverAuthority(
     {
       ...collaborators,
       view,
+      refusalByRate,
       access: {
         isEnabled: access.isEnabled,
         grantOf: (token) => access.grantOf(token),

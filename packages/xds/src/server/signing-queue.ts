@@ -1,5 +1,6 @@
 import { sleep, type Clock } from '@tribune/platform';
 import { ApiError, type AuthorityApi } from '@tribune/protocol';
+import { qualifyLike } from '@tribune/tenancy';
 
 /** So few requests fit into the time that a server lets them wait for its rate limit, and into their deadline on a busy machine. */
 const CONCURRENT_MAX = 8;
@@ -9,10 +10,17 @@ const ATTEMPTS_MAX = 120;
 
 type SignLeaf = AuthorityApi['signLeaf'];
 
-/** Has certificates signed a few at a time. When thousands of proxies connect at once, they wait here instead of being refused. */
+interface Queue {
+  readonly waiting: Set<() => void>;
+  running: number;
+}
+
+/**
+ * Has certificates signed a few at a time. When thousands of proxies connect at once, they wait here instead of being refused. Each tenant
+ * has its own queue, so that one that is above its request rate delays no other.
+ */
 export class SigningQueue {
-  private readonly waiting = new Set<() => void>();
-  private running = 0;
+  private readonly queues = new Map<string, Queue>();
 
   constructor(
     private readonly authority: Pick<AuthorityApi, 'signLeaf'>,
@@ -20,28 +28,17 @@ export class SigningQueue {
   ) {}
 
   readonly signLeaf: SignLeaf = async (...request) => {
-    await this.enter();
+    const tenant = qualifyLike(request[0].service, '');
+    const queue = this.queues.get(tenant) ?? { waiting: new Set(), running: 0 };
+    this.queues.set(tenant, queue);
+    await enter(queue);
     try {
       return await this.sign(request);
     } finally {
-      this.leave();
+      leave(queue);
+      if (queue.running === 0) this.queues.delete(tenant);
     }
   };
-
-  private async enter(): Promise<void> {
-    if (this.running < CONCURRENT_MAX) return void this.running++;
-    if (this.waiting.size >= WAITING_MAX)
-      throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, `${WAITING_MAX} certificates are waiting to be signed`);
-    await new Promise<void>((resolve) => this.waiting.add(resolve));
-  }
-
-  /** The first waiting request takes over the place. */
-  private leave(): void {
-    const [next] = this.waiting;
-    if (!next) return void this.running--;
-    this.waiting.delete(next);
-    next();
-  }
 
   private async sign(request: Parameters<SignLeaf>): ReturnType<SignLeaf> {
     for (let attempt = 1; ; attempt++) {
@@ -54,4 +51,19 @@ export class SigningQueue {
       await sleep(this.clock, RETRY_MS);
     }
   }
+}
+
+async function enter(queue: Queue): Promise<void> {
+  if (queue.running < CONCURRENT_MAX) return void queue.running++;
+  if (queue.waiting.size >= WAITING_MAX)
+    throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, `${WAITING_MAX} certificates are waiting to be signed`);
+  await new Promise<void>((resolve) => queue.waiting.add(resolve));
+}
+
+/** The first waiting request takes over the place. */
+function leave(queue: Queue): void {
+  const [next] = queue.waiting;
+  if (!next) return void queue.running--;
+  queue.waiting.delete(next);
+  next();
 }
