@@ -4,6 +4,7 @@ import type { JournalPage, JournalQuery, Stamp } from '@tribune/protocol';
 import { decodeChange, stampCommand, type Change } from '@tribune/state-store';
 import { harness, type Harness } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
+import { qualify, tenant } from '@tribune/tenancy';
 import { MemoryDatabase } from './database/memory-database';
 import { Journal } from './journal';
 import { journalDefaults, type JournalOptions } from './options';
@@ -23,6 +24,7 @@ class World {
   others: readonly OtherServer[] = [];
 
   purges: readonly Purge[] = [];
+  hasTenants = false;
 
   constructor(
     public options: Partial<JournalOptions>,
@@ -46,6 +48,7 @@ class World {
         metrics: new Metrics(),
         others: () => this.others,
         purges: () => this.purges,
+        hasTenants: () => this.hasTenants,
       },
     );
     await this.journal.start();
@@ -395,5 +398,80 @@ describe('keys without a history', () => {
     expect((await world.read()).completeAfter).toBe(0);
     await world.clock.elapse(MINUTE_MS);
     expect([await isOnDisk(world, 'leaked'), await isOnDisk(world, 'later')]).toEqual([false, true]);
+  });
+});
+
+describe('a full journal with tenants', () => {
+  const [SHOP, BANK] = [tenant('', 'shop'), tenant('', 'bank')];
+  const BIG = 'x'.repeat(2_000);
+  const BYTES_MAX = 20_000;
+  const config = { subject: { of: 'key', name: qualify(BANK, 'config') } } as const;
+  const entry = (kind: string, name: string, value: object) => (world: World) => {
+    world.store.apply({ type: 'entry-set', kind, name, value: JSON.stringify({ ...value, BIG }) });
+    world.record();
+  };
+  const storedBytes = async (world: World): Promise<number> => {
+    let bytes = 0;
+    for await (const step of world.database.scan({ from: Buffer.of(0), to: Buffer.of(255) }, 100))
+      for (const [key, value] of step) bytes += key.length + value.length;
+    return bytes;
+  };
+
+  async function flooded(write: (world: World, at: number) => void): Promise<World> {
+    const world = await World.start({ bytesMax: BYTES_MAX });
+    world.hasTenants = true;
+    for (const value of ['good', 'bad']) world.set(config.subject.name, value);
+    for (let at = 0; at < 90; at++) {
+      write(world, at);
+      if (at % 30 === 29) await world.clock.elapse(MINUTE_MS);
+    }
+    await world.clock.elapse(MINUTE_MS);
+    return world;
+  }
+  const floodKeys = (world: World, at: number) => world.set(qualify(SHOP, `k${at}`), BIG);
+
+  test.each<[string, (world: World, at: number) => void]>([
+    ['values', floodKeys],
+    ['values of the default tenant', (world, at) => world.set(`k${at}`, BIG)],
+    ['long names', (world, at) => world.set(qualify(SHOP, `${at}${BIG}`), '')],
+    ['policies', (world, at) => entry('acl-policy', `p${at}`, { Namespace: 'shop' })(world)],
+    ['prepared queries', (world, at) => entry('prepared-query', `q${at}`, {})(world)],
+  ])("keeps a namespace's changes, and its size, whatever %s others write", async (_, write) => {
+    const world = await flooded(write);
+    expect(await world.read(config)).toMatchObject({ entries: { length: 2 }, completeAfter: 0 });
+    expect((await world.read({ tenant: BANK, kinds: ['kv', 'check', 'acl'] })).completeAfter).toBe(0);
+    const all = await world.read();
+    expect(all.entries.filter(({ revision }) => revision > all.completeAfter)).toHaveLength(
+      world.store.revision - all.completeAfter,
+    );
+    expect(all.entries.length).toBeGreaterThan(5);
+    // Blocks repeat the names.
+    expect(await storedBytes(world)).toBeLessThan(2.2 * BYTES_MAX);
+  });
+
+  test('tells the busy namespace where its history begins, also after a restart', async () => {
+    const world = await flooded(floodKeys);
+    await world.journal.stop();
+    await world.open();
+    for (const query of [{ subject: { of: 'keyPrefix', name: qualify(SHOP, '') } } as const, { tenant: SHOP }]) {
+      const { entries, completeAfter } = await world.read(query);
+      expect(completeAfter).toBe(entries.at(-1)!.revision - 1);
+    }
+  });
+
+  test('gives two busy namespaces equal parts', async () => {
+    const world = await flooded((one, at) => one.set(qualify(at < 45 ? tenant('', 'a') : SHOP, `k${at}`), BIG));
+    for (const name of ['a', 'shop'])
+      expect([4, 5]).toContain((await world.read({ tenant: tenant('', name) })).entries.length);
+  });
+
+  test('gives a server that was away all that it still has', async () => {
+    const other = await flooded(floodKeys);
+    const world = await World.start();
+    world.others = [other.asServer()];
+    world.journal.skipTo(other.store.revision);
+    await world.clock.elapse(MINUTE_MS);
+    expect(await world.read(config)).toMatchObject({ entries: { length: 2 }, completeAfter: 0 });
+    expect((await world.read({ tenant: SHOP })).completeAfter).toBe((await other.read({ tenant: SHOP })).completeAfter);
   });
 });

@@ -27,6 +27,8 @@ export interface JournalCollaborators {
   readonly purges?: () => readonly Purge[];
   /** @default every tenant has all changes with its name */
   readonly tenantHistory?: HistoryOf;
+  /** Whether namespaces share the journal's size. @default no */
+  readonly hasTenants?: () => boolean;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -134,6 +136,7 @@ export class Journal implements JournalApi, Startable {
 
   private async open(isDamaged: boolean): Promise<Parts> {
     const { clock, logger, open, others = () => [], serverToken: token = () => '' } = this.collaborators;
+    const { hasTenants = () => false } = this.collaborators;
     const metrics = journalMetrics(this.collaborators.metrics);
     const store = new Store(await open(isDamaged));
     await store.open();
@@ -148,7 +151,12 @@ export class Journal implements JournalApi, Startable {
       store,
       recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
       reader: new Reader(store, clock, purges, this.collaborators.tenantHistory ?? (() => ({ start: 0 }))),
-      retention: new Retention(store, new Purger(store, purges, logger), this.options, { clock, logger, metrics }),
+      retention: new Retention(store, new Purger(store, purges, logger), this.options, {
+        clock,
+        logger,
+        metrics,
+        hasTenants,
+      }),
       filler: new GapFiller(store, { clock, logger, others, token }),
     };
   }

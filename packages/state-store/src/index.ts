@@ -64,7 +64,7 @@ export { encodeChunks } from './snapshot/chunks';
 export type { Change } from './journal/change';
 export { decodeChange, encodeChange } from './journal/change-codec';
 export { differences } from './journal/differences';
-export { isIncident, kindOf } from './journal/kind';
+export { isIncident, kindOf, kindOfEntry } from './journal/kind';
 export { recordedChange } from './journal/recorded-change';
 export { SETTING, subjectsOf } from './journal/subjects';
 

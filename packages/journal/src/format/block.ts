@@ -54,6 +54,15 @@ export class BlockWriter {
     for (const service of line.services) lines.text(service);
   }
 
+  /** Returns a block with only these of its lines. Its head stays, because searches by time have to pass the same places. */
+  static withLines(block: Buffer, lines: readonly Line[]): Buffer {
+    const [writer, target] = [new BlockWriter(), new ByteWriter()];
+    for (const line of lines) writer.add(line, 0);
+    Object.assign(writer, headOf(block));
+    writer.finish(target);
+    return target.bytes;
+  }
+
   /** Then it is empty again. */
   finish(target: ByteWriter): void {
     target.number(VERSION);

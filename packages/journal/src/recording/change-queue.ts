@@ -17,6 +17,9 @@ export interface AppliedChanges {
 /** The part of the Raft log that a start applies again needs less. */
 export const BYTES_MAX = 96 << 20;
 
+/** One command always fits, because a gap would end the history of all tenants. The rows of a huge deletion were in memory anyway. */
+const weightOf = ({ bytes }: AppliedChanges): number => Math.min(bytes, BYTES_MAX / 2);
+
 /** Changes that wait to be written, in their order. What does not fit leaves a gap. */
 export class ChangeQueue {
   private arriving: (AppliedChanges | Missing)[] = [];
@@ -36,9 +39,9 @@ export class ChangeQueue {
 
   /** False if there is no room. */
   add(changes: AppliedChanges): boolean {
-    if (this.bytes + changes.bytes > BYTES_MAX) return false;
+    if (this.bytes + weightOf(changes) > BYTES_MAX) return false;
     this.arriving.push(changes);
-    this.bytes += changes.bytes;
+    this.bytes += weightOf(changes);
     return true;
   }
 
@@ -60,7 +63,7 @@ export class ChangeQueue {
     }
     const next = this.leaving[this.at];
     if (next) this.at++;
-    if (next && 'revision' in next) this.bytes -= next.bytes;
+    if (next && 'revision' in next) this.bytes -= weightOf(next);
     return next;
   }
 }

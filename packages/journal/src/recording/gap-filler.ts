@@ -7,7 +7,7 @@ import { headOf } from '../format/block';
 import { blocksIn } from '../format/keys';
 import { EVERYTHING, startOf } from '../format/place';
 import { writeStamp } from '../format/stamp';
-import type { Gap, Missing } from '../store/state';
+import { withTrimmed, type Gap, type Missing, type Trimmed } from '../store/state';
 import type { Store } from '../store/store';
 import { ChangeWriter } from './change-writer';
 
@@ -100,7 +100,8 @@ export class GapFiller {
 
   private async completeAfter({ journal, applied }: OtherServer, { to }: Missing): Promise<number> {
     if ((await applied()) < to) throw new Error('another server has not applied these changes yet');
-    return (await this.read(journal, { from: to, to }, undefined, 1)).completeAfter;
+    const page = await this.read(journal, { from: to, to }, undefined, 1);
+    return (page.shares ?? page).completeAfter;
   }
 
   private async copy(journal: JournalApi, { from: start, to }: Missing): Promise<void> {
@@ -110,6 +111,7 @@ export class GapFiller {
     const untilMs = next ? headOf(next[1]).firstMs : Infinity;
     for (let [from, cursor] = [start, undefined as string | undefined]; ;) {
       const page = await this.read(journal, { from, to }, cursor, PAGE);
+      await this.noteTrimmed(page.shares?.trimmed, { from: start, to });
       const last = page.entries.at(-1)?.revision ?? from;
       // A block ends with a revision, so that the work can go on after a crash: unless one alone has more than a page.
       const whole = page.next ? page.entries.filter(({ revision }) => revision !== last) : page.entries;
@@ -119,6 +121,15 @@ export class GapFiller {
       if (!page.next) return;
       cursor = isOneRevision ? page.next : undefined;
     }
+  }
+
+  /** What the other server has trimmed of the gap stays missing here, too. */
+  private async noteTrimmed(theirs: Trimmed = {}, { from, to }: Missing): Promise<void> {
+    const inGap = Object.entries(theirs).flatMap(([share, last]) =>
+      last < from ? [] : [[share, Math.min(last, to)] as const],
+    );
+    if (inGap.length > 0)
+      await this.store.write((_, state) => ({ trimmed: withTrimmed(state, Object.fromEntries(inGap)) }));
   }
 
   private read(journal: JournalApi, { from, to }: Missing, cursor: string | undefined, limit: number) {

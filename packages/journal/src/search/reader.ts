@@ -17,6 +17,7 @@ import { cursorAt, directionOf, greatest, least } from './query';
 import { changesBy, changesListed, changesOf, changesUnder, type Direction, type Found, type Step } from './steps';
 import { tenantFilter, type HistoryOf } from './tenants';
 import { aroundTime } from './times';
+import { concerns } from '../format/share';
 
 /** A page ends after this time, with what was found until then. */
 const SEARCH_MS = 200;
@@ -41,7 +42,10 @@ export class Reader {
     const isOfTenant = tenantFilter(query, authorizer, this.historyOf, this.store);
     const purges = this.purges();
     const entries: JournalEntry[] = [];
-    const page = (next?: Place): Promise<JournalPage> => this.page(entries, this.beginningOf(query, purges), next);
+    const page = async (next?: Place): Promise<JournalPage> => ({
+      ...(await this.page(entries, this.beginningOf(query, purges), next)),
+      ...(query.includesDeleted && authorizer.isUnlimited && this.shares()),
+    });
     let bytes = 0;
     for await (const { found, through } of await this.steps(query, direction)) {
       signal?.throwIfAborted();
@@ -60,11 +64,23 @@ export class Reader {
   }
 
   /** The revision after which no change of the subject is missing. */
-  private beginningOf({ subject, throughRevision }: JournalQuery, purges: readonly Purge[]): number {
+  private beginningOf(query: JournalQuery, purges: readonly Purge[]): number {
+    const { subject, throughRevision } = query;
     const { state } = this.store;
     const isOfKeys = subject?.of === 'key' || subject?.of === 'keyPrefix';
     const purged = isOfKeys ? purgedThrough(purges, subject.name) : 0;
-    return Math.max(completeAfter(state), purged === Infinity ? (throughRevision ?? state.through) : purged);
+    const trimmed = Object.entries(state.trimmed ?? {}).map(([share, last]) => (concerns(query, share) ? last : 0));
+    return Math.max(
+      completeAfter(state),
+      ...trimmed,
+      purged === Infinity ? (throughRevision ?? state.through) : purged,
+    );
+  }
+
+  /** A server that copies changes must know which shares lack some. */
+  private shares(): Pick<JournalPage, 'shares'> {
+    const { state } = this.store;
+    return state.trimmed ? { shares: { completeAfter: completeAfter(state), trimmed: state.trimmed } } : {};
   }
 
   private async page(entries: readonly JournalEntry[], revision: number, next?: Place): Promise<JournalPage> {

@@ -12,6 +12,9 @@ export interface Gap extends Missing {
   readonly untilMs?: number;
 }
 
+/** Revisions, by the names of shares. */
+export type Trimmed = Readonly<Record<string, number>>;
+
 /** What is known about the whole journal. It is written with each batch of changes. */
 export interface JournalState {
   /** All changes up to this revision have been written, or are in a gap. */
@@ -24,6 +27,8 @@ export interface JournalState {
   readonly bytes: number;
   /** Everything up to this revision may have been removed. */
   readonly removed: number;
+  /** The same for the shares that have lost later changes, because they were the largest of a full journal. */
+  readonly trimmed?: Trimmed | undefined;
   /** In ascending order, none of them adjacent. */
   readonly gaps: readonly Gap[];
 }
@@ -33,8 +38,19 @@ export const EMPTY: JournalState = { through: 0, durable: 0, lastMs: 0, bytes: 0
 export const encodeState = (state: JournalState): Buffer => Buffer.from(JSON.stringify(state));
 export const decodeState = (bytes: Buffer): JournalState => ({ ...EMPTY, ...(JSON.parse(String(bytes)) as object) });
 
-/** After this revision nothing is missing. */
+/** After this revision nothing is missing, except in shares that were trimmed. */
 export const completeAfter = ({ removed, gaps }: JournalState): number => Math.max(removed, gaps.at(-1)?.to ?? 0);
+
+/** Adds to what was trimmed, and forgets the shares that have lost no more than all others. */
+export function withTrimmed(
+  { trimmed, removed }: Pick<JournalState, 'trimmed' | 'removed'>,
+  more: Trimmed = {},
+): Trimmed | undefined {
+  const all = { ...trimmed };
+  for (const [share, revision] of Object.entries(more)) all[share] = Math.max(all[share] ?? 0, revision);
+  const later = Object.entries(all).filter(([, revision]) => revision > removed);
+  return later.length > 0 ? Object.fromEntries(later) : undefined;
+}
 
 /** Adds a gap at the end; it continues the last one if there is nothing between them. */
 export function withGap(gaps: readonly Gap[], { from, to }: Missing, sinceMs: number): readonly Gap[] {

@@ -1,8 +1,18 @@
 import { firstOf, type Batch, type Database, type KeyValue } from '../database/database';
 import { blocksIn, placeIn, kindKey, recordKey, serviceKey, STATE_KEY } from '../format/keys';
-import { linesOf, headOf, type Line } from '../format/block';
+import { BlockWriter, headOf, linesOf, type Line } from '../format/block';
 import { EVERYTHING, startOf, type Span } from '../format/place';
-import { decodeState, EMPTY, encodeState, withGap, type Gap, type JournalState, type Missing } from './state';
+import {
+  decodeState,
+  EMPTY,
+  encodeState,
+  withGap,
+  withTrimmed,
+  type Gap,
+  type JournalState,
+  type Missing,
+  type Trimmed,
+} from './state';
 
 /** Per step of a scan. In quiet times, most blocks have one change. */
 export const BLOCKS = 256;
@@ -15,6 +25,8 @@ export type StateChange = Partial<JournalState>;
 /** The database together with its state, which all writes change. They run one after another. */
 export class Store {
   state: JournalState = EMPTY;
+  /** Is told the records that {@link removeRecords} removes. */
+  onRemovedRecords: ((records: readonly KeyValue[]) => void) | undefined;
   private writing: Promise<unknown> = Promise.resolve();
 
   constructor(readonly database: Database) {}
@@ -81,8 +93,33 @@ export class Store {
     });
   }
 
+  /** Removes some of the changes that these blocks list. The blocks then list only `left`, because their lines need room, too. */
+  removeLines(
+    blocks: readonly KeyValue[],
+    lines: readonly Line[],
+    left: readonly Line[],
+    trimmed: Trimmed,
+  ): Promise<void> {
+    const idOf = ({ revision, position }: Line): string => `${revision}.${position}`;
+    const ids = new Set(left.map(idOf));
+    return this.write((batch, state) => {
+      for (const line of lines)
+        for (const key of [recordKey(line.entity, line), ...indexKeysOf(line)]) batch.remove(key);
+      for (const [key, block] of blocks) {
+        const all = linesOf(block);
+        const kept = all.filter((line) => ids.has(idOf(line)));
+        if (kept.length === all.length) continue;
+        if (kept.length === 0) batch.remove(key);
+        else batch.put(key, BlockWriter.withLines(block, kept));
+      }
+      const freed = lines.reduce((sum, { size }) => sum + size, 0);
+      return { bytes: Math.max(0, state.bytes - freed), trimmed: withTrimmed(state, trimmed) };
+    });
+  }
+
   /** Removes records, and the other keys that lead to them. The blocks that list them stay. */
   removeRecords(records: readonly KeyValue[], otherKeys: readonly Buffer[] = []): Promise<void> {
+    this.onRemovedRecords?.(records);
     return this.write((batch, { bytes }) => {
       for (const key of [...records.map(([own]) => own), ...otherKeys]) batch.remove(key);
       const freed = records.reduce((sum, [key, value]) => sum + key.length + value.length, 0);

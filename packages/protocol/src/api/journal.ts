@@ -74,6 +74,12 @@ export interface JournalPage {
   /** Everything after this revision is here, except versions that were removed for their number. */
   readonly completeAfter: number;
   readonly completeAfterMs: number;
+  /** With `includesDeleted`, if a full journal has removed later changes of its largest shares than of the others. */
+  readonly shares?: {
+    /** This holds for all shares that were not trimmed. */
+    readonly completeAfter: number;
+    readonly trimmed: Readonly<Record<string, number>>;
+  };
 }
 
 export interface JournalApi {

@@ -50,9 +50,11 @@ export function queryFromWire(wire: Received<JournalProto['ReadRequest']>): Jour
   };
 }
 
-export const pageToWire = ({ next = '', ...page }: JournalPage): Sent<JournalProto['ReadResponse']> => ({
+export const pageToWire = ({ next = '', shares, ...page }: JournalPage): Sent<JournalProto['ReadResponse']> => ({
   ...page,
   next,
+  trimmedShares: shares?.trimmed ?? {},
+  othersCompleteAfter: shares?.completeAfter ?? 0,
 });
 
 export const pageFromWire = ({
@@ -60,11 +62,19 @@ export const pageFromWire = ({
   next,
   completeAfter,
   completeAfterMs,
+  trimmedShares,
+  othersCompleteAfter,
 }: Received<JournalProto['ReadResponse']>): JournalPage => ({
   entries: entries.map(entryFromWire),
   ...(next !== '' && { next }),
   completeAfter: Number(completeAfter),
   completeAfterMs: Number(completeAfterMs),
+  ...(Object.keys(trimmedShares).length > 0 && {
+    shares: {
+      completeAfter: Number(othersCompleteAfter),
+      trimmed: Object.fromEntries(Object.entries(trimmedShares).map(([share, last]) => [share, Number(last)])),
+    },
+  }),
 });
 
 const entryFromWire = ({

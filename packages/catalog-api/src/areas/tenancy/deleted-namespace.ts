@@ -54,7 +54,7 @@ export class DeletedNamespace {
   /** Yields the rows of these kinds that the deletion removed, in that order. */
   async *rows(kinds: readonly JournalKind[]): AsyncGenerator<Change> {
     const span = { afterRevision: this.row.modifyIndex, throughRevision: this.endRevision };
-    for await (const page of this.pages({ ...span, kinds, order: 'oldestFirst' })) {
+    for await (const page of this.pages({ ...span, kinds, tenant: this.tenant, order: 'oldestFirst' })) {
       this.requireComplete(page);
       for (const { message, change: bytes } of page.entries) {
         const change = message === TENANT_DELETED ? decodeChange(bytes) : undefined;
