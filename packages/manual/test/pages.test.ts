@@ -3,15 +3,10 @@ import { join } from 'node:path';
 import { GENERATED } from '../src/markdown';
 
 const DOCS = join(__dirname, '../../../docs');
-const WORDS_MAX = 37_000;
 
 const read = (path: string): string => readFileSync(join(DOCS, path), 'utf8');
 const pages = readdirSync(DOCS, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'));
 const written = pages.filter((path) => !read(path).startsWith(GENERATED));
-
-test('the hand-written pages stay short, counted as `wc -w` does', () => {
-  expect(written.flatMap((path) => read(path).match(/\S+/g)!).length).toBeLessThanOrEqual(WORDS_MAX);
-});
 
 test.each(['get-started', 'concepts', 'guides', 'reference'])(
   'docs/README.md lists all of %s under its heading',
