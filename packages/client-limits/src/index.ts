@@ -5,3 +5,4 @@
 export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits';
 export { LIMITED_CLIENT_METRIC } from './limited-clients';
 export type { Spent } from './spending';
+export { teamOf } from './namespace-rates';

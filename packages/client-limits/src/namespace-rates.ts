@@ -1,6 +1,6 @@
 import { NAMESPACE, namespaceEntryName, TENANCY, type Namespace } from '@tribune/model';
 import { hasTenants, type DeltaOf, type EntryRow, type ReadTables } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 
 /** The request rates in the quotas of namespaces. */
 export class NamespaceRates {
@@ -34,3 +34,7 @@ export class NamespaceRates {
     if (rate) this.rates.set(name, rate);
   }
 }
+
+/** Returns the namespace whose request rate a token uses wherever it reads. A token of `default` uses that of its target. */
+export const teamOf = ({ tenant }: { readonly tenant?: Tenant | undefined }): Tenant | undefined =>
+  tenant && tenant.namespace !== DEFAULT_NAME ? tenant : undefined;

@@ -154,3 +154,5 @@ export {
   type Amounts,
 } from './tenancy/row-usage';
 export { usageIn } from './tenancy/tenant-usage';
+export { IndexReads } from './queries/index-reads';
+export { sharedIndexes } from './view/topics';

@@ -128,6 +128,8 @@ export type FeedEvent =
       readonly intentionPolicy?: IntentionPolicy;
       /** `revision` includes everything that was committed before this `fence` request arrived. The first progress has 0. */
       readonly fenceId?: number;
+      /** The indexes of whole tables at `revision`, so that a partial view reports the server's. Older servers send none. */
+      readonly sharedIndexes?: readonly number[];
     };
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {

@@ -162,8 +162,11 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
       return { refused: event };
     case 'progress': {
       const { revision, history = '', defaultPolicy = '', intentionPolicy, fenceId } = event;
+      const sharedIndexes = event.sharedIndexes as number[] | undefined;
       const contact = lastContactMs && contactToWire(lastContactMs);
-      return { progress: { revision, history, defaultPolicy, intentionPolicy, fenceId, lastContactMs: contact } };
+      return {
+        progress: { revision, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes, lastContactMs: contact },
+      };
     }
   }
 }
@@ -174,7 +177,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId } = wire.progress;
+    const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes } = wire.progress;
     const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
     return {
       kind: 'progress',
@@ -184,6 +187,9 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
       defaultPolicy: defaultPolicy || undefined,
       intentionPolicy: INTENTION_POLICIES.find((known) => known === intentionPolicy),
       fenceId: fenceId === undefined ? undefined : indexFromWire(String(fenceId), 'progress.fence_id'),
+      sharedIndexes: sharedIndexes?.length
+        ? sharedIndexes.map((index) => indexFromWire(String(index), 'progress.shared_indexes'))
+        : undefined,
     };
   }
   if (wire.resumed) return { kind: 'resumed', id: wire.resumed.id };

@@ -18,7 +18,6 @@ const VALUE_BYTES_MAX = 16 << 10;
 export async function readKey(read: KeyRead, parts: KeyReadParts): Promise<KeyResult> {
   const { key, token, stale, node, address, hasTenant = false } = read;
   const { view, access, limits } = parts;
-  if (limits.countsReads({ kind: 'kvPrefix', prefix: key })) return DECLINED;
   if (!stale) {
     const fence = await parts.fence.get();
     if (fence.kind !== 'confirmed') return fence;
@@ -29,6 +28,7 @@ export async function readKey(read: KeyRead, parts: KeyReadParts): Promise<KeyRe
   // The token is resolved after the fence, so that a deleted one reads nothing.
   const grant = access.grantOf(token);
   if (!grant?.authorizer.allows('key', 'read', key) || hasStaged(tables, key)) return DECLINED;
+  if (limits.countsReads({ kind: 'kvPrefix', prefix: key }, grant)) return DECLINED;
   const { index, value: row } = kvGet(tables, key);
   if (row && row.value.length > VALUE_BYTES_MAX) return DECLINED;
   grant.usedFrom?.({ node, address });

@@ -1,4 +1,5 @@
-import { ClientLimits } from '@tribune/client-limits';
+import type { Grant } from '@tribune/acl';
+import { ClientLimits, teamOf } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
 import { entryKind } from '@tribune/model';
@@ -50,12 +51,17 @@ export class ServerLimits {
     return this.ofAll?.hasReadRate ?? false;
   }
 
-  /** Whether this server must see each read of a topic, because it counts for a limit. */
-  countsReads(topic: Topic): boolean {
+  /** Whether this server must see each read of a topic by this token, because it can count for a limit. */
+  countsReads(topic: Topic, grant: Grant): boolean {
     const { ofClients } = this;
     if (ofClients.isOn || this.hasReadRate) return true;
+    if (!ofClients.hasNamespaceRates) return false;
+    const team = teamOf(grant);
+    if (team) return ofClients.hasRateFor(team);
     if (topic.kind === 'kvPrefix') return ofClients.hasRateFor(topic.prefix);
-    return topic.kind === 'service' && ofClients.hasRateFor(topic.service);
+    if (topic.kind === 'service') return ofClients.hasRateFor(topic.service);
+    // The topics of a node and of the catalog serve reads in any namespace.
+    return topic.kind === 'node' || topic.kind === 'catalog';
   }
 
   refusesRead(): boolean {

@@ -106,7 +106,7 @@ export class StateBinding implements StateApi {
     return feed.open(
       signal,
       access.visibilityOf(token),
-      access.tokenSource((topic) => limits.countsReads(topic), intentionPolicy),
+      access.tokenSource((topic, grant) => limits.countsReads(topic, grant), intentionPolicy),
       this.deferred.forStream(),
     );
   }

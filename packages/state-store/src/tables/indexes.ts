@@ -20,12 +20,15 @@ export const RESTORED_INDEX = 'restored';
 export class IndexTable extends KeyedTable<IndexRow> implements ReadIndexes {
   /** Also in the tree; cached since every query needs it. */
   private floorRow: IndexRow | undefined;
+  /** While this is set, {@link get} adds the names that it is asked for. */
+  namesRead: string[] | undefined;
 
   protected keyOf(row: IndexRow): string {
     return row.name;
   }
 
   get(name: string): number {
+    this.namesRead?.push(name);
     return Math.max(this.byKey.get(name)?.index ?? 0, this.floor);
   }
 

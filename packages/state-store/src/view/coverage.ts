@@ -2,6 +2,7 @@ import { encodeDeltas } from '../encoding/delta-codec';
 import type { Tables } from '../tables/tables';
 import type { Delta } from './delta';
 import { rowId } from './row-id';
+import { SHARED_INDEXES } from './topics';
 
 /** A row that belongs to at least one subscription. */
 interface Covered {
@@ -13,8 +14,7 @@ interface Covered {
  * The rows of each subscription, in a replica of several topics. Topics overlap (a node and a service on it), so a row
  * is removed when the last subscription with it ends.
  *
- * Index rows of whole tables belong to no subscription: they only increase and stay. That is sufficient for blocking
- * queries.
+ * Index rows of whole tables belong to no subscription: they only increase and stay.
  */
 export class Coverage {
   private readonly covered = new Map<string, Covered>();
@@ -37,6 +37,14 @@ export class Coverage {
       else if (delta.op === 'put') this.hold(held, id, delta, changes);
       else if (held.delete(id)) this.drop(id, changes);
     }
+  }
+
+  /** Takes over the server's {@link SHARED_INDEXES}. No row has changed with them, so they wake nobody. */
+  raiseShared(indexes: readonly number[]): void {
+    SHARED_INDEXES.forEach((name, at) => {
+      const index = indexes[at] ?? 0;
+      if (index > this.tables.indexes.get(name)) this.tables.indexes.put({ name, index });
+    });
   }
 
   /** A subscription ends or restarts: it no longer has these rows. */

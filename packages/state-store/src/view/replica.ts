@@ -113,7 +113,7 @@ export class Replica {
   }
 
   receive(event: FeedEvent): void {
-    if (event.kind === 'progress') return this.show(event.revision);
+    if (event.kind === 'progress') return this.show(event);
     const subscription = this.subscriptions.get(event.id);
     if (!subscription) return;
     if (event.kind === 'snapshot') this.fill(subscription, event);
@@ -148,12 +148,13 @@ export class Replica {
     if (subscription.stage === 'filled' || subscription.stage === 'live') subscription.pending.push(...deltas);
   }
 
-  private show(revision: number): void {
+  private show({ revision, sharedIndexes }: FeedEvent & { kind: 'progress' }): void {
     if (revision < this.revision && !this.goesBack) return;
     if (this.scope === 'full') return this.showFull(revision);
     if (!this.isComplete) return;
     const changes: Delta[] = [];
     for (const subscription of this.received) this.showPartial(subscription, changes);
+    if (sharedIndexes) this.coverage.raiseShared(sharedIndexes);
     this.received.clear();
     this.goesBack = false;
     this.view.advance(revision, changes);

@@ -10,7 +10,7 @@ import { isIndexOf, isRowOf } from './topics';
 /**
  * Selects the deltas of each batch for subscribers of one topic, so that their rows stay equal to {@link
  * topicSnapshot}. Index rows are sent together with the rows that changed them. So a subscriber's table indexes are
- * never below a change that concerns it, and stay the same when other rows change.
+ * never below a change that concerns it.
  *
  * It needs every batch, in order, with the tables directly after the batch.
  */

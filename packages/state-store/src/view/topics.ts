@@ -10,6 +10,7 @@ import {
 } from '../tables/indexes';
 import { SERVICE_DEFAULTS, TERMINATING_GATEWAY } from '../queries/linked-gateways';
 import { connectTarget } from '../tables/services';
+import type { ReadTables } from '../tables/tables';
 import type { Delta, TableName, TombstoneRow } from './delta';
 
 /** Equal topics have equal keys. */
@@ -104,6 +105,15 @@ const SERVICE_INDEXES: readonly string[] = [
   EXTINCTION_INDEX,
   ...[TERMINATING_GATEWAY, SERVICE_DEFAULTS].map(entryIndexName),
 ];
+
+/** These indexes also rise with rows outside a topic. Agents know them by position, so names are only ever appended. */
+export const SHARED_INDEXES: readonly string[] = [
+  ...['nodes', 'services', 'checks', 'kv', 'tombstones', EXTINCTION_INDEX],
+  ...[STAGED_KEY, TERMINATING_GATEWAY, SERVICE_DEFAULTS].map(entryIndexName),
+];
+
+export const sharedIndexes = ({ indexes }: ReadTables): readonly number[] =>
+  SHARED_INDEXES.map((name) => indexes.get(name));
 
 /** Instances of the service, and those that accept Connect traffic for it. `service` is in lower case. */
 export function isInstanceOf(service: string, instance: ServiceInstance): boolean {

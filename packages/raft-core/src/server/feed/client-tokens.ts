@@ -11,8 +11,8 @@ export interface TokenSource {
   readonly view: Pick<View, 'tables'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string): Grant | undefined;
-  /** Whether reads of a topic count for a rate limit, so that the server must see each of them. */
-  countsReads(topic: Topic): boolean;
+  /** Whether a token's reads of a topic count for a rate limit, so that the server must see each of them. */
+  countsReads(topic: Topic, grant: Grant): boolean;
 }
 
 interface FollowedToken {
@@ -82,7 +82,7 @@ export class ClientTokens {
   admits(id: number, topic: Topic): boolean {
     const token = this.tokens.get(id);
     const { tables } = this.source.view;
-    if (!token || !this.isUnchanged(token) || this.withholds(topic) || !isCopied(tables, topic)) return false;
+    if (!token || !this.isUnchanged(token) || this.withholds(id, topic) || !isCopied(tables, topic)) return false;
     const { authorizer } = token.grant;
     return readsName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
   }
@@ -93,10 +93,10 @@ export class ClientTokens {
   }
 
   /** Whether only a server can answer: it counts reads, or chooses the clients that get a canary value. */
-  withholds(topic: Topic): boolean {
-    return (
-      this.source.countsReads(topic) || (topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix))
-    );
+  withholds(id: number, topic: Topic): boolean {
+    const token = this.tokens.get(id);
+    if (token && this.source.countsReads(topic, token.grant)) return true;
+    return topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix);
   }
 
   private isUnchanged(token: FollowedToken): boolean {

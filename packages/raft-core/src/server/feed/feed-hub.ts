@@ -22,6 +22,7 @@ export interface FeedSource extends TopicSource {
   readonly lineage?: string | undefined;
   /** Whether namespaces and admin partitions are on. */
   readonly hasTenants?: boolean;
+  sharedIndexes?(): readonly number[];
 }
 
 export interface FeedHubOptions {
@@ -52,6 +53,7 @@ export class FeedHub {
   private committed: number;
   private readonly missed: MissedChanges;
   private heartbeat: Timer | undefined;
+  private shared: { readonly revision: number; readonly indexes: readonly number[] | undefined } | undefined;
 
   constructor(
     private readonly source: FeedSource,
@@ -77,6 +79,13 @@ export class FeedHub {
 
   get hasTenants(): boolean {
     return this.source.hasTenants === true;
+  }
+
+  /** The tables can be ahead of the revision, and an index above it would let a blocking query miss a change. */
+  sharedIndexesAt(revision: number): readonly number[] | undefined {
+    if (this.shared?.revision !== revision)
+      this.shared = { revision, indexes: this.source.sharedIndexes?.().map((index) => Math.min(index, revision)) };
+    return this.shared.indexes;
   }
 
   get subscriberCount(): number {

@@ -3,6 +3,7 @@ import type { Topic } from '@tribune/protocol';
 import {
   encodeChunks,
   hasTenants,
+  sharedIndexes,
   TopicFilter,
   topicSnapshot,
   type ReadTables,
@@ -25,6 +26,7 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
     get hasTenants() {
       return hasTenants(machine.view.tables);
     },
+    sharedIndexes: () => sharedIndexes(machine.view.tables),
     snapshot: (topic) => snapshotOf(machine, topic),
     candidates: (deltas) => candidateTopics(machine.view.tables, deltas),
     selector(topic) {

@@ -21,6 +21,7 @@ export interface SharedFeed {
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
   readonly snapshots: SnapshotQueue;
+  sharedIndexesAt(revision: number): readonly number[] | undefined;
   /** The rows for a new subscription, and their revision. */
   cut(topic: Topic): { readonly revision: number; readonly chunks: Iterable<Uint8Array> };
   /** Whether the topic certainly has the same rows as at `position`. */
@@ -214,7 +215,7 @@ export class FeedSubscriber implements FeedStream {
     const ids = [...tokens.changed()];
     if (!this.reviewDue) return ids;
     for (const { id, topic, tokenId } of this.subscriptions.all())
-      if (tokenId !== undefined && tokens.withholds(topic)) ids.push(id);
+      if (tokenId !== undefined && tokens.withholds(tokenId, topic)) ids.push(id);
     this.reviewDue = ids.length > 0;
     return ids;
   }
@@ -279,6 +280,7 @@ export class FeedSubscriber implements FeedStream {
       defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
       intentionPolicy: this.hasSentProgress ? undefined : this.tokens?.intentionPolicy,
       fenceId: this.fences?.reportAt(revision),
+      sharedIndexes: this.subscriptions.has(ALL) ? undefined : this.hub.sharedIndexesAt(revision),
     };
     this.sentHistory = history;
     this.hasSentProgress = true;

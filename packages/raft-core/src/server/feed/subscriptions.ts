@@ -27,6 +27,10 @@ export class Subscriptions {
     return [...this.byId.values()];
   }
 
+  has(key: string): boolean {
+    return this.byKey.has(key);
+  }
+
   add(subscription: Subscription): void {
     const { id, key } = subscription;
     this.byId.set(id, subscription);
