@@ -529,6 +529,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -918,12 +921,30 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
+      '@tribune/forwarding':
+        specifier: workspace:*
+        version: link:../forwarding
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
       '@tribune/replica':
         specifier: workspace:*
         version: link:../replica
+      '@tribune/state-store':
+        specifier: workspace:*
+        version: link:../state-store
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy

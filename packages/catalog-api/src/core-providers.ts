@@ -3,13 +3,12 @@ import type { Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PeerReads, Peers, PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
 import { messageOf, Telemetry, type Clock, type Logger } from '@tribune/platform';
-import { EntryWrites, Fence, KeyReads, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
+import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { RequestTokens } from './http/request-tokens';
 import { constructed } from './http/constructed';
 import { Parking } from './http/answers/parking';
 import { Reads } from './http/answers/reads';
-import { SharedStatus } from './http/answers/shared-status';
 import { SingleReads } from './http/answers/single-reads';
 import { CatalogApiMetrics } from './http/request-metrics';
 import type { CatalogApiCollaborators } from './collaborators';
@@ -107,7 +106,6 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(PrimaryDatacenter, OPTIONS, RemoteWrites, REPLICATION_TOKEN),
   constructed(LeaderHold, CLOCK, RANDOM, OPTIONS),
   constructed(Fence, STATE, VIEW, LeaderHold),
-  constructed(KeyReads, STATE, VIEW, LeaderHold),
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
@@ -126,6 +124,5 @@ const SHARED_PROVIDERS: Provider[] = [
       ),
   },
   SingleReads,
-  SharedStatus,
   Reads,
 ];

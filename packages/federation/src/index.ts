@@ -5,12 +5,7 @@
 export { Datacenters } from './datacenters/datacenters';
 export { PrimaryDatacenter } from './datacenters/primary-datacenter';
 export { RemoteWrites } from './datacenters/remote-writes';
-export {
-  acrossDatacenters,
-  noRemoteCatalogs,
-  throughServers,
-  type RemoteCatalogs,
-} from './datacenters/remote-catalogs';
+export { noRemoteCatalogs, otherDatacenter, throughServers, type RemoteCatalogs } from './datacenters/remote-catalogs';
 export { SharedWatches } from './datacenters/shared-watches';
 export { roundTrip } from './datacenters/distances';
 export { GatewayDialer } from './datacenters/gateway-dialer';

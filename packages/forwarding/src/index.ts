@@ -7,7 +7,6 @@ export { clientAddress, relayedSender, senderHeaders } from './origin';
 export { OtherServers } from './other-servers';
 export type { KeptAnswer, OutageCopy } from './outage-copy';
 export type { Asker, PassedAnswer, PassedCall } from './passed-call';
-export { RelayChoice, type Passing, type RelayOptions, type Relays } from './relay-choice';
 export { DATACENTERS_MAX, FROM_DATACENTER, passedBy, RequestRelay } from './request-relay';
 export { tokenAbroad } from './token-abroad';
 export { withWanAddresses } from './wan-addresses';

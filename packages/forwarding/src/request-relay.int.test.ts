@@ -11,7 +11,14 @@ test('a request that waits for a silent server gets the outage copy once the age
   const relay = new RequestRelay({ agent, datacenter: 'dc1', responseHeaders: [], stalledMs: 60_000 });
   const answer = { head: { statusCode: 200, statusMessage: 'OK', rawHeaders: [] }, body: Buffer.from('kept') };
   const copy = { isPreferred: () => isAway, recall: () => ({ answer, ageS: 3 }) };
-  const rest = { copy, origin: { node: 'c', address: '' }, token: '', answered: jest.fn(), failed: jest.fn() };
+  const rest = {
+    copy,
+    target: '/?cached',
+    origin: { node: 'c', address: '' },
+    token: '',
+    answered: jest.fn(),
+    failed: jest.fn(),
+  };
   const server = createServer((request, response) => relay.pass({ request, response, ...rest })).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const response = await fetch(`http://127.0.0.1:${server.address().port}/?cached`);

@@ -12,6 +12,8 @@ import { bodyOf, SharedQuestions } from './shared-questions';
 export interface RelayedRequest {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
+  /** The path and query that the server gets. */
+  readonly target: string;
   /** The body of the request, if it has been read already. @default it is passed on as it arrives */
   readonly body?: Buffer | undefined;
   /** These are added to the client's headers. Names and values alternate. */
@@ -19,6 +21,8 @@ export interface RelayedRequest {
   readonly origin: Sender;
   /** The access token; '' for the anonymous one. */
   readonly token: string;
+  /** Blocking queries with the same key share one request. @default it has a request of its own */
+  readonly sharedKey?: string | undefined;
   /** Servers tell who waits for this, so they must see the clients. @default false */
   readonly hasWatchers?: boolean;
   /** The server has begun to answer. */
@@ -26,7 +30,7 @@ export interface RelayedRequest {
   /** There is no answer of a server. Called at most once, and only while nothing has been sent. */
   readonly failed: (error: HttpError) => void;
   /** Changes the JSON of a successful answer. @default the answer is passed on as it is */
-  readonly rewrite?: (body: string) => string;
+  readonly rewrite?: ((body: string) => string) | undefined;
   /** @default a failure of the servers is passed on */
   readonly copy?: OutageCopy | undefined;
 }
@@ -115,7 +119,7 @@ export class RequestRelay {
     if (request.headers.expect !== undefined) inviteBody(request, response);
     else if (!relayed.body && hasShortBody(request)) return this.sendWithBody(relayed);
     const question = this.questionOf(relayed);
-    const key = sharedKey(question, relayed);
+    const key = question.body ? undefined : relayed.sharedKey;
     if (key === undefined || this.isCounted(key, relayed)) return this.ask(relayed, question);
     const leave = this.shared.join(key, question, {
       answered: (answer) => this.give(relayed, answer),
@@ -133,9 +137,9 @@ export class RequestRelay {
   }
 
   /** Servers tell who watches a key, so they must see the clients. */
-  private isCounted(key: string, { hasWatchers, request: { url = '' }, response }: RelayedRequest): boolean {
+  private isCounted(key: string, { hasWatchers, response }: RelayedRequest): boolean {
     const count = this.watchers.get(key) ?? 0;
-    if (!hasWatchers || /[?&](dc|datacenter)=/.test(url) || count >= COUNTED_MAX) return false;
+    if (!hasWatchers || count >= COUNTED_MAX) return false;
     this.watchers.set(key, count + 1);
     response.once('close', () => {
       const left = this.watchers.get(key)! - 1;
@@ -145,7 +149,7 @@ export class RequestRelay {
     return true;
   }
 
-  private questionOf({ request, body, headers: added, origin, token, rewrite }: RelayedRequest): Question {
+  private questionOf({ request, target, body, headers: added, origin, token, rewrite }: RelayedRequest): Question {
     const { datacenter } = this.options;
     const headers = passedOn(request.rawHeaders, rewrite ? 'accept-encoding' : undefined);
     for (const [name, value] of Object.entries(senderHeaders(origin))) headers.push(name, headerValue(value));
@@ -157,7 +161,7 @@ export class RequestRelay {
     headers.push(FROM_DATACENTER, [...passedBy(request, datacenter), datacenter].join());
     return {
       method: request.method ?? 'GET',
-      path: pathFor(request.url ?? '/', origin.node, this.options.locality),
+      path: pathFor(target, origin.node, this.options.locality),
       headers,
       ...(announcesBody(request) && { body: body ?? request }),
     };
@@ -256,16 +260,6 @@ function sending({ response, failed }: RelayedRequest, send: () => void): void {
 function hasShortBody({ headers }: IncomingMessage): boolean {
   const length = Number(headers['content-length']);
   return length > 0 && length <= SHORT_BYTES_MAX;
-}
-
-/** Headers that can change an answer. */
-const DECISIVE = ['accept-encoding', 'cache-control', 'x-consul-namespace', 'x-consul-partition'];
-
-/** The same for blocking queries with the same answer; undefined for other requests. */
-function sharedKey({ method, path, body }: Question, { request, token }: RelayedRequest): string | undefined {
-  const isBlocking = method === 'GET' && !body && /[?&]index=0*[1-9]/.test(path);
-  if (!isBlocking || path.includes('near=_ip')) return undefined;
-  return JSON.stringify([path, token, ...DECISIVE.map((name) => request.headers[name])]);
 }
 
 /** `?near=_agent` and `?locality=_agent` are about the agent that was asked. */

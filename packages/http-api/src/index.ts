@@ -14,6 +14,7 @@ export type {
   Operations,
   PathOf,
   QueryOf,
+  Reach,
 } from './description/operation';
 export {
   addressOf,
@@ -24,7 +25,7 @@ export {
   type ParametersOf,
 } from './description/address';
 export type { Parameter } from './description/parameters';
-export { patternOf, type KnownReach } from './description/reach';
+export { patternOf, reachOf, type KnownReach } from './description/reach';
 export { reaches } from './operations/reaches';
 export type { Proxy as ProxyJson } from './description/records';
 export type { HttpApi, OperationName } from './operations';

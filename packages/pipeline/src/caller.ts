@@ -9,26 +9,20 @@ import {
 } from '@tribune/acl';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
-import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
+import { DEFAULT_TENANT, qualify, type Tenant } from '@tribune/tenancy';
 import { chain } from './chain';
 
 /** Who asks: the token of a request, what it may do, and where the request comes from. */
 export class Caller implements Requester {
   private granted: Grant | Promise<Grant> | undefined;
+  private found: Pick<Grant, 'tenant'> | { readonly error: unknown } | undefined;
 
   constructor(
     /** The secret; '' for the anonymous token. */
     readonly token: string,
     private readonly access: AccessControl,
     readonly origin: Origin,
-    /** The token without the parameters of the request. */
-    private readonly scope = token,
   ) {}
-
-  /** Requests with the same result here have the same target and the same token. */
-  scopedTarget(target: string): string {
-    return this.access.isEnabled ? scoped(this.scope, target) : target;
-  }
 
   /** Throws an `AccessError` for an unknown token. A promise on client agents, and on a server that is catching up. */
   grant(): Grant | Promise<Grant> {
@@ -45,6 +39,35 @@ export class Caller implements Requester {
       if (error instanceof AccessError) return this.access.resolve('');
       throw error;
     }
+  }
+
+  /** Whether the request has a token that does not exist here. */
+  isUnknown(): boolean {
+    try {
+      if (this.token !== '') void this.grant();
+      return false;
+    } catch (error) {
+      return error instanceof AccessError && error.code === 'UNKNOWN_TOKEN';
+    }
+  }
+
+  /** Resolves the token for {@link tenant}. Never throws, because a request that names its tenant may need no token. */
+  findTenant(): void | Promise<void> {
+    const found = (grant: Grant): void => void (this.found = grant);
+    const failed = (error: unknown): void => void (this.found = { error });
+    try {
+      const grant = this.grant();
+      return grant instanceof Promise ? grant.then(found, failed) : found(grant);
+    } catch (error) {
+      return failed(error);
+    }
+  }
+
+  /** The tenant of the token, after {@link findTenant}. Throws if the token could not be resolved. */
+  get tenant(): Tenant {
+    const { found } = this;
+    if (found && 'error' in found) throw found.error;
+    return found?.tenant ?? DEFAULT_TENANT;
   }
 
   private resolved(): Grant | Promise<Grant> {
@@ -82,5 +105,3 @@ export class Caller implements Requester {
     return chain(this.grant(), (grant) => enforce(grant, { resource, permission, name }));
   }
 }
-
-export const scoped = (scope: string, target: string): string => `${scope} ${target}`;

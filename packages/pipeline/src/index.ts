@@ -2,5 +2,24 @@
  * The stages that every request passes, whichever interface received it.
  * @packageDocumentation
  */
-export { Caller, scoped } from './caller';
+export { Caller } from './caller';
 export { chain } from './chain';
+export { GrantedWaits } from './granted-waits';
+export { keyOf } from './key';
+export type { Operation, Reader } from './operation';
+export { answeredHere, Forward, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
+export { createPipeline, type Pipeline } from './pipeline';
+export {
+  LINEARIZABLE,
+  LOCAL,
+  type CachedQuery,
+  type Consistency,
+  type DirectQuery,
+  type FromKey,
+  type Query,
+  type ReadAccess,
+  type ReadOptions,
+} from './query';
+export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
+export type { PipelineSettings } from './stage';
+export { countRead } from './stages/rate-limits';

@@ -168,10 +168,12 @@ export { MembershipService } from './grpc/membership-service';
 export { ServerRotation } from './client/server-rotation';
 export { Coalesced } from './client/coalesced';
 export {
+  areDefaultKeyLimits,
   forwardedKeyLimits,
   KEY_LIMITS_HEADER,
   keyLimitHeaders,
   LARGEST_SIZES,
+  sizeLimitOfForwarded,
   type KeyLimits,
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';

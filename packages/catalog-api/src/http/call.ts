@@ -1,44 +1,121 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
-import type { Grant } from '@tribune/acl';
-import type { Caller } from '@tribune/pipeline';
+import { passedBy } from '@tribune/forwarding';
+import type { Caller, Operation, Outcome, Query as ReadQuery, Reader, ReadOptions } from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
 import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '@tribune/tenancy';
 import { readBody } from './body';
+import { atAgent, needsServers, sharedIn } from './placement';
+import type { Reply } from './reply';
 import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
-import type { Route } from './route';
+import type { ServedRoute } from './route';
 
 /** Without a reason, each abort would create an exception with a stack trace. */
 const CLOSED = new DOMException('This operation was aborted', 'AbortError');
 
-/** A request for a route. */
-export class Call {
+/** These parameters do not change the content of a response. */
+const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
+  ...['stale', 'consistent', 'leader', 'cached', 'max_stale'],
+  ...['wait', 'index', 'dc', 'token', 'pretty'],
+]);
+
+/** What the dispatcher has decoded of a request. */
+export interface Decoded {
+  readonly route: ServedRoute;
+  /** Percent-decoded once. */
+  readonly path: string;
+  /** The path after a pattern that ends in `/`: a key, a name, an id. */
+  readonly tail: string;
+  readonly query: Query;
+  /** Layout of JSON in the answer. */
+  readonly layout: JsonLayout;
+  /** The token of the request. */
+  readonly caller: Caller;
+  readonly keyLimits: KeyLimits;
+  /** Whether namespaces and admin partitions are enabled. */
+  readonly hasTenants: boolean;
+  readonly rejection: Reply | undefined;
+  /** The datacenter of this agent. */
+  readonly here: string;
+}
+
+/** An HTTP request for a route, as an operation of the pipeline. */
+export class Call implements Operation<Reply> {
+  readonly method: string;
+  readonly reach: KnownReach;
+  readonly path: string;
+  readonly tail: string;
+  readonly query: Query;
+  readonly layout: JsonLayout;
+  readonly caller: Caller;
+  readonly keyLimits: KeyLimits;
+  readonly hasTenants: boolean;
+  readonly rejection: Reply | undefined;
   /** A server gets this body if the request is handed over after it has been read. */
   bodyRead: Buffer | undefined;
   private aborter: AbortController | undefined;
-  private tokenTenant: () => Tenant = defaultTenant;
   private ownTenant: Tenant | undefined;
+  private reader: Reader | undefined;
 
   constructor(
-    private readonly request: IncomingMessage,
-    private readonly response: ServerResponse,
-    readonly method: string,
-    private readonly found: Pick<Route, 'pattern' | 'reach'>,
-    /** Percent-decoded once. */
-    readonly path: string,
-    /** The path after a pattern that ends in `/`: a key, a name, an id. */
-    readonly tail: string,
-    readonly query: Query,
-    /** Layout of JSON in the answer. */
-    readonly layout: JsonLayout,
-    /** The token of the request. */
-    readonly caller: Caller,
-    readonly keyLimits: KeyLimits,
-    /** Whether namespaces and admin partitions are enabled. */
-    readonly hasTenants = false,
-  ) {}
+    readonly request: IncomingMessage,
+    readonly response: ServerResponse,
+    private readonly decoded: Decoded,
+  ) {
+    this.method = request.method ?? 'GET';
+    this.reach = decoded.route.reach;
+    this.path = decoded.path;
+    this.tail = decoded.tail;
+    this.query = decoded.query;
+    this.layout = decoded.layout;
+    this.caller = decoded.caller;
+    this.keyLimits = decoded.keyLimits;
+    this.hasTenants = decoded.hasTenants;
+    this.rejection = decoded.rejection;
+  }
+
+  handle(reader: Reader): Outcome<Reply> {
+    this.reader = reader;
+    return this.decoded.route.handler(this);
+  }
+
+  /** Sends a query through the rest of the pipeline. */
+  read<Response>(query: ReadQuery<Response>, options: ReadOptions): Outcome<Response> {
+    return this.reader!(this, query, options);
+  }
+
+  get isRead(): boolean {
+    return this.method === 'GET';
+  }
+
+  get subject(): string {
+    const { layout, path, query, headers } = this;
+    const target = `${layout[0]}${path.length}:${path}${query.canonical(TRANSPORT_PARAMETERS)}`;
+    const { 'x-consul-partition': partition, 'x-consul-namespace': namespace } = headers;
+    return partition || namespace ? target + JSON.stringify([partition, namespace]) : target;
+  }
+
+  get datacenter(): string {
+    return this.query.get('datacenter') || this.query.get('dc');
+  }
+
+  get hops(): number {
+    return passedBy(this.request, this.decoded.here).length;
+  }
+
+  get shared(): KnownReach['shared'] {
+    return sharedIn(this.reach, this.query);
+  }
+
+  get needsServers(): boolean {
+    return needsServers(this.reach, this.query);
+  }
+
+  get atAgent(): Operation['atAgent'] {
+    return atAgent(this);
+  }
 
   /** The tenant that the parameters or headers name, or else that of the token. */
   get tenant(): Tenant {
@@ -49,7 +126,7 @@ export class Call {
   tenantWith(body: NamedTenant): Tenant {
     if (!this.hasTenants) return DEFAULT_TENANT;
     const { reach, headers, query } = this;
-    return chosenTenant([body, namedTenant(reach, headers, query)], this.tokenTenant, reach.hasAnyNamespace);
+    return chosenTenant([body, namedTenant(reach, headers, query)], () => this.caller.tenant, reach.hasAnyNamespace);
   }
 
   /** Returns the stored form of a name that the client has given. */
@@ -62,32 +139,9 @@ export class Call {
     return this.hasTenants ? inPartition((tenant ?? this.tenant).partition, unqualified(name)) : name;
   }
 
-  /** Resolves the token before the handler runs. Its error is kept for a handler that needs the token's tenant. */
-  findTenant(): void | Promise<void> {
-    const found = ({ tenant = DEFAULT_TENANT }: Grant): void => {
-      this.tokenTenant = () => tenant;
-    };
-    const failed = (error: unknown): void => {
-      this.tokenTenant = () => {
-        throw error;
-      };
-    };
-    try {
-      const grant = this.caller.grant();
-      return grant instanceof Promise ? grant.then(found, failed) : found(grant);
-    } catch (error) {
-      failed(error);
-    }
-  }
-
   /** The pattern of the route. */
   get route(): string {
-    return this.found.pattern;
-  }
-
-  /** Who answers. */
-  get reach(): KnownReach {
-    return this.found.reach;
+    return this.decoded.route.pattern;
   }
 
   /** {@link tail}; 400 with `message` if it is empty. */
@@ -161,8 +215,6 @@ export class Call {
     else this.response.once('close', listener);
   }
 }
-
-const defaultTenant = (): Tenant => DEFAULT_TENANT;
 
 function unqualified(name: string): string {
   if (isQualified(name)) throw badRequest('A name must not begin with the control character U+001F');

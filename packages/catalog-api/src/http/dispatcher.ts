@@ -1,59 +1,41 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { RelayChoice, withWanAddresses, type Passing, type RelayOptions, type Relays } from '@tribune/forwarding';
-import { encodeJson } from '@tribune/http-api';
-import { chain, type Caller } from '@tribune/pipeline';
-import { Networks, type Logger } from '@tribune/platform';
+import { passedBy } from '@tribune/forwarding';
+import { Forward, Waiting, type Pipeline } from '@tribune/pipeline';
+import type { Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
-import type { RequestBudget, TenancySwitch } from '@tribune/replica';
-import type { RequestTokens } from './request-tokens';
+import type { TenancySwitch } from '@tribune/replica';
 import { auditedRequest, type AuditLog } from './audit-log';
-import { BrowserRules, isBrowser } from './browser';
-import type { CachedResponse, HitListener, RequestHead, Shortcut } from './cached-response';
+import { BrowserRules } from './browser';
 import { Call } from './call';
 import { dropUnreadBody } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import { errorReply } from './error-reply';
-import { forwardedHeaders, forwardedTarget, keyLimitsOf, type KeyLimitOptions } from './forwarded-settings';
-import type { OutageCache } from './outage-cache';
+import type { Forwarder } from './forwarder';
+import type { CatalogApiOptions } from './options';
 import { cleanPath, isPrintable } from './path';
-import { empty, ParkedReply, text, type Answering, type Reply } from './reply';
+import { atPrimary } from './placement';
+import { empty, text, type Answering, type Reply } from './reply';
 import type { RequestMetrics } from './request-metrics';
 import { redirect, splitTarget } from './request-target';
-import { Responder, type Exchange, type ResponderOptions } from './responder';
+import type { RequestTokens } from './request-tokens';
+import { Responder, type Exchange } from './responder';
 import type { Endpoint, Match, Router } from './router';
-import type { StandIn } from './stand-in';
 import { needsConfirmation } from './tenancy';
 
-export interface DispatcherOptions extends RelayOptions, ResponderOptions, KeyLimitOptions {
-  readonly limits: ResponderOptions['limits'] & KeyLimitOptions['limits'];
-  readonly dev: boolean;
-  readonly discoveryMaxStaleMs: number;
-  readonly blockEndpoints: readonly string[];
-  readonly allowWriteFrom: readonly string[];
-  readonly dnsDomains: readonly string[];
-  readonly allowedHosts: readonly string[];
-}
-
-export interface DispatcherCollaborators extends Relays {
+export interface DispatcherCollaborators {
+  readonly pipeline: Pipeline;
+  readonly forwarder: Forwarder;
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
-  readonly shortcut: Shortcut;
   readonly tokens: RequestTokens;
   readonly tenancy: Pick<TenancySwitch, 'isEnabled' | 'isKnown' | 'confirm'>;
-  readonly audit?: AuditLog;
-  /** Waits for a token that is unknown here and may be found elsewhere. Never rejects. */
-  readonly findToken?: (caller: Caller) => Promise<void> | undefined;
+  readonly audit?: AuditLog | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
-  /** The requests come from other agents, which can raise the key limits. @default false */
+  /** The requests come from other agents, whose key limits apply. @default false */
   readonly isForAgents?: boolean;
-  /** Only a client agent has one. */
-  readonly budget?: RequestBudget | undefined;
-  /** On a client agent with access control. */
-  readonly standIn?: StandIn;
-  readonly outageCache?: OutageCache;
   /** The web UI. @default there is none */
-  readonly site?: Site;
+  readonly site?: Site | undefined;
 }
 
 /** Pages beside the endpoints. */
@@ -63,64 +45,36 @@ interface Site {
 }
 
 const NO_REASON: ReadMessage = { message: '' };
-const isRead = (method: string): boolean => method === 'GET' || method === 'HEAD';
 
-/** Consul's agent responds to these without a request to a server, so they must not fail at the same `rpc_rate`. */
-const isCachedByConsul = ({ method, query, route }: Call): boolean =>
-  (method === 'GET' && query.has('cached')) || route.startsWith('/v1/agent/');
-
-/** Handles requests like Go's ServeMux and the handler that Consul puts around each endpoint; answers errors. */
+/** Decodes HTTP requests like Go's ServeMux, sends them through the pipeline, and responds with the outcome. */
 export class Dispatcher {
   private readonly withoutTenants: Router;
   private readonly responses: Responder;
-  private readonly writers: Networks | undefined;
   private readonly browsers: BrowserRules;
-  private readonly relays: RelayChoice;
   private readonly keyLimits: KeyLimits;
-  private readonly metrics: RequestMetrics;
-  private readonly logger: Logger;
 
   constructor(
     private readonly router: Router,
-    private readonly options: DispatcherOptions,
+    private readonly options: CatalogApiOptions,
     private readonly collaborators: DispatcherCollaborators,
   ) {
     this.withoutTenants = router.only(({ needsTenants }) => !needsTenants);
-    this.metrics = collaborators.metrics;
-    this.logger = collaborators.logger;
     this.responses = new Responder(options, collaborators);
     this.browsers = new BrowserRules([...options.dnsDomains, ...options.allowedHosts], options.responseHeaders);
-    this.relays = new RelayChoice(options, collaborators);
-    this.keyLimits = keyLimitsOf(options);
-    this.writers = options.allowWriteFrom.length > 0 ? new Networks(options.allowWriteFrom) : undefined;
+    this.keyLimits = {
+      kvMaxValueSize: options.limits.kvMaxValueSize,
+      txnMaxReqLen: options.limits.txnMaxReqLen,
+      allowsAnyKey: options.disableKvKeyValidation,
+      allowsUnprintable: options.disableHttpUnprintableCharFilter,
+    };
   }
 
-  /** `onHit` is called for a request whose cached response fits one buffer and does not depend on the client's address. */
-  dispatch(request: IncomingMessage, response: ServerResponse, onHit?: HitListener): void {
+  dispatch(request: IncomingMessage, response: ServerResponse): void {
     this.responses.guarded(request, response, () => {
       const refusal = this.browsers.refusal(request);
-      if (refusal) return this.responses.plain(request, response, refusal);
-      const cached = request.method === 'GET' && this.cachedResponse(request);
-      if (!cached) return this.route(request, response);
-      const isRepeatable = cached.encoded && !isBrowser(request.headers);
-      if (isRepeatable && onHit?.(request, response) === 'unconfirmed') return this.route(request, response);
-      this.sendIfCurrent(request, response, cached);
+      if (refusal) this.responses.plain(request, response, refusal);
+      else this.route(request, response);
     });
-  }
-
-  cachedResponse(request: RequestHead): CachedResponse | undefined {
-    const { audit, shortcut } = this.collaborators;
-    // The request log and the audit log need every request.
-    return audit !== undefined || this.responses.logsRequests() ? undefined : shortcut(request);
-  }
-
-  private sendIfCurrent(request: IncomingMessage, response: ServerResponse, cached: CachedResponse): void {
-    const sent = chain(cached.confirm(), (isCurrent) => {
-      if (!isCurrent) return this.route(request, response);
-      cached.count();
-      cached.send(response);
-    });
-    if (sent instanceof Promise) sent.catch((error: unknown) => this.responses.fail(request, response, error));
   }
 
   /** The `Allow` header of a request target, for methods that Node's parser does not support. */
@@ -181,150 +135,115 @@ export class Dispatcher {
     path: string,
     rawQuery: string,
   ): void {
-    const { method = 'GET' } = request;
+    const { method = 'GET', headers } = request;
+    const { tokens, senderOf, audit, tenancy } = this.collaborators;
+    const { datacenter: here, primaryDatacenter = here, dev } = this.options;
     const route = endpoint.route(method);
-    const given = this.relays.relevant(Query.parse(rawQuery), route.reach, request);
-    const query = given ?? Query.EMPTY;
-    const { tokens, senderOf, audit, findToken, tenancy } = this.collaborators;
+    const given = Query.parse(rawQuery);
+    const isForwarded = (): boolean => passedBy(request, here).length > 0;
+    const query = !given
+      ? Query.EMPTY
+      : primaryDatacenter === here
+        ? atPrimary(given, route.reach, isForwarded)
+        : given;
     const { node, address } = senderOf(request);
-    const reason = isRead(method) ? NO_REASON : readMessage(query.get('message'));
-    const message = 'problem' in reason ? '' : reason.message;
-    const caller = tokens.callerOf(request.headers, query, { node, address, message });
+    const reason = method === 'GET' ? NO_REASON : readMessage(query.get('message'));
+    const caller = tokens.callerOf(headers, query, {
+      node,
+      address,
+      message: 'problem' in reason ? '' : reason.message,
+    });
+    const layout = query.has('pretty') ? 'pretty' : dev ? 'indented' : 'compact';
     const exchange: Exchange = {
       request,
       response,
       endpoint,
-      layout: query.has('pretty') ? 'pretty' : this.options.dev ? 'indented' : 'compact',
+      layout,
       isBlocking: query.has('index'),
       startedMs: performance.now(),
       end: audit?.begin(auditedRequest(request, path, query), caller),
     };
-    const refusal = given
-      ? (this.refusal(endpoint, request, path) ??
-        (tenancy.isEnabled ? undefined : enterpriseRefusal(route.reach, request.headers, query)) ??
-        ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined))
-      : text(500, '');
-    if (refusal) return this.responses.answer(exchange, refusal);
-    const call = new Call(
-      request,
-      response,
-      method,
-      route,
-      path,
-      tail,
-      query,
-      exchange.layout,
-      caller,
-      this.keyLimitsFor(request),
-      tenancy.isEnabled,
-    );
-    const lookup = findToken?.(caller);
-    if (!lookup) return this.handle(exchange, call);
-    void lookup.then(() =>
-      this.responses.guarded(request, response, () => {
-        caller.renew();
-        this.handle(exchange, call);
-      }),
-    );
+    if (!given) return this.responses.answer(exchange, text(500, ''));
+    const hasTenants = tenancy.isEnabled;
+    const rejection =
+      (route.method === method ? undefined : withoutHandler(endpoint, method)) ??
+      (hasTenants ? undefined : enterpriseRefusal(route.reach, headers, query)) ??
+      ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined);
+    const keyLimits = this.keyLimitsFor(request);
+    const decoded = { route, path, tail, query, layout, caller, keyLimits, hasTenants, rejection, here } as const;
+    this.run(exchange, new Call(request, response, decoded));
   }
 
   private keyLimitsFor({ headers }: IncomingMessage): KeyLimits {
     return this.collaborators.isForAgents ? forwardedKeyLimits(headers, this.keyLimits) : this.keyLimits;
   }
 
-  /** Has the endpoint answer, or another agent. */
-  private handle(exchange: Exchange, call: Call): void {
-    const fail = (error: unknown): void => this.refuse(exchange, call, error);
+  private run(exchange: Exchange, call: Call): void {
     try {
-      const relay = this.relays.of(call.reach, call.query, exchange.request);
-      if (relay && !this.collaborators.standIn?.accepts(call)) return this.pass(exchange, call, relay);
-      const handler = exchange.endpoint.handler(call.method)!;
-      const reply = call.hasTenants ? chain(call.findTenant(), () => handler(call)) : handler(call);
-      if (reply instanceof Promise) reply.then((answering) => this.conclude(exchange, call, answering)).catch(fail);
-      else this.settle(exchange, call, reply);
-    } catch (error) {
-      fail(error);
-    }
-  }
-
-  /** A read that began before this agent learned of tenants is repeated, because its token may belong to one. */
-  private conclude(exchange: Exchange, call: Call, reply: Answering): void {
-    const isEarly = !call.hasTenants && this.collaborators.tenancy.isEnabled && call.method === 'GET';
-    if (isEarly && (reply instanceof ParkedReply || reply.body.kind !== 'stream'))
-      return this.find(exchange.request, exchange.response);
-    this.settle(exchange, call, reply);
-  }
-
-  private refuse(exchange: Exchange, call: Call, error: unknown): void {
-    this.responses.guarded(exchange.request, exchange.response, () =>
-      this.responses.answer(exchange, errorReply(error, call, this.logger)),
-    );
-  }
-
-  private pass(exchange: Exchange, call: Call, passing: Passing): void {
-    const allowed = isCachedByConsul(call) ? undefined : this.collaborators.budget?.take();
-    if (!allowed) return this.forward(exchange, call, passing);
-    allowed
-      .then(() => call.isOver || this.forward(exchange, call, passing))
-      .catch((error: unknown) => this.refuse(exchange, call, error));
-  }
-
-  private forward(exchange: Exchange, call: Call, { to, tokenOf, translates }: Passing): void {
-    const { request, response, endpoint, layout, end } = exchange;
-    request.url = forwardedTarget(call, this.options.discoveryMaxStaleMs);
-    to.pass({
-      request,
-      response,
-      body: call.bodyRead,
-      headers: forwardedHeaders(call),
-      origin: call.caller.origin,
-      token: tokenOf(call.caller),
-      hasWatchers: call.reach.hasWatchers,
-      answered: (status) => {
-        dropUnreadBody(request, response, status);
-        this.metrics.answered(endpoint.pattern, call.method, status, undefined);
-        end?.(String(status));
-      },
-      failed: (error) => {
-        this.collaborators.budget?.countFailure();
-        this.refuse(exchange, call, error);
-      },
-      copy: this.collaborators.outageCache?.copyFor(call),
-      ...(translates && { rewrite: (body) => encodeJson(withWanAddresses(JSON.parse(body)), layout) }),
-    });
-  }
-
-  private settle(exchange: Exchange, call: Call, reply: Answering): void {
-    const { request, response } = exchange;
-    if (reply instanceof ParkedReply)
-      return reply.subscribe((final) =>
-        this.responses.guarded(request, response, () => this.settle(exchange, call, final)),
+      const outcome = this.collaborators.pipeline(call);
+      if (!(outcome instanceof Promise)) return this.settle(exchange, call, outcome);
+      outcome.then(
+        (settled) => this.resume(exchange, call, settled),
+        (error: unknown) => this.refuse(exchange, call, error),
       );
-    if (reply.serverTarget === undefined || call.isOver) return this.responses.answer(exchange, reply);
-    request.url = reply.serverTarget;
-    try {
-      this.pass(exchange, call, this.relays.of(call.reach, call.query, request)!);
     } catch (error) {
       this.refuse(exchange, call, error);
     }
   }
 
-  /** Checks that Consul makes before it calls an endpoint. */
-  private refusal(endpoint: Endpoint, request: IncomingMessage, path: string): Reply | undefined {
-    const { method = 'GET' } = request;
-    if (this.options.blockEndpoints.some((prefix) => path.startsWith(prefix))) {
-      return text(403, 'Endpoint is blocked by agent configuration');
+  /** Continues after a wait. A read that was decoded before this agent learned of tenants is decoded again, with its token's. */
+  private resume(exchange: Exchange, call: Call, outcome: Answering): void {
+    try {
+      const isOutdated = call.isRead && !call.hasTenants && this.collaborators.tenancy.isEnabled;
+      if (isOutdated && !('body' in outcome && outcome.body.kind === 'stream')) this.find(call.request, call.response);
+      else this.settle(exchange, call, outcome);
+    } catch (error) {
+      this.refuse(exchange, call, error);
     }
-    if (endpoint.handler(method)) return this.mayUse(method, request) ? undefined : text(403, 'Access is restricted');
-    if (method === 'OPTIONS') return empty(200, ['Allow', endpoint.allow]);
-    return text(405, `method ${method} not allowed`, ['Allow', endpoint.allow]);
   }
 
-  /** A client on a Unix socket has no address, and is in no network. */
-  private mayUse(method: string, { socket }: IncomingMessage): boolean {
-    return !this.writers || isRead(method) || this.writers.has(socket.remoteAddress ?? '');
+  private settle(exchange: Exchange, call: Call, outcome: Answering): void {
+    if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
+    else if (outcome instanceof Forward) this.forward(exchange, call, outcome);
+    else this.responses.answer(exchange, outcome);
+  }
+
+  private wait(exchange: Exchange, call: Call, waiting: Waiting<Reply>): void {
+    const fail = (error: unknown): void => this.refuse(exchange, call, error);
+    waiting.subscribe((outcome) => {
+      try {
+        this.settle(exchange, call, outcome);
+      } catch (error) {
+        fail(error);
+      }
+    }, fail);
+  }
+
+  private forward(exchange: Exchange, call: Call, destination: Forward): void {
+    const { request, response, endpoint, end } = exchange;
+    if (call.isOver) return this.responses.answer(exchange, CLIENT_HAS_LEFT);
+    this.collaborators.forwarder.forward(call, destination, {
+      answered: (status) => {
+        dropUnreadBody(request, response, status);
+        this.collaborators.metrics.answered(endpoint.pattern, call.method, status, undefined);
+        end?.(String(status));
+      },
+      failed: (error) => this.refuse(exchange, call, error),
+    });
+  }
+
+  private refuse(exchange: Exchange, call: Call, error: unknown): void {
+    this.responses.guarded(exchange.request, exchange.response, () =>
+      this.responses.answer(exchange, errorReply(error, call, this.collaborators.logger)),
+    );
   }
 }
+
+/** Only the metrics and the audit log see this reply. */
+const CLIENT_HAS_LEFT = empty(500);
+
+const withoutHandler = ({ allow }: Endpoint, method: string): Reply =>
+  method === 'OPTIONS' ? empty(200, ['Allow', allow]) : text(405, `method ${method} not allowed`, ['Allow', allow]);
 
 function unknownPath(path: string): string {
   return path.includes('/v1/')
@@ -333,7 +252,7 @@ function unknownPath(path: string): string {
 }
 
 /** Node uses the first one and ignores the others. */
-export function hostHeaders({ rawHeaders }: RequestHead): number {
+function hostHeaders({ rawHeaders }: IncomingMessage): number {
   let count = 0;
   for (let i = 0; i < rawHeaders.length; i += 2) {
     const name = rawHeaders[i]!;

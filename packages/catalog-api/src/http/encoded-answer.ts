@@ -35,7 +35,7 @@ export class EncodedAnswer {
   }
 
   /** Returns the whole response for a connection that stays open. */
-  encoded(): Buffer {
+  private encoded(): Buffer {
     const now = Date.now();
     const second = Math.trunc(now / 1000);
     if (!this.bytes || second !== this.second) {

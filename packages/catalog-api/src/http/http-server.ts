@@ -14,7 +14,6 @@ import { withCarriageReturns } from './bare-line-feeds';
 import { closeAtOnce, closeWhenAnswered } from './half-close';
 import type * as Http2Module from './http2-sessions';
 import { InnerConnection } from './inner-connection';
-import { RepeatedRequests } from './repeated-requests';
 
 /**
  * Idle connections are not closed, as in Consul: a client may reuse one after minutes. Clients that have disappeared are detected
@@ -56,7 +55,6 @@ export class HttpServer implements Startable {
   private http2: Http2Module.Http2Sessions | undefined;
   /** These sockets have an {@link InnerConnection}, which has time limits of its own. */
   private readonly takenOver = new WeakSet<Duplex>();
-  private readonly repeats = new RepeatedRequests((request) => this.dispatcher.cachedResponse(request));
   private shortageToldMs = -Infinity;
   private whenEmpty = (): void => undefined;
 
@@ -147,7 +145,6 @@ export class HttpServer implements Startable {
     this.http2?.close();
     this.adopting = this.http2 = undefined;
     this.isStopping = true;
-    this.repeats.stop();
     // Not http.Server's own method: it would close connections with a request that has not been read yet.
     const closed = Promise.all([
       this.emptied(),
@@ -196,9 +193,7 @@ export class HttpServer implements Startable {
     });
     server.timeout = 0;
     server.on(connected, admit);
-    // Node's idle timer would go on while a repeated request waits for its fence.
-    const onHit = this.limits.idleMs ? undefined : this.repeats.hit;
-    server.on('request', (request, response) => this.dispatcher.dispatch(request, response, onHit));
+    server.on('request', (request, response) => this.dispatcher.dispatch(request, response));
     server.on('checkContinue', (request, response) => this.dispatcher.dispatch(request, response));
     server.on('dropRequest', (_request, socket) => socket.destroy());
     server.on('clientError', (error: ParserError, socket) => {

@@ -1,6 +1,6 @@
 import type { KeptAnswer, OutageCopy } from '@tribune/forwarding';
-import { chain } from '@tribune/pipeline';
-import { ownedBuffer, type Clock } from '@tribune/platform';
+import { chain, keyOf } from '@tribune/pipeline';
+import { BoundedMap, ownedBuffer, type Clock } from '@tribune/platform';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { cacheSeconds } from './cache-control';
@@ -21,9 +21,7 @@ const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token']);
 
 /** The last responses to `?cached` requests that a client agent has passed on to servers. It gives them only when servers fail. */
 export class OutageCache {
-  /** The oldest entry is the first. */
-  private readonly entries = new Map<string, Entry>();
-  private bytes = 0;
+  private readonly entries = new BoundedMap<string, Entry>({ sizeMax: ENTRIES_MAX, weightMax: BYTES_MAX });
 
   constructor(
     private readonly permits: Permits,
@@ -33,17 +31,11 @@ export class OutageCache {
 
   /** Undefined for requests without `?cached`. Throws an `AccessError` if `down_policy` refuses the token. */
   copyFor(call: Call): OutageCopy | undefined {
-    const { method, path, query, caller } = call;
+    const { method, query, caller } = call;
     if (method !== 'GET' || query.size === 0 || !query.has('cached')) return undefined;
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
     // A prepared query can sort by the address of its client.
-    const asker = [
-      caller.token,
-      call.remoteAddress,
-      call.header('x-consul-partition'),
-      call.header('x-consul-namespace'),
-    ];
-    const key = JSON.stringify([...asker, call.hasTenants, path, query.canonical(NOT_IN_KEY), isGzipped]);
+    const key = keyOf(call, 'client', JSON.stringify([call.hasTenants, query.canonical(NOT_IN_KEY), isGzipped]));
     const permit = this.permits.get(caller, undefined, true);
     return {
       isPreferred: () => this.view.disconnectedMs > 0,
@@ -53,11 +45,8 @@ export class OutageCache {
   }
 
   private keep(key: string, answer: KeptAnswer, permit: Permit): void {
-    this.drop(key);
     const owned = { ...answer, body: ownedBuffer(answer.body) };
-    this.entries.set(key, { answer: owned, permit, receivedMs: this.clock.monotonicMs() });
-    this.bytes += answer.body.length;
-    while (this.entries.size > ENTRIES_MAX || this.bytes > BYTES_MAX) this.drop(this.entries.keys().next().value!);
+    this.entries.set(key, { answer: owned, permit, receivedMs: this.clock.monotonicMs() }, answer.body.length);
   }
 
   /** A blocking query gets nothing: its client would repeat it at once. */
@@ -67,10 +56,5 @@ export class OutageCache {
     const ageS = (this.clock.monotonicMs() - entry.receivedMs) / 1000;
     const limitS = Math.max(cacheSeconds(call, 'max-age') ?? Infinity, cacheSeconds(call, 'stale-if-error') ?? 0);
     return ageS <= limitS ? { answer: entry.answer, ageS: Math.floor(ageS) } : undefined;
-  }
-
-  private drop(key: string): void {
-    this.bytes -= this.entries.get(key)?.answer.body.length ?? 0;
-    this.entries.delete(key);
   }
 }

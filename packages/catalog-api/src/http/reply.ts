@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import type { Settled } from '@tribune/pipeline';
 import type { EncodedAnswer } from './encoded-answer';
 
 /** The answer of a route. {@link writeReply} adds `Vary`, the length, gzip, indentation and configured headers. */
@@ -7,21 +8,10 @@ export interface Reply {
   /** Names, in Go's canonical spelling, and values alternate. */
   readonly headers: readonly string[];
   readonly body: ReplyBody;
-  /** A server must answer instead, and gets this request target. See {@link askServers}. */
-  readonly serverTarget?: string;
 }
 
-/**
- * A reply that waits for a change. Not a promise: one write can wake thousands of blocking queries, and a chain of promises would
- * be a large part of the cost of each.
- */
-export class ParkedReply {
-  /** `subscribe` gets a function that sends the reply, and calls it once. */
-  constructor(readonly subscribe: (send: (reply: Reply) => void) => void) {}
-}
-
-/** A reply, immediately or after a change. */
-export type Answering = Reply | ParkedReply;
+/** What a handler returns: a reply, a blocking query that waits, or the decision that a server must answer. */
+export type Answering = Settled<Reply>;
 
 export type ReplyBody =
   | { readonly kind: 'none' }
@@ -40,7 +30,7 @@ export type ReplyBody =
 export interface SharedBody {
   readonly bytes: string | Buffer;
   readonly byteLength: number;
-  gzipped: Buffer | undefined;
+  gzipped: SharedBody | undefined;
   last?: SentReply;
 }
 
@@ -59,9 +49,6 @@ const JSON_TYPE: readonly string[] = ['Content-Type', 'application/json'];
 const EMPTY_TYPE: readonly string[] = ['Content-Type', 'application/json; charset=utf-8'];
 const TEXT_TYPE: readonly string[] = ['Content-Type', 'text/plain; charset=utf-8'];
 const NONE = { kind: 'none' } as const;
-
-/** For a client agent that finds that it cannot give the servers' response. */
-export const askServers = (serverTarget: string): Reply => ({ status: 500, headers: [], body: NONE, serverTarget });
 
 export function json(value: unknown, headers: readonly string[] = [], status = 200): Reply {
   const type = status === 409 ? EMPTY_TYPE : JSON_TYPE;

@@ -29,9 +29,9 @@ export class CatalogApiMetrics {
   }
 
   /** Reads these gauges from `source` when metrics are collected. */
-  observe(source: { readonly parked: number; readonly answers: { readonly bytesKept: number } }): void {
+  observe(source: { readonly parked: number; readonly responses: { readonly bytesKept: number } }): void {
     collected(this.parked, (gauge) => gauge.set(source.parked));
-    collected(this.answersBytes, (gauge) => gauge.set(source.answers.bytesKept));
+    collected(this.answersBytes, (gauge) => gauge.set(source.responses.bytesKept));
   }
 }
 
@@ -60,10 +60,6 @@ export class RequestCounter implements RequestMetrics {
     const entry = this.entryOf(route, method, status);
     entry.requests.count++;
     if (elapsedMs !== undefined) entry.durations.observe(elapsedMs / 1000);
-  }
-
-  counted(route: string, method: string, status: number): void {
-    this.entryOf(route, method, status).requests.count++;
   }
 
   private entryOf(route: string, method: string, status: number): Answered {

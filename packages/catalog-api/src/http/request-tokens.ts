@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { AccessError, type AccessControl } from '@tribune/acl';
-import { Caller, scoped } from '@tribune/pipeline';
+import { Caller } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import type { Origin } from '@tribune/protocol';
 
@@ -20,13 +20,7 @@ export class RequestTokens {
   /** The parameter wins over the headers. */
   callerOf(headers: IncomingHttpHeaders, query: Query, origin: Origin): Caller {
     const given = query.size > 0 ? query.get('token') : '';
-    const scope = headerToken(headers) || this.userToken();
-    return new Caller(given || scope, this.access, origin, scope);
-  }
-
-  /** That of the {@link Caller}, without parsing the request. */
-  scopedTarget(target: string, headers: IncomingHttpHeaders): string {
-    return this.access.isEnabled ? scoped(headerToken(headers) || this.userToken(), target) : target;
+    return new Caller(given || headerToken(headers) || this.userToken(), this.access, origin);
   }
 }
 

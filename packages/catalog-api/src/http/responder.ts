@@ -119,7 +119,7 @@ export class Responder {
     this.write(response, reply, { layout: 'compact', gzip: false, headers: ['Connection', 'close'] });
   }
 
-  logsRequests(): boolean {
+  private logsRequests(): boolean {
     return this.logger.reaches?.('debug') ?? false;
   }
 }

@@ -1,7 +1,7 @@
 import type { KnownReach, Method } from '@tribune/http-api';
 import { assert } from '@tribune/platform';
 import { percentDecode } from '@tribune/platform/http';
-import type { Handler, Route, ServedRoute } from './route';
+import type { Handler, ServedRoute } from './route';
 
 /** The order in which Consul lists methods in `Allow`. */
 const METHOD_ORDER: readonly Method[] = ['GET', 'POST', 'PUT', 'DELETE'];
@@ -26,8 +26,8 @@ export class Endpoint {
   }
 
   /** For a method without a handler: another route with the same pattern. */
-  route(method: string): Route {
-    return this.served.get(method as Method) ?? this.served.values().next().value!;
+  route(method: string): ServedRoute {
+    return this.served.get(method as Method) ?? this.routes[0]!;
   }
 
   get routes(): readonly ServedRoute[] {

@@ -15,6 +15,9 @@ export interface WriteStyle {
   readonly stalledMs: number;
 }
 
+const GZIPPED: readonly string[] = ['Content-Encoding', 'gzip'];
+const AS_IT_IS: readonly string[] = [];
+
 /** The answer to most writes. */
 const YES_OR_NO: ReadonlyMap<unknown, SharedBody> = new Map(
   [true, false].map((value) => {
@@ -37,11 +40,12 @@ export function writeReply(response: ServerResponse, reply: Reply, style: WriteS
     case 'bytes':
       return writeBytes(response, reply, style, body.bytes);
     case 'shared': {
-      if (!style.gzip || body.bytes.byteLength < GZIP_BYTES_MIN) return endShared(response, reply, style, body.bytes);
-      if (body.bytes.gzipped) return endGzipped(response, reply, style, body.bytes.gzipped);
-      return compressThen(body.bytes.bytes, (packed) => {
-        body.bytes.gzipped = ownedBuffer(packed);
-        endGzipped(response, reply, style, packed);
+      const shared = body.bytes;
+      if (!style.gzip || shared.byteLength < GZIP_BYTES_MIN) return endShared(response, reply, style, shared);
+      if (shared.gzipped) return endShared(response, reply, style, shared.gzipped, GZIPPED);
+      return compressThen(shared.bytes, (packed) => {
+        shared.gzipped = { bytes: ownedBuffer(packed), byteLength: packed.length, gzipped: undefined };
+        endShared(response, reply, style, shared.gzipped, GZIPPED);
       });
     }
     case 'stream':
@@ -61,7 +65,7 @@ function writeBytes(
 ): void | Promise<void> {
   const length = typeof bytes === 'string' ? Buffer.byteLength(bytes) : bytes.length;
   if (style.gzip && length >= GZIP_BYTES_MIN)
-    return compressThen(bytes, (packed) => endGzipped(response, reply, style, packed));
+    return compressThen(bytes, (packed) => end(response, reply, style, packed, packed.length, GZIPPED));
   end(response, reply, style, bytes, length);
 }
 
@@ -70,42 +74,45 @@ function compressThen(bytes: string | Buffer, write: (packed: Buffer) => void): 
   return packed instanceof Promise ? packed.then(write) : write(packed);
 }
 
-function endGzipped(response: ServerResponse, reply: Reply, style: WriteStyle, packed: Buffer): void {
-  const headers = [...style.headers, 'Content-Encoding', 'gzip'];
-  end(response, reply, { ...style, headers }, packed, packed.length);
-}
-
 /** Status texts of Go that differ from those of Node. */
 const STATUS_WORDS: ReadonlyMap<number, string> = new Map([[413, 'Request Entity Too Large']]);
 
-function end(response: ServerResponse, reply: Reply, style: WriteStyle, bytes: string | Buffer, length: number): void {
+function end(
+  response: ServerResponse,
+  reply: Reply,
+  style: WriteStyle,
+  bytes: string | Buffer,
+  length: number,
+  encoding = AS_IT_IS,
+): void {
   const words = STATUS_WORDS.get(reply.status);
   if (words !== undefined) response.statusMessage = words;
-  response.writeHead(reply.status, [...style.headers, ...reply.headers, 'Content-Length', String(length)]);
+  response.writeHead(reply.status, [...style.headers, ...encoding, ...reply.headers, 'Content-Length', String(length)]);
   endBody(response, bytes, style.stalledMs);
 }
 
-/** Blocking queries for the same change usually get the same headers: from the second one on, the encoded response is reused. */
-function endShared(response: ServerResponse, reply: Reply, style: WriteStyle, body: SharedBody): void {
+/** Requests for a cached body usually get the same headers: from the second one on, the encoded response is reused. */
+function endShared(
+  response: ServerResponse,
+  reply: Reply,
+  style: WriteStyle,
+  body: SharedBody,
+  encoding = AS_IT_IS,
+): void {
   const { status, headers } = reply;
   const { last } = body;
   const isRepeated = last?.status === status && last.before === style.headers && last.headers === headers;
   if (!isRepeated || !EncodedAnswer.fits(body.byteLength)) {
     body.last = { status, before: style.headers, headers };
-    return end(response, reply, style, body.bytes, body.byteLength);
+    return end(response, reply, style, body.bytes, body.byteLength, encoding);
   }
   last.encoded ??= new EncodedAnswer(
     status,
-    [...style.headers, ...headers, 'Content-Length', String(body.byteLength)],
+    [...style.headers, ...encoding, ...headers, 'Content-Length', String(body.byteLength)],
     body.bytes,
   );
-  endEncoded(response, last.encoded, style.stalledMs);
-}
-
-/** Sends an encoded answer, and closes the connection of a client that does not read it. */
-export function endEncoded(response: ServerResponse, answer: EncodedAnswer, stalledMs: number): void {
-  answer.send(response);
-  if (response.writableLength > 0) cutOffWhenStalled(response, stalledMs);
+  last.encoded.send(response);
+  if (response.writableLength > 0) cutOffWhenStalled(response, style.stalledMs);
 }
 
 async function writeStream(

@@ -1,7 +1,19 @@
-import { AccessError, enforce, VisibleTables, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
+import { AccessError, enforce, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
+import {
+  answeredHere,
+  Caller,
+  createPipeline,
+  hasHiddenRows,
+  LINEARIZABLE,
+  LOCAL,
+  type DirectQuery,
+  type Freshness,
+  type Pipeline,
+  type ReadOptions as Consistency,
+} from '@tribune/pipeline';
 import { sleep, type Clock, type Random } from '@tribune/platform';
-import type { StateApi } from '@tribune/protocol';
-import { LeaderHold, Writes } from '@tribune/replica';
+import { ownChange, RpcError, type StateApi } from '@tribune/protocol';
+import { LeaderHold, StateError, Writes } from '@tribune/replica';
 import {
   hasTenants,
   inTenant,
@@ -18,6 +30,7 @@ import { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import { NO_LEADER } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
+import { readOperation } from './read-operation';
 
 export interface LocalStateParts {
   readonly datacenter: string;
@@ -30,11 +43,15 @@ export interface LocalStateParts {
   readonly random: Random;
 }
 
+type Evaluated<T> = Indexed<T> & { readonly freshness: Freshness; readonly isFiltered: boolean };
+
 /** For blocking queries, as in Consul. Milliseconds. */
 const WAIT_MS = 300_000;
 const WAIT_MS_MAX = 600_000;
 /** How long writes wait for a leader. */
 const HOLD_MS = 7_000;
+/** A server that has never heard from a leader takes a fence. */
+const STALE: Consistency = { ...LINEARIZABLE, consistency: 'stale', maxStaleMs: Number.MAX_SAFE_INTEGER };
 
 /**
  * Reads of this server's own rows. An agent compares some answers with what it has registered, and registers again what differs at
@@ -43,11 +60,25 @@ const HOLD_MS = 7_000;
 export class LocalState {
   readonly guard: CommunityGuard;
   private readonly writes: Writes;
+  private readonly access: AccessControl;
+  private readonly pipeline: Pipeline;
 
   constructor(private readonly parts: LocalStateParts) {
     const { state, clock, random } = parts;
     this.guard = new CommunityGuard(parts.view);
     this.writes = new Writes(state, new LeaderHold(clock, random, { leaderHoldMs: HOLD_MS }));
+    const { isEnabled, defaultPolicy } = parts.access;
+    this.access = { isEnabled, defaultPolicy, resolve: (secret) => this.grant(secret) };
+    // Consul's agents ask another server themselves, so a read does not wait for a leader.
+    this.pipeline = createPipeline({
+      datacenter: parts.datacenter,
+      view: parts.view,
+      state,
+      clock,
+      random,
+      access: this.access,
+      leaderHoldMs: 0,
+    });
   }
 
   /** Lists in these tables have only rows of the default tenant, except for entries: see {@link entriesOfKind}. */
@@ -72,17 +103,20 @@ export class LocalState {
     const { clock } = this.parts;
     const waitMs = Math.min(options.MaxQueryTime / 1e6 || WAIT_MS, WAIT_MS_MAX);
     const untilMs = clock.monotonicMs() + waitMs;
-    const lastContactMs = await this.freshness(options);
+    const evaluated: DirectQuery<Evaluated<T>> = {
+      topics: [],
+      access: { isFiltered: true },
+      evaluate: (tables, { freshness }) => ({ ...query(tables), freshness, isFiltered: hasHiddenRows(tables) }),
+    };
+    let result = await this.evaluate(options.Token, evaluated, options.AllowStale ? STALE : LINEARIZABLE);
+    const LastContact = result.freshness.lastContactMs * 1e6;
     for (;;) {
-      const { authorizer } = await this.grant(options.Token);
-      const visible = authorizer.isUnlimited ? undefined : new VisibleTables(this.tables, authorizer);
-      const { index, value, watch } = query(visible ?? this.tables);
+      const { index, value, watch, isFiltered } = result;
       const leftMs = untilMs - clock.monotonicMs();
-      if (index > Number(options.MinQueryIndex) || leftMs <= 0 || signal.aborted) {
-        const ResultsFilteredByACLs = visible?.hasHidden ?? false;
-        return { value, Index: index, KnownLeader: true, LastContact: lastContactMs * 1e6, ResultsFilteredByACLs };
-      }
+      if (index > Number(options.MinQueryIndex) || leftMs <= 0 || signal.aborted)
+        return { value, Index: index, KnownLeader: true, LastContact, ResultsFilteredByACLs: isFiltered };
       await this.change(watch, leftMs, signal);
+      result = await this.evaluate(options.Token, evaluated, LOCAL);
     }
   }
 
@@ -116,19 +150,13 @@ export class LocalState {
     return sleep(clock, waitMs, signal, (wake) => view.park(watch, wake));
   }
 
-  /** Waits until the rows are as current as the client wants. Returns the time since the last contact with the leader. */
-  private async freshness({ AllowStale }: Pick<ReadOptions, 'AllowStale'>): Promise<number> {
-    const { state, view } = this.parts;
+  private async evaluate<T>(token: string, query: DirectQuery<T>, consistency: Consistency): Promise<T> {
+    const caller = new Caller(token, this.access, ownChange(''));
     try {
-      const { lastContactMs } = await state.status();
-      if (AllowStale && lastContactMs !== Infinity && view.revision > 0) return lastContactMs;
-      const fence = await state.readFence();
-      if (fence.kind === 'noLeader') throw new Error(NO_LEADER);
-      await view.atLeast(fence.revision);
-      return 0;
-    } catch {
-      // This server has just started, or is stopping.
-      throw new Error(NO_LEADER);
+      return await answeredHere(this.pipeline(readOperation(caller, query, consistency)));
+    } catch (error) {
+      // This server has no leader, has just started, or is stopping.
+      throw error instanceof StateError || error instanceof RpcError ? new Error(NO_LEADER) : error;
     }
   }
 }

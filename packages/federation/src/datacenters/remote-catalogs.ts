@@ -4,12 +4,10 @@ import {
   INSTANCE_IDS,
   watchName,
   type CatalogApi,
-  type InDatacenter,
   type PublicClient,
   type Sender,
   type Watch,
   type WatchEvent,
-  type WatchOptions,
 } from '@tribune/protocol';
 import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
 import type { RemoteSubject, SharedWatches } from './shared-watches';
@@ -24,74 +22,50 @@ export interface RemoteCatalogs {
   peersFor?(token: () => string): CatalogApi;
 }
 
-/** Answers requests for this datacenter by `own`, and passes the others on. Watches of the same thing share one subscription. */
-export function acrossDatacenters(
-  own: CatalogApi,
+/**
+ * Returns the catalog of another datacenter, where watches of the same thing share one subscription.
+ *
+ * @param catalog undefined if no server of that datacenter is known
+ * @param keyOf returns the key under which the caller may share a watch of `what`
+ */
+export function otherDatacenter(
+  catalog: CatalogApi | undefined,
   datacenter: string,
-  {
-    remote,
-    watches,
-    sender,
-  }: { readonly remote: RemoteCatalogs; readonly watches: SharedWatches; readonly sender?: Sender },
-  token: () => string,
+  watches: SharedWatches,
+  keyOf: (what: string) => string,
 ): CatalogApi {
-  const at = ({ datacenter: wanted = '' }: InDatacenter = {}): CatalogApi => {
-    if (wanted === '' || wanted === datacenter) return own;
-    const other = remote.catalogFor(wanted, token, sender);
-    if (!other) throw new ApiError({ code: 'NOT_FOUND' }, 'No path to datacenter');
-    return other;
-  };
+  if (!catalog) throw new ApiError({ code: 'NOT_FOUND' }, 'No path to datacenter');
   /** `ids` are those of an item, and of a key. */
   const watch = <Item, Key>(
-    { datacenter: wanted = '', ...options }: WatchOptions & InDatacenter,
     what: string,
-    open: (
-      catalog: CatalogApi,
-      options: WatchOptions & InDatacenter,
-      signal: AbortSignal,
-    ) => Watch<WatchEvent<Item, Key>>,
+    open: RemoteSubject<Item, Key>['open'],
     ids: Pick<RemoteSubject<Item, Key>, 'idOf' | 'idOfKey'>,
     signal: AbortSignal,
-  ): Watch<WatchEvent<Item, Key>> => {
-    if (wanted === '' || wanted === datacenter) return open(own, options, signal);
-    const there = { datacenter: wanted };
-    const name = JSON.stringify([wanted, token(), what]);
-    return watches.watch({ name, open: (shared) => open(at(there), there, shared), ...ids }, signal);
-  };
-  return {
-    register: async (registration) => at(registration.node).register(registration),
-    deregister: async (deregistration) => at(deregistration).deregister(deregistration),
-    listServices: async (options) => at(options).listServices(options),
-    listNodes: async (options) => at(options).listNodes(options),
-    instances: async (query) => at(query).instances(query),
-    executeQuery: async (execution) => at(execution).executeQuery(execution),
-    virtualAddress: (service, peer) => own.virtualAddress(service, peer),
-    listDatacenters: () => remote.names(),
-    watch: (service, { connect = false, kind, tenant, ...options }, signal) =>
+  ): Watch<WatchEvent<Item, Key>> => watches.watch({ name: keyOf(what), open, ...ids }, signal);
+  const shared: Pick<CatalogApi, 'watch' | 'watchServices' | 'watchNodes'> = {
+    watch: (service, { connect = false, kind, tenant }, signal) =>
       watch(
-        options,
         watchName(service, { connect, kind, tenant }),
-        (catalog, from, either) => catalog.watch(service, { ...from, connect, tenant, ...(kind && { kind }) }, either),
+        (either) => catalog.watch(service, { datacenter, connect, tenant, ...(kind && { kind }) }, either),
         INSTANCE_IDS,
         signal,
       ),
-    watchServices: ({ tenant = DEFAULT_TENANT, ...options }, signal) =>
+    watchServices: ({ tenant = DEFAULT_TENANT }, signal) =>
       watch(
-        options,
         qualify(tenant, 'services'),
-        (catalog, from, either) => catalog.watchServices({ ...from, tenant }, either),
+        (either) => catalog.watchServices({ datacenter, tenant }, either),
         NAME_IDS,
         signal,
       ),
-    watchNodes: ({ node, tenant = DEFAULT_TENANT, ...options }, signal) =>
+    watchNodes: ({ node, tenant = DEFAULT_TENANT }, signal) =>
       watch(
-        options,
         `node/${node?.toLowerCase() ?? qualify(tenant, '')}`,
-        (catalog, from, either) => catalog.watchNodes({ ...from, tenant, ...(node !== undefined && { node }) }, either),
+        (either) => catalog.watchNodes({ datacenter, tenant, ...(node !== undefined && { node }) }, either),
         NODE_IDS,
         signal,
       ),
   };
+  return Object.assign(Object.create(catalog) as CatalogApi, shared);
 }
 
 const NAME_IDS = { idOf: (name: string) => name, idOfKey: (name: string) => name };

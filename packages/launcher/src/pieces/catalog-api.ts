@@ -1,12 +1,5 @@
 import type { Duplex } from 'node:stream';
-import {
-  createCatalogApi,
-  servePublicGrpc,
-  Watches,
-  withReplicatedWatches,
-  type AuditSink,
-  type CatalogApi,
-} from '@tribune/catalog-api';
+import { createCatalogApi, servePublicGrpc, Watches, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
 import { Datacenters, Peers, type GatewayRoutes } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import {
@@ -17,7 +10,6 @@ import {
   type DnsApi,
   type GrpcServer,
   type MembershipApi,
-  type PublicClient,
 } from '@tribune/protocol';
 import { dnsTokenOf } from '../composition/agent-token-store';
 import { auditFiles } from '../host/audit-files';
@@ -53,7 +45,8 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   const peers = once(() => new Peers(data.view, ports));
   // From the start: a server that comes back replays its log, and clients resume from the changes in it.
   const watches = new Watches({ ...ports, ...data });
-  const api = once((): PublicClient => ownPublicApi(input, { state, membership, remote, peers, watches }));
+  const findToken = (secret: string): Promise<void> | undefined => http.server?.findToken(secret);
+  const api = once(() => ownPublicApi(input, { state, membership, remote, peers, watches, findToken }));
   const audit = once(() => input.owner?.audit ?? auditFiles(config.audit, ports.logger));
   const http = new HttpPart(input, needs, { datacenters, peers, watches, audit });
   const streams = { count: 0 };
@@ -85,16 +78,11 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
       ...(config.grpc.length + config.grpcTls.length > 0 ? [grpc] : []),
     ],
     api,
-    dnsCatalogFor(token) {
-      const { view, permits } = clients;
-      const origin = { node: config.nodeName, address: '' };
-      const catalog = api().catalogFor(token);
-      return permits ? withReplicatedWatches(catalog, { view, permits, token, origin }) : catalog;
-    },
+    dnsCatalogFor: (token) => api().dnsCatalogFor(token),
     serveAgents,
     serve: serveAgents,
     accept,
-    findToken: (secret) => http.server?.findToken(secret),
+    findToken,
     reload: (next) => http.reload(next),
     listening: () => ({
       http: http.server?.port ?? 0,

@@ -1,6 +1,6 @@
-import { createPublicApi, publicApiDefaults, type Watches } from '@tribune/catalog-api';
+import { createPublicApi, publicApiDefaults, type PublicApi, type Watches } from '@tribune/catalog-api';
 import type { Peers, RemoteCatalogs } from '@tribune/federation';
-import { latest, type MembershipApi, type PublicClient } from '@tribune/protocol';
+import type { MembershipApi } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import type { StatePiece } from './piece';
 
@@ -10,28 +10,30 @@ export interface PublicApiNeeds {
   readonly remote: RemoteCatalogs | undefined;
   readonly peers: () => Peers;
   readonly watches: Watches;
+  /** Asks the primary datacenter for a token that is unknown here. */
+  readonly findToken: (secret: string) => Promise<void> | undefined;
 }
 
 /** `catalog.v1`, `kv.v1` and `lease.v1`: from the state that this process has, or from the servers. */
 export function ownPublicApi(
   { config, ports }: CompositionInput,
-  { state, membership, remote, peers, watches }: PublicApiNeeds,
-): PublicClient {
-  const { data, clients } = state;
-  const { publicApi, asksServers } = clients;
-  if (publicApi && !asksServers) return publicApi;
-  const { datacenter, nodeName, segment } = config;
-  const leaderHoldMs = config.keys.performance.rpc_hold_timeout;
-  const options = { ...publicApiDefaults, datacenter, nodeName, segment, leaderHoldMs };
-  const own = createPublicApi(options, { ...ports, ...data, remote, peers: peers(), watches, membership });
-  return publicApi && asksServers ? eitherApi(own, publicApi, asksServers) : own;
+  { state: { data, clients }, peers, findToken, ...needs }: PublicApiNeeds,
+): PublicApi {
+  const { datacenter, primaryDatacenter, nodeName, segment, mode } = config;
+  const { performance, limits } = config.keys;
+  const options = { datacenter, nodeName, segment, leaderHoldMs: performance.rpc_hold_timeout };
+  return createPublicApi(
+    { ...publicApiDefaults, ...options, valueBytesMax: limits.kv_max_value_size },
+    {
+      ...ports,
+      ...data,
+      ...needs,
+      access: data.access ?? clients.access,
+      peers: peers(),
+      servers: clients.publicApi,
+      asksServers: clients.asksServers,
+      permits: clients.permits,
+      findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,
+    },
+  );
 }
-
-/** The API of this agent, or that of the servers while `asksServers`. */
-const eitherApi = (own: PublicClient, servers: PublicClient, asksServers: () => boolean): PublicClient => ({
-  catalogFor: (...caller) => latest(() => (asksServers() ? servers : own).catalogFor(...caller)),
-  kvFor: (...caller) => latest(() => (asksServers() ? servers : own).kvFor(...caller)),
-  // A client agent's copy of the state does not have all leases.
-  leasesFor: (...caller) => servers.leasesFor(...caller),
-  close: () => own.close(),
-});

@@ -11,7 +11,12 @@ export interface Origin {
 }
 
 /** From whom a request comes: the agent that took it, and the address of its client. */
-export type Sender = Pick<Origin, 'node' | 'address'>;
+export interface Sender extends Pick<Origin, 'node' | 'address'> {
+  /** The `kv_max_value_size` of that agent, if it has forwarded the request. */
+  readonly valueBytesMax?: number;
+  /** A component of this agent calls from another process, and counts for no client's limit. */
+  readonly isComponent?: boolean;
+}
 
 /** What a client can say about a change. */
 export interface Reasoned {

@@ -1,21 +1,39 @@
-import { forwardedKeyLimits, KEY_LIMITS_HEADER, keyLimitHeaders, LARGEST_SIZES } from './key-limits';
+import {
+  areDefaultKeyLimits,
+  forwardedKeyLimits,
+  KEY_LIMITS_HEADER,
+  keyLimitHeaders,
+  LARGEST_SIZES,
+} from './key-limits';
 
-const STRICT = { kvMaxValueSize: 10, txnMaxReqLen: 20, allowsAnyKey: false, allowsUnprintable: false };
-const LAX = { kvMaxValueSize: 30, txnMaxReqLen: 40, allowsAnyKey: true, allowsUnprintable: true };
+const limits = (size, isLax = false) => ({
+  kvMaxValueSize: size,
+  txnMaxReqLen: size,
+  allowsAnyKey: isLax,
+  allowsUnprintable: isLax,
+});
+const DEFAULT = limits(524_288);
+const LAX = limits(700_000, true);
 
 test('the more permissive limits apply', () => {
-  expect(forwardedKeyLimits(keyLimitHeaders(LAX), STRICT)).toEqual(LAX);
-  expect(forwardedKeyLimits(keyLimitHeaders(STRICT), LAX)).toEqual(LAX);
+  expect(forwardedKeyLimits(keyLimitHeaders(LAX), DEFAULT)).toEqual(LAX);
+  expect(forwardedKeyLimits(keyLimitHeaders(DEFAULT), LAX)).toEqual(LAX);
+});
+
+test("a lowered size applies to the agent's own clients, and to no others", () => {
+  expect(forwardedKeyLimits(keyLimitHeaders(limits(1_024)), DEFAULT)).toEqual(limits(1_024));
+  expect(forwardedKeyLimits({}, limits(1_024))).toEqual(DEFAULT);
+  expect([DEFAULT, limits(1_024), LAX].map(areDefaultKeyLimits)).toEqual([true, false, false]);
 });
 
 test('sizes stay bounded', () => {
-  const headers = keyLimitHeaders({ ...STRICT, kvMaxValueSize: Infinity, txnMaxReqLen: 2 ** 40 });
-  expect(forwardedKeyLimits(headers, STRICT)).toEqual({ ...STRICT, ...LARGEST_SIZES });
+  const headers = keyLimitHeaders({ ...DEFAULT, kvMaxValueSize: Infinity, txnMaxReqLen: 2 ** 40 });
+  expect(forwardedKeyLimits(headers, DEFAULT)).toEqual({ ...DEFAULT, ...LARGEST_SIZES });
 });
 
 test.each([
   ['that an older agent has passed on', { ...keyLimitHeaders(LAX), connection: 'keep-alive' }],
   ['that is malformed', { connection: KEY_LIMITS_HEADER, [KEY_LIMITS_HEADER]: 'x,,-1' }],
 ])('a header %s changes nothing', (_, headers) => {
-  expect(forwardedKeyLimits(headers, STRICT)).toEqual(STRICT);
+  expect(forwardedKeyLimits(headers, DEFAULT)).toEqual(DEFAULT);
 });

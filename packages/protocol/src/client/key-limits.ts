@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { KV_VALUE_BYTES_MAX } from '../api/kv';
 import { COMMAND_BYTES_MAX } from '../api/state';
 
 /** As in Consul, these are settings of the agent that a client asks, so they travel with a forwarded request. */
@@ -21,13 +22,29 @@ export function keyLimitHeaders(limits: KeyLimits): Readonly<Record<string, stri
   return { connection: KEY_LIMITS_HEADER, [KEY_LIMITS_HEADER]: numbers.join() };
 }
 
-/** Returns the limits for a forwarded request: of each one, the more permissive of the agent's and this server's. */
+/** Whether a server assumes these limits for a forwarded request without the header. */
+export const areDefaultKeyLimits = (limits: KeyLimits): boolean =>
+  limits.kvMaxValueSize === KV_VALUE_BYTES_MAX &&
+  limits.txnMaxReqLen === KV_VALUE_BYTES_MAX &&
+  !limits.allowsAnyKey &&
+  !limits.allowsUnprintable;
+
+/**
+ * Returns the size limit of a request that an agent has forwarded. It is the agent's, as if that had handled the request itself.
+ * A server with a higher limit raises it, unless the agent's was lowered on purpose.
+ */
+export function sizeLimitOfForwarded(agent: number, server: number, largest: number = COMMAND_BYTES_MAX): number {
+  return agent < KV_VALUE_BYTES_MAX ? agent : Math.max(server, Math.min(agent, largest));
+}
+
+/** Returns the limits of a forwarded request. A key is accepted if the agent or this server accepts it. */
 export function forwardedKeyLimits(headers: IncomingHttpHeaders, own: KeyLimits): KeyLimits {
-  if (headers.connection !== KEY_LIMITS_HEADER) return own;
-  const [value, txn, anyKey, unprintable] = String(headers[KEY_LIMITS_HEADER]).split(',').map(Number);
+  const given = headers.connection === KEY_LIMITS_HEADER ? String(headers[KEY_LIMITS_HEADER]).split(',') : [];
+  const [value = 0, txn = 0, anyKey, unprintable] = given.map(Number);
+  const orDefault = (size: number): number => (size > 0 ? size : KV_VALUE_BYTES_MAX);
   return {
-    kvMaxValueSize: Math.max(own.kvMaxValueSize, Math.min(value || 0, LARGEST_SIZES.kvMaxValueSize)),
-    txnMaxReqLen: Math.max(own.txnMaxReqLen, Math.min(txn || 0, LARGEST_SIZES.txnMaxReqLen)),
+    kvMaxValueSize: sizeLimitOfForwarded(orDefault(value), own.kvMaxValueSize),
+    txnMaxReqLen: sizeLimitOfForwarded(orDefault(txn), own.txnMaxReqLen, LARGEST_SIZES.txnMaxReqLen),
     allowsAnyKey: own.allowsAnyKey || anyKey === 1,
     allowsUnprintable: own.allowsUnprintable || unprintable === 1,
   };

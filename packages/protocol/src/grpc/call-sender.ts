@@ -7,6 +7,8 @@ import { PRINTABLE } from './permission';
 /** The address of the client and the node of its agent, with a space between them. Binary, as nodes can have any name. */
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
+const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
+
 const TENANT_METADATA = { partition: 'x-consul-partition', namespace: 'x-consul-namespace' } as const;
 
 type Call = { readonly metadata: Pick<Metadata, 'get'>; getPeer(): string };
@@ -16,7 +18,7 @@ export type { CallSender };
 export function senderOf(call: Call): CallSender {
   const [given] = call.metadata.get(SENDER_METADATA);
   const address = addressOf(call.getPeer());
-  const sender = given === undefined ? { address } : { address, relayed: decoded(given.toString()) };
+  const sender = given === undefined ? { address } : { address, relayed: decoded(given.toString(), call) };
   const [partition = ''] = call.metadata.get(TENANT_METADATA.partition);
   const [namespace = ''] = call.metadata.get(TENANT_METADATA.namespace);
   return partition === '' && namespace === ''
@@ -47,12 +49,15 @@ export function withSender(metadata: Metadata, sender: Sender | undefined): Meta
   if (!sender) return metadata;
   const own = metadata.clone();
   own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${sender.node}`));
+  if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
   return own;
 }
 
-function decoded(text: string): Sender {
+function decoded(text: string, { metadata }: Call): Sender {
   const end = text.indexOf(' ');
-  return { address: text.slice(0, end), node: text.slice(end + 1) };
+  const sender = { address: text.slice(0, end), node: text.slice(end + 1) };
+  const valueBytesMax = Number(metadata.get(VALUE_LIMIT_METADATA)[0]);
+  return valueBytesMax > 0 ? { ...sender, valueBytesMax } : sender;
 }
 
 /** `10.0.0.1:5000`, `::1:5000`, `[::1]:5000` or `unix:/path`. */

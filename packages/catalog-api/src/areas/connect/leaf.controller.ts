@@ -1,9 +1,10 @@
 import { Controller, Inject } from '@nestjs/common';
+import type { ReadOptions } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
 import { localName } from '@tribune/tenancy';
-import { readOptions, type ReadOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { tooManyQueries } from '../../http/http-error';

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
-import { chain } from '@tribune/pipeline';
+import { chain, Waiting } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
@@ -9,7 +9,7 @@ import { localName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { json, ParkedReply, type Answering, type Reply } from '../../http/reply';
+import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { parseUint64 } from '../../http/exact-number';
 import type { CatalogApiOptions } from '../../http/options';
@@ -22,7 +22,6 @@ import { asEntry, asRaw, KvService } from './kv.service';
 import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
-import { UnreplicatedKeys, type ShowKey } from './unreplicated-keys';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
 import { countWatcher } from './watchers/watching-clients';
 
@@ -36,7 +35,6 @@ export class KvController {
   constructor(
     private readonly kv: KvService,
     private readonly reads: Reads,
-    private readonly unreplicated: UnreplicatedKeys,
     private readonly past: PastReads,
     private readonly restores: RestoreRequests,
     private readonly watchers: WatcherReads,
@@ -61,8 +59,7 @@ export class KvController {
       checkDatacenter(query.get('dc'), this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
-    if (read.isPrefix || !this.unreplicated.accepts(call, key)) return this.serve(call, key, read);
-    return this.unreplicated.answer(call, key, formOf(query)).then((reply) => reply ?? this.serve(call, key, read));
+    return this.serve(call, key, read);
   }
 
   @Serves('PUT /v1/kv/{key}')
@@ -100,9 +97,10 @@ export class KvController {
   private serve(call: Call, key: string, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...this.staged];
     const { access, evaluate } = read;
-    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
+    const fromKey = read.isPrefix ? undefined : formOf(call.query);
+    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate, fromKey });
     return chain(reply, (answering) => {
-      if (answering instanceof ParkedReply)
+      if (answering instanceof Waiting)
         void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });
       return answering;
     });
@@ -124,7 +122,7 @@ export class KvController {
   }
 }
 
-const formOf = (query: Query): ShowKey => (query.has('raw') ? asRaw : asEntry);
+const formOf = (query: Query): typeof asEntry => (query.has('raw') ? asRaw : asEntry);
 
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
 function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {

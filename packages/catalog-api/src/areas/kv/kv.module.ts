@@ -8,7 +8,6 @@ import { KeyChanges } from './changes/key-changes';
 import { KeyChangesController } from './changes/key-changes.controller';
 import { KvController } from './kv.controller';
 import { KvService } from './kv.service';
-import { UnreplicatedKeys } from './unreplicated-keys';
 import { KeyRestore } from './restore/key-restore';
 import { RestoreRequests } from './restore/restore-requests';
 import { WatcherAnswers } from './watchers/watcher-answers';
@@ -18,7 +17,6 @@ export const kvArea: ModuleMetadata = {
   controllers: [KvController, KeyChangesController],
   providers: [
     KvService,
-    UnreplicatedKeys,
     KeyChanges,
     KeyHistory,
     PastReads,

@@ -2,7 +2,6 @@ import type { Caller } from '@tribune/pipeline';
 import { ApiError, invalidArgument } from '@tribune/protocol';
 import {
   ANY_NAMESPACE,
-  DEFAULT_TENANT,
   isDefaultTenant,
   isQualified,
   qualify,
@@ -10,28 +9,27 @@ import {
   tenantNameProblem,
   type Tenant,
 } from '@tribune/tenancy';
-import { withApiErrors } from './public-state';
 
 /** Resolves the tenant of an application's call. Few calls allow the namespace `*`. */
-export type CallTenant = (allowsAny?: boolean) => Promise<Tenant>;
+export type CallTenant = (allowsAny?: boolean) => Tenant;
 
 /** Returns undefined if the call needs no translation: while tenants are off, the names of an application are the stored ones. */
-export function callTenant(named: Partial<Tenant>, hasTenants: boolean, caller: () => Caller): CallTenant | undefined {
+export function callTenant(named: Partial<Tenant>, hasTenants: boolean, caller: Caller): CallTenant | undefined {
   if (!hasTenants) return isDefaultTenant(tenant(named.partition, named.namespace)) ? undefined : refuse;
-  return async (allowsAny = false) => {
-    const isComplete = named.partition && named.namespace;
-    const own = (isComplete ? undefined : (await withApiErrors(() => caller().grant())).tenant) ?? DEFAULT_TENANT;
-    const chosen = tenant(named.partition || own.partition, named.namespace || own.namespace);
+  return (allowsAny = false) => {
+    const chosen = tenant(named.partition || caller.tenant.partition, named.namespace || caller.tenant.namespace);
     checkName('partition', chosen.partition);
     if (!allowsAny || chosen.namespace !== ANY_NAMESPACE) checkName('namespace', chosen.namespace);
     return chosen;
   };
 }
 
-const refuse = (): Promise<never> =>
-  Promise.reject(
-    new ApiError({ code: 'FAILED_PRECONDITION' }, 'namespaces and admin partitions are not enabled in this datacenter'),
+function refuse(): never {
+  throw new ApiError(
+    { code: 'FAILED_PRECONDITION' },
+    'namespaces and admin partitions are not enabled in this datacenter',
   );
+}
 
 function checkName(part: keyof Tenant, name: string): void {
   const problem = tenantNameProblem(name);

@@ -46,7 +46,8 @@ import { nodeProjection } from '../../watch/projections/nodes';
 import type { Projection } from '../../watch/projections/projection';
 import { serviceNameProjection } from '../../watch/projections/service-names';
 import { instancesOf } from '../health/instances';
-import { withApiErrors, type PublicState } from './public-state';
+import { withApiErrors } from './api-errors';
+import type { PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
 import { meantCheckId } from '../catalog/registration-tenant';
 import { importProjection, sharedInstances } from './shared-instances';
@@ -134,7 +135,7 @@ export class PublicCatalog implements CatalogApi {
         query.samenessGroup ? 'sameness_group' : 'exported_to',
         'needs a service, and excludes gateways',
       );
-    const servers = remote.peersFor?.(state.token);
+    const servers = remote.peersFor?.(() => state.caller.token);
     if (servers) return servers.instances(query);
     const { consistency } = query;
     return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
@@ -150,12 +151,12 @@ export class PublicCatalog implements CatalogApi {
     if (serviceJson !== undefined) {
       const service = serviceFrom(serviceJson, given.tenant);
       const { instances } = await withApiErrors(() =>
-        queries.select({ ...service, Near: '' }, execution, isStale, state.caller()),
+        queries.select({ ...service, Near: '' }, execution, isStale, state.caller),
       );
       return { revision: view.revision, value: this.result(service.Service, instances) };
     }
     if (query === '') throw invalidArgument('query', 'is empty');
-    const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.caller()));
+    const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.caller));
     if (!executed) return { revision: view.revision, value: undefined };
     const { instances, isSorted, datacenter, failovers } = executed;
     const { Service, DNS } = executed.query;
@@ -177,8 +178,8 @@ export class PublicCatalog implements CatalogApi {
     return (await this.collaborators.state.readAll(VIRTUAL_ADDRESSES, addressOf, true)).value;
   }
 
-  async listDatacenters(): Promise<readonly string[]> {
-    return [this.datacenter];
+  listDatacenters(): Promise<readonly string[]> {
+    return this.collaborators.remote.names();
   }
 
   async *watch(
@@ -221,7 +222,7 @@ export class PublicCatalog implements CatalogApi {
   private async imported(query: InstancesQuery, peer: string): Promise<Revisioned<readonly CheckServiceNode[]>> {
     const { peers, state, view } = this.collaborators;
     const { service, connect = false, tags = [], passingOnly = false } = query;
-    const all = await withApiErrors(() => peers.instances(peer, { service, connect }, state.caller()));
+    const all = await withApiErrors(() => peers.instances(peer, { service, connect }, state.caller));
     const fits = (instance: CheckServiceNode): boolean =>
       tags.every((tag) => instance.service.tags?.includes(tag)) && (!passingOnly || isAnswered(instance, true));
     return { revision: view.revision, value: all.filter(fits) };

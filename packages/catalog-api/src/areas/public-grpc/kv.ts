@@ -5,7 +5,6 @@ import {
   ApiError,
   invalidArgument,
   KV_TXN_OPERATIONS_MAX,
-  KV_VALUE_BYTES_MAX,
   type KvApi,
   type KvDelete,
   type KvGet,
@@ -39,7 +38,8 @@ import { actionOf } from '../journal/action';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
-import { withApiErrors, type PublicState } from './public-state';
+import { withApiErrors } from './api-errors';
+import type { PublicState } from './public-state';
 
 const under = (prefix: string): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
@@ -51,6 +51,7 @@ export class PublicKv implements KvApi {
     private readonly collaborators: {
       readonly state: PublicState;
       readonly history: KeyHistory;
+      readonly valueBytesMax: number;
     },
   ) {}
 
@@ -76,7 +77,7 @@ export class PublicKv implements KvApi {
 
   async put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }> {
     checkKey('key', request.key);
-    checkValue('value', request.value);
+    checkValue('value', request.value, this.collaborators.valueBytesMax);
     checkFlags('flags', request.flags ?? 0n);
     checkCondition(request);
     const command = { type: 'kv', operation: putOperation(request) } as const;
@@ -121,14 +122,14 @@ export class PublicKv implements KvApi {
     if (operations.length === 0) throw invalidArgument('ops', 'is empty');
     if (operations.length > KV_TXN_OPERATIONS_MAX)
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
-    operations.forEach(checkOperation);
+    operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.valueBytesMax));
     const commands = operations.map((operation): TxnOperation => ({ kind: 'kv', operation }));
     if (!isReadOnlyTxn(commands)) {
       const { revision, outcome } = await this.collaborators.state.commit(
         { type: 'txn', operations: commands },
         message,
       );
-      return txnOutcome(revision, outcome, await this.collaborators.state.caller().grant());
+      return txnOutcome(revision, outcome, await this.collaborators.state.caller.grant());
     }
     const topics = operations.flatMap(({ key }) => under(key));
     const { state } = this.collaborators;
@@ -148,8 +149,8 @@ export class PublicKv implements KvApi {
   private withHistory<T>(key: string, read: (history: KeyHistory, reader: Reader) => Promise<T>): Promise<T> {
     const { state, history } = this.collaborators;
     return withApiErrors(async () => {
-      await state.caller().require('key', 'read', key);
-      return read(history, { token: state.token() });
+      await state.caller.require('key', 'read', key);
+      return read(history, { token: state.caller.token });
     });
   }
 
@@ -207,11 +208,11 @@ function txnOutcome(revision: number, outcome: Outcome, { authorizer }: Grant): 
   };
 }
 
-function checkOperation(operation: KvTxnOp, position: number): void {
+function checkOperation(operation: KvTxnOp, position: number, valueBytesMax: number): void {
   const field = `ops[${position}]`;
   const isTree = operation.verb === 'get-tree' || operation.verb === 'delete-tree';
   if (!isTree) checkKey(`${field}.key`, operation.key);
-  if ('value' in operation) checkValue(`${field}.value`, operation.value);
+  if ('value' in operation) checkValue(`${field}.value`, operation.value, valueBytesMax);
   if ('flags' in operation) checkFlags(`${field}.flags`, operation.flags);
   if ('session' in operation && operation.session === '') throw invalidArgument(`${field}.session`, 'is empty');
 }
@@ -225,10 +226,8 @@ function checkKey(field: string, key: string): void {
   if (localName(key) === '') throw invalidArgument(field, 'is empty');
 }
 
-function checkValue(field: string, value: Uint8Array): void {
-  if (value.length > KV_VALUE_BYTES_MAX) {
-    throw invalidArgument(field, `has ${value.length} bytes, more than ${KV_VALUE_BYTES_MAX}`);
-  }
+function checkValue(field: string, value: Uint8Array, bytesMax: number): void {
+  if (value.length > bytesMax) throw invalidArgument(field, `has ${value.length} bytes, more than ${bytesMax}`);
 }
 
 function checkFlags(field: string, flags: bigint): void {

@@ -3,7 +3,7 @@ import { ownChange } from '@tribune/protocol';
 import { Fence, LeaderHold, Writes } from '@tribune/replica';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { httpErrorOf } from '../../http/http-error';
-import { withApiErrors } from './public-state';
+import { withApiErrors } from './api-errors';
 
 const HOLD_MS = 7_000;
 const BY = { token: '', origin: ownChange('n1') };

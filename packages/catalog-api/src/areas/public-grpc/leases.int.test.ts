@@ -5,7 +5,8 @@ import { connectLeases, GrpcServer, openClient, type LeaseApi, type LeasedInstan
 import { eventually, LocalState } from '@tribune/testkit';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
-import { createPublicApi, servePublicGrpc, type PublicApi } from './public-api';
+import { createPublicApi, type PublicApi } from './public-api';
+import { servePublicGrpc } from './serve-public-grpc';
 
 interface Held {
   readonly id: string;

@@ -1,11 +1,11 @@
 import type { LeaseApi } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
 import type { Leases } from '../lease/leases';
-import { withApiErrors } from './public-state';
+import { withApiErrors } from './api-errors';
 
 /** `lease.v1` for one caller. */
-export const publicLeases = (leases: Leases, by: () => Requester): LeaseApi => ({
-  register: (registration) => withApiErrors(() => leases.register(registration, by())),
-  renew: (lease) => withApiErrors(() => leases.renew(lease, by())),
-  release: (lease, drainMs = 0) => withApiErrors(() => leases.release(lease, drainMs, by())),
+export const publicLeases = (leases: Leases, by: Requester): LeaseApi => ({
+  register: (registration) => withApiErrors(() => leases.register(registration, by)),
+  renew: (lease) => withApiErrors(() => leases.renew(lease, by)),
+  release: (lease, drainMs = 0) => withApiErrors(() => leases.release(lease, drainMs, by)),
 });

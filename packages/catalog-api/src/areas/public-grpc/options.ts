@@ -6,6 +6,8 @@ export interface PublicApiOptions {
   readonly segment?: string;
   /** How long a call waits for a leader before it fails with UNAVAILABLE. Milliseconds. */
   readonly leaderHoldMs: number;
+  /** `limits.kv_max_value_size` @default 512 KiB */
+  readonly valueBytesMax?: number;
 }
 
 export const publicApiDefaults: PublicApiOptions = {

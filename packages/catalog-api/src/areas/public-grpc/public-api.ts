@@ -1,40 +1,31 @@
 import { NO_ACCESS_CONTROL, type AccessControl } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
 import {
-  acrossDatacenters,
   noRemoteCatalogs,
+  otherDatacenter,
   PeerReads,
   Peers,
   SharedWatches,
   type RemoteCatalogs,
 } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/forwarding';
+import { createPipeline, GrantedWaits, keyOf } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
-  addRelay,
-  ApiError,
-  catalogService,
-  kvService,
-  leaseService,
-  PROXY_SERVICES,
-  RETRY_ELSEWHERE,
-  vouchedSender,
-  type Callers,
-  type CallSender,
+  KV_VALUE_BYTES_MAX,
+  sizeLimitOfForwarded,
   type CatalogApi,
-  type GrpcServer,
   type JournalApi,
   type KvApi,
   type LeaseApi,
   type MembershipApi,
-  type RelayOptions,
+  type PublicClient,
   type Sender,
   type StateApi,
 } from '@tribune/protocol';
-import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes } from '@tribune/replica';
+import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes, type Permits } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
-import { GrantedWaits } from '../../http/answers/granted-waits';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';
 import { createQueryResources } from '../../http/queries/query-run';
@@ -45,12 +36,14 @@ import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
-import { limitedCatalog, limitedKv, type CountRead } from './limited-calls';
+import { CATALOG_METHODS, KV_METHODS, LEASE_METHODS } from './methods';
 import type { PublicApiOptions } from './options';
-import { PublicState, withApiErrors } from './public-state';
-import { callTenant, type CallTenant } from './call-tenant';
+import { pipedApi, type Client, type Sources } from './piped-api';
+import { PublicState } from './public-state';
+import { replicatedWatch } from './replicated-watches';
+import type { CallTenant } from './call-tenant';
+import type { GrpcCall } from './grpc-call';
 import { catalogInTenant, kvInTenant, leasesInTenant } from './tenant-calls';
-import { payerOf } from '../../http/limited-reads';
 
 export interface PublicApiCollaborators {
   readonly state: StateApi;
@@ -74,30 +67,27 @@ export interface PublicApiCollaborators {
   readonly clientLimits?: ClientLimits;
   /** Knows the addresses of agents that are not in the catalog yet. @default nobody does */
   readonly membership?: Pick<MembershipApi, 'members'>;
+  /** On a client agent, the API of the servers. */
+  readonly servers?: PublicClient | undefined;
+  /** Whether they answer all calls now, because they check tokens. @default if there are `servers` */
+  readonly asksServers?: (() => boolean) | undefined;
+  /** What a client agent with ACLs may answer from `view` after all. @default nothing */
+  readonly permits?: Permits | undefined;
+  /** Fetches a token that is unknown here from the primary datacenter. @default this is the primary */
+  readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
 }
 
-/** The public API inside this process. */
-export interface PublicApi {
-  /**
-   * For requests with this token; '' is the anonymous one. Without `sender` this agent asks for itself. `tenant` is given for an application: its
-   * requests have local names, and the parts that it does not name are those of the token.
-   */
-  catalogFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): CatalogApi;
-  kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): KvApi;
-  leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LeaseApi;
-  /** For reads that come by gRPC. @default none */
-  readonly limits?: ClientLimits;
-  /** Counts a read for the request rate in the quota of its namespace, and says why it is refused. */
-  refusalInNamespace?(token: string, tenant: Partial<Tenant>): Promise<string | undefined>;
-  /** Releases the view. Running watches end when their callers abort them. */
-  close(): void;
+/** The public API inside this process. Without `sender`, this agent asks for itself. Running watches outlast `close`. */
+export interface PublicApi extends PublicClient {
+  /** The catalog for the DNS gateway of this process. */
+  dnsCatalogFor(token: () => string): CatalogApi;
 }
 
 /** `catalog.v1`, `kv.v1` and `lease.v1`, for applications and the DNS gateway. */
 export function createPublicApi(options: PublicApiOptions, collaborators: PublicApiCollaborators): PublicApi {
   const { state, view, clock, random, logger, metrics, access = NO_ACCESS_CONTROL } = collaborators;
-  const { membership } = collaborators;
-  const { datacenter } = options;
+  const { membership, servers, asksServers = () => servers !== undefined, permits } = collaborators;
+  const { datacenter, valueBytesMax = KV_VALUE_BYTES_MAX } = options;
   const { remote = noRemoteCatalogs(datacenter) } = collaborators;
   const hold = new LeaderHold(clock, random, options);
   const fence = new Fence(state, view, hold);
@@ -124,19 +114,34 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
   const leases = new Leases(writes, renewals, fence, view, random, options, membership);
+  const pipeline = createPipeline({
+    ...{ datacenter, leaderHoldMs: options.leaderHoldMs, state, view, access, clock, random, permits, asksServers },
+    limits: collaborators.clientLimits,
+    findToken: collaborators.findToken,
+    isBesideServers: servers !== undefined,
+    reaches: () => !asksServers(),
+  });
+  const parts = { pipeline, access, hasTenants: () => collaborators.tenancy?.isEnabled ?? hasTenants(view.tables) };
   const own: Sender = { node: options.nodeName, address: '' };
-  const stateFor = (token: () => string, sender = own): PublicState =>
-    new PublicState({ fence, leader, writes, watches, access, waits }, token, sender);
-  const inTenant = <Api>(
-    api: Api,
-    translate: (api: Api, tenant: CallTenant) => Api,
-    own: PublicState,
-    named?: Partial<Tenant>,
-  ): Api => {
-    const tenant =
-      named && callTenant(named, collaborators.tenancy?.isEnabled ?? hasTenants(view.tables), () => own.caller());
-    return tenant ? translate(api, tenant) : api;
-  };
+  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
+  const catalogSources = (token: () => string, sender?: Sender, named?: Partial<Tenant>): Sources<CatalogApi> => ({
+    here: (call) =>
+      inTenant<CatalogApi>(
+        call,
+        catalogInTenant,
+        new PublicCatalog(datacenter, { view, fence, state: stateOf(call), queries, peers, remote }),
+      ),
+    server: () => servers!.catalogFor(token, sender, named),
+    datacenter: (call) => {
+      const there = remote.catalogFor(call.datacenter, () => tokenAbroad(call.caller), sender);
+      return inTenant(
+        call,
+        catalogInTenant,
+        otherDatacenter(there, call.datacenter, remoteWatches, (what) => keyOf(call, 'token', what)),
+      );
+    },
+  });
+  const clientOf = (token: () => string, sender = own, named?: Partial<Tenant>): Client => ({ token, sender, named });
   const gauge = metrics.gauge('tribune_catalog_api_watches', 'Watches of the public API', ['kind']);
   const collect = (): void => {
     gauge.set({ kind: 'watchers' }, watches.counts.watchers);
@@ -144,33 +149,27 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   };
   Object.assign(gauge, { collect });
   return {
-    limits: collaborators.clientLimits,
-    catalogFor(token, sender, tenant) {
-      const own = stateFor(token, sender);
-      const catalog = new PublicCatalog(datacenter, { view, fence, state: own, queries, peers, remote });
-      const everywhere = acrossDatacenters(catalog, datacenter, { remote, watches: remoteWatches, sender }, () =>
-        tokenAbroad(own.caller()),
-      );
-      return inTenant(everywhere, catalogInTenant, own, tenant);
+    catalogFor: (...client) => pipedApi(CATALOG_METHODS, catalogSources(...client), clientOf(...client), parts),
+    dnsCatalogFor(token) {
+      const replica: Sources<CatalogApi>['replica'] = permits && ((name, args) => replicatedWatch(view, name, args));
+      return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
     },
-    kvFor(token, sender, tenant) {
-      const own = stateFor(token, sender);
-      return inTenant<KvApi>(new PublicKv({ state: own, history }), kvInTenant, own, tenant);
+    kvFor(token, sender, named) {
+      const ofAgent = sender?.valueBytesMax;
+      const limit = ofAgent === undefined ? valueBytesMax : sizeLimitOfForwarded(ofAgent, valueBytesMax);
+      const sources: Sources<KvApi> = {
+        here: (call) =>
+          inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
+        server: () => servers!.kvFor(token, sender && { ...sender, valueBytesMax: limit }, named),
+      };
+      return pipedApi(KV_METHODS, sources, clientOf(token, sender, named), parts);
     },
-    leasesFor(token, sender, tenant) {
-      const own = stateFor(token, sender);
-      return inTenant(
-        publicLeases(leases, () => own.caller()),
-        leasesInTenant,
-        own,
-        tenant,
-      );
-    },
-    async refusalInNamespace(token, named) {
-      const caller = stateFor(() => token).caller();
-      const tenant = await callTenant(named, true, () => caller)!(true);
-      const payer = payerOf(await withApiErrors(() => caller.grant()), tenant);
-      return payer && collaborators.clientLimits?.refusalIn(payer, 'read');
+    leasesFor(...client) {
+      const sources: Sources<LeaseApi> = {
+        here: (call) => inTenant(call, leasesInTenant, publicLeases(leases, call.caller)),
+        server: () => servers!.leasesFor(...client),
+      };
+      return pipedApi(LEASE_METHODS, sources, clientOf(...client), parts);
     },
     close() {
       if (!collaborators.watches) watches.close();
@@ -179,58 +178,6 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   };
 }
 
-export interface PublicGrpcOptions {
-  readonly nodeName: string;
-  readonly callers: Callers;
-  /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
-  readonly discovery?: RelayOptions;
-}
-
-const UNNAMED: Partial<Tenant> = {};
-const exhausted = (reason: string): ApiError => new ApiError({ code: 'RESOURCE_EXHAUSTED' }, reason);
-
-/** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
-export function servePublicGrpc(
-  server: GrpcServer,
-  api: PublicApi,
-  { nodeName, callers, discovery }: PublicGrpcOptions,
-): void {
-  const known = (sender: CallSender | undefined): Sender | undefined =>
-    sender && vouchedSender(sender, nodeName, callers);
-  const { limits } = api;
-  /** Undefined while there are no limits, and for what agents and their pieces ask for themselves. */
-  const limitOf = (token: string, sender: CallSender | undefined): CountRead | undefined => {
-    if (!(limits?.isOn || limits?.hasNamespaceRates) || !sender || (callers === 'agents' && !sender.relayed))
-      return undefined;
-    const client = vouchedSender(sender, nodeName, callers);
-    return async (category) => {
-      if (limits.refuses({ op: 'read', category, token, ...client })) throw exhausted(RETRY_ELSEWHERE);
-      if (!limits.hasNamespaceRates || client.address === '') return;
-      const refusal = await api.refusalInNamespace?.(token, sender.tenant ?? UNNAMED);
-      if (refusal !== undefined) throw exhausted(refusal);
-    };
-  };
-  if (discovery)
-    for (const name of PROXY_SERVICES)
-      addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
-  server.add(
-    'tribune.catalog.v1.Catalog',
-    catalogService((token, sender) => {
-      const catalog = api.catalogFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
-      const count = limitOf(token, sender);
-      return count ? limitedCatalog(catalog, count) : catalog;
-    }),
-  );
-  server.add(
-    'tribune.kv.v1.KV',
-    kvService((token, sender) => {
-      const kv = api.kvFor(() => token, known(sender), sender?.tenant ?? UNNAMED);
-      const count = limitOf(token, sender);
-      return count ? limitedKv(kv, count) : kv;
-    }),
-  );
-  server.add(
-    'tribune.lease.v1.Leases',
-    leaseService((token, sender) => api.leasesFor(() => token, known(sender), sender?.tenant ?? UNNAMED)),
-  );
-}
+/** Returns an API that takes the names of this call. */
+const inTenant = <Api>({ tenantOfCall }: GrpcCall, translate: (api: Api, tenant: CallTenant) => Api, api: Api): Api =>
+  tenantOfCall ? translate(api, tenantOfCall) : api;

@@ -18,7 +18,8 @@ import { eventually, LocalState } from '@tribune/testkit';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
 import { watchDefaults, Watches } from '../../watch/watches';
-import { createPublicApi, servePublicGrpc, type PublicApi } from './public-api';
+import { createPublicApi, type PublicApi } from './public-api';
+import { servePublicGrpc } from './serve-public-grpc';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 

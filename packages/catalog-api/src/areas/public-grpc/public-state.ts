@@ -1,39 +1,20 @@
-import {
-  AccessError,
-  enforce,
-  VisibleTables,
-  type AccessControl,
-  type Authorizer,
-  type Grant,
-  type Requirement,
-} from '@tribune/acl';
-import { Caller } from '@tribune/pipeline';
+import type { Authorizer, Grant, Requirement } from '@tribune/acl';
+import { LINEARIZABLE, LOCAL, type Caller, type DirectQuery, type GrantedWaits } from '@tribune/pipeline';
 import {
   ApiError,
   invalidArgument,
   readMessage,
-  type ApiErrorDetail,
   type InTenant,
   type ReadOptions,
   type Revisioned,
-  type Sender,
   type Topic,
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
 import type { KvEntry } from '@tribune/model';
-import { ReplicaError, StateError, type Committed, type Fence, type LeaderWatch, type Writes } from '@tribune/replica';
-import {
-  hasStaged,
-  resumptionStart,
-  inTenant,
-  StagedTables,
-  type Command,
-  type ReadTables,
-} from '@tribune/state-store';
+import type { Committed, LeaderWatch, StateError, Writes } from '@tribune/replica';
+import { resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
-import type { GrantedWaits } from '../../http/answers/granted-waits';
-import { HistoryError } from '../../http/history-error';
 import { watcherOf } from '../kv/watchers/watching-clients';
 import type { Projection } from '../../watch/projections/projection';
 import { watchSubject } from '../../watch/watch-subject';
@@ -41,48 +22,13 @@ import { stagedTopics } from '../../watch/projections/keys';
 import { stagedAt, watchedKeys } from '../../watch/watched-keys';
 import type { Subject } from '../../watch/subject';
 import type { Watched, Watches } from '../../watch/watches';
-
-const CODES = {
-  NO_LEADER: 'UNAVAILABLE',
-  OVERLOADED: 'RESOURCE_EXHAUSTED',
-  REFUSED: 'FAILED_PRECONDITION',
-  INVALID: 'FAILED_PRECONDITION',
-  DENIED: 'PERMISSION_DENIED',
-  OUTCOME_UNKNOWN: 'UNKNOWN',
-} as const satisfies Record<StateError['code'], ApiErrorDetail['code']>;
-
-const HISTORY_CODES = {
-  NOT_KEPT: { code: 'FAILED_PRECONDITION' },
-  NO_SUCH_REVISION: { code: 'INVALID_ARGUMENT', field: 'revision' },
-  TOO_MANY_CHANGES: { code: 'RESOURCE_EXHAUSTED' },
-} as const satisfies Record<HistoryError['code'], ApiErrorDetail>;
-
-/** Runs `use`, a read or write of the state, and converts errors to gRPC statuses. */
-export async function withApiErrors<T>(use: () => T | Promise<T>): Promise<T> {
-  try {
-    return await use();
-  } catch (thrown) {
-    if (thrown instanceof StateError)
-      throw new ApiError({ code: CODES[thrown.code] }, thrown.message, { cause: thrown });
-    if (thrown instanceof AccessError)
-      throw new ApiError(
-        { code: thrown.code === 'UNKNOWN_TOKEN' ? 'UNAUTHENTICATED' : 'PERMISSION_DENIED' },
-        thrown.message,
-        { cause: thrown },
-      );
-    if (thrown instanceof HistoryError)
-      throw new ApiError(HISTORY_CODES[thrown.code], thrown.message, { cause: thrown });
-    if (!(thrown instanceof ReplicaError)) throw thrown;
-    throw new ApiError({ code: 'UNAVAILABLE' }, `no server can be reached: ${thrown.message}`, { cause: thrown });
-  }
-}
+import { withApiErrors } from './api-errors';
+import type { GrpcCall } from './grpc-call';
 
 export interface PublicStateCollaborators {
-  readonly fence: Fence;
   readonly leader: LeaderWatch;
   readonly writes: Writes;
   readonly watches: Watches;
-  readonly access: AccessControl;
   readonly waits: GrantedWaits;
 }
 
@@ -93,41 +39,37 @@ interface Followed<Item, Key> {
   readonly requires?: Requirement;
 }
 
-/** Reads, writes and watches of the state for one token: the same as for HTTP, with the errors of gRPC. */
+/** The reads, writes and watches of one call: the same as for HTTP, with the errors of gRPC. */
 export class PublicState {
   constructor(
     private readonly collaborators: PublicStateCollaborators,
-    /** The secret; '' for the anonymous token. */
-    readonly token: () => string,
-    private readonly sender: Sender,
+    private readonly call: GrpcCall,
   ) {}
+
+  get caller(): Caller {
+    return this.call.caller;
+  }
 
   /** The query runs on the rows that the token may read. With a tenant, its lists have only the rows of that tenant. */
   read<T>(
     topics: readonly Topic[],
     { consistency, tenant }: ReadOptions & InTenant,
     query: (tables: ReadTables, grant: Grant) => T,
-    requires?: Requirement,
   ): Promise<Revisioned<T>> {
-    const visible = (all: ReadTables, grant: Grant): T => {
-      if (requires) enforce(grant, requires);
-      const tables = tenant ? inTenant(all, tenant) : all;
-      const { accessor, authorizer } = grant;
-      const seen = hasStaged(tables, '') ? new StagedTables(tables, { ...this.sender, accessor }) : tables;
-      return query(authorizer.isUnlimited ? seen : new VisibleTables(seen, authorizer), grant);
-    };
-    return this.readAll(topics, visible, consistency === 'stale');
+    const scope = { topics, tenant, crossesTenants: !tenant, access: { isFiltered: true } };
+    return this.evaluate(scope, query, consistency === 'stale');
   }
 
   /** The same for keys that begin like this, with the values that this client gets. */
   readKeys<T>(
     prefix: string,
-    options: ReadOptions,
+    { consistency }: ReadOptions,
     query: (tables: ReadTables) => T,
     requires: Requirement,
   ): Promise<Revisioned<T>> {
-    const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.sender.node)];
-    return this.read(topics, { ...options, tenant: tenantOf(prefix) }, query, requires);
+    const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node)];
+    const scope = { topics, keys: prefix, tenant: tenantOf(prefix), access: { requires, isFiltered: true } };
+    return this.evaluate(scope, query, consistency === 'stale');
   }
 
   /** The query gets all rows, and must check itself what the token may read. */
@@ -136,19 +78,35 @@ export class PublicState {
     query: (tables: ReadTables, grant: Grant) => T,
     isStale = false,
   ): Promise<Revisioned<T>> {
-    return withApiErrors(async () => {
-      const { revision, value } = await this.collaborators.fence.read(topics, isStale, async (tables) =>
-        query(tables, await this.grant()),
-      );
-      return { revision, value: await value };
+    return this.evaluate({ topics, crossesTenants: true, access: { isFiltered: false } }, query, isStale);
+  }
+
+  /** Returns the token's grant if it meets the requirement. */
+  authorize(requires?: Requirement): Promise<Grant> {
+    const access = { requires, isFiltered: false };
+    return withApiErrors(() =>
+      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, { grant }) => grant }, LOCAL),
+    );
+  }
+
+  private evaluate<T>(
+    scope: Omit<DirectQuery<never>, 'evaluate'>,
+    query: (tables: ReadTables, grant: Grant) => T,
+    isStale: boolean,
+  ): Promise<Revisioned<T>> {
+    const { view } = this.collaborators.watches;
+    const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (tables, { grant }) => ({
+      revision: view.revision,
+      value: query(tables, grant),
     });
+    return withApiErrors(() => this.call.read({ ...scope, evaluate }, isStale ? LOCAL : LINEARIZABLE));
   }
 
   /** `reason` is the message that the client gives for the history. */
   commit(command: Command, reason = ''): Promise<Committed> {
     const read = readMessage(reason);
     if ('problem' in read) throw invalidArgument('message', read.problem);
-    const by = { token: this.token(), origin: { ...this.sender, ...read } };
+    const by = { token: this.caller.token, origin: { ...this.caller.origin, ...read } };
     return withApiErrors(() => this.collaborators.writes.commit(command, by));
   }
 
@@ -175,8 +133,9 @@ export class PublicState {
     requires: Requirement,
   ): AsyncGenerator<WatchEvent<KvEntry, string>> {
     const { watches } = this.collaborators;
+    const { node, address } = this.caller.origin;
     const open = ({ accessor, authorizer }: Grant) =>
-      watchedKeys(watches, prefix, authorizer, { ...this.sender, accessor });
+      watchedKeys(watches, prefix, authorizer, { node, address, accessor });
     return this.follow({ open, keys: prefix, requires }, { ...options, tenant: tenantOf(prefix) }, signal);
   }
 
@@ -186,11 +145,7 @@ export class PublicState {
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches, waits, leader } = this.collaborators;
-    const grant = await withApiErrors(async () => {
-      const own = await this.grant();
-      if (requires) enforce(own, requires);
-      return own;
-    });
+    const grant = await this.authorize(requires);
     const leave = watches.admit();
     const changed = new AbortController();
     const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);
@@ -228,19 +183,8 @@ export class PublicState {
   }
 
   /** Counts this client among those that watch keys, until the returned function is called. */
-  watchesKeys(prefix: string): Promise<() => void> {
-    const { keyWatchers } = this.collaborators.watches;
-    return withApiErrors(async () => {
-      const caller = this.caller();
-      return keyWatchers.add({ name: prefix, isPrefix: true }, watcherOf(caller, await caller.grant()));
-    });
-  }
-
-  caller(): Caller {
-    return new Caller(this.token(), this.collaborators.access, { ...this.sender, message: '' });
-  }
-
-  private grant(): Grant | Promise<Grant> {
-    return this.caller().grant();
+  async watchesKeys(prefix: string): Promise<() => void> {
+    const watcher = watcherOf(this.caller, await this.authorize());
+    return this.collaborators.watches.keyWatchers.add({ name: prefix, isPrefix: true }, watcher);
   }
 }

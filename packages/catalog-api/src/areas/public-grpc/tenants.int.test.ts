@@ -10,7 +10,8 @@ import { ClientLimits } from '@tribune/client-limits';
 import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
-import { createPublicApi, servePublicGrpc } from './public-api';
+import { createPublicApi } from './public-api';
+import { servePublicGrpc } from './serve-public-grpc';
 
 const A = tenant('', 'a');
 const EU = tenant('eu', 'a');

@@ -2,10 +2,11 @@ import { Controller, Inject } from '@nestjs/common';
 import { newSession } from '@tribune/http-api';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { Permits } from '@tribune/replica';
+import { TO_SERVER } from '@tribune/pipeline';
 import { FILTERED } from '../../http/answers/read-access';
 import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { askServers, json, type Answering, type Reply } from '../../http/reply';
+import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
@@ -45,12 +46,12 @@ export class SessionController {
   }
 
   @Serves('PUT /v1/session/renew/{id}')
-  async renew(call: Call): Promise<Reply> {
+  async renew(call: Call): Promise<Answering> {
     const id = call.requiredTail('Missing session');
     this.checkLocal(call);
     if (!this.permits) return json(await this.sessions.renew(id, call));
     const renewed = await this.sessions.renewInPlaceOfServers(id, call);
-    return renewed ? json(renewed) : askServers(call.url);
+    return renewed ? json(renewed) : TO_SERVER;
   }
 
   @Serves('GET /v1/session/info/{id}')

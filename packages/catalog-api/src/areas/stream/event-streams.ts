@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, type AccessControl, type Grant } from '@tribune/acl';
-import type { Caller } from '@tribune/pipeline';
+import { GrantedWaits, type Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
@@ -8,7 +8,6 @@ import { ApiError, type StateApi } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
 import { resumptionStart } from '@tribune/state-store';
 import { withLocalNames } from '@tribune/tenancy';
-import { GrantedWaits } from '../../http/answers/granted-waits';
 import type { Call } from '../../http/call';
 import { acceptsGzip } from '../../http/gzip';
 import { noClusterLeader } from '../../http/http-error';

@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
+import { countRead, TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
@@ -9,10 +10,9 @@ import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, FRESH, queryMetaJson } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { askServers, bytes, json, type Reply } from '../../http/reply';
+import { bytes, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
-import { countInNamespace, countRead } from '../../http/limited-reads';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLIENT_LIMITS, OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
@@ -41,30 +41,29 @@ export class TxnController {
   ) {}
 
   @Serves('PUT /v1/txn')
-  async run(call: Call): Promise<Reply> {
+  async run(call: Call): Promise<Answering> {
     const { consistency } = readOptions(call, 0);
     const body = await this.bodyOf(call);
     // With access control, a client agent lacks the rows. It only proposes transactions that write.
-    if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return askServers(call.url);
+    if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
     const request = this.requestIn(body, call.keyLimits);
     const isReadOnly = !request.some(writes);
     // With tenants, the stored ID of a check depends on the catalog.
     const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
-    if (needsRows && this.permits) return askServers(call.url);
+    if (needsRows && this.permits) return TO_SERVER;
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given;
-    if (isReadOnly && this.limits?.isOn) countRead(call.caller, 'Txn', this.limits);
-    if (isReadOnly && this.limits?.hasNamespaceRates) await countInNamespace(call, this.limits);
+    if (isReadOnly && this.limits) await countRead(call, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call.layout, run);
   }
 
   private outcomeOf(
-    { caller }: Call,
+    call: Call,
     operations: readonly TxnOperation[],
     errors: readonly TxnError[],
     isReadOnly: boolean,
@@ -72,7 +71,7 @@ export class TxnController {
     run: QueryRun,
   ): TxnOutcome | Promise<TxnOutcome> {
     if (errors.length > 0) return { kind: 'txn', results: [], errors };
-    return isReadOnly ? this.txn.read(operations, isStale, run, caller) : this.txn.write(operations, caller);
+    return isReadOnly ? this.txn.read(operations, isStale, run, call) : this.txn.write(operations, call.caller);
   }
 
   private bodyOf(call: Call): Promise<Buffer> {

@@ -1,20 +1,22 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { transactionErrors, visibleResults } from '@tribune/acl';
-import type { Caller } from '@tribune/pipeline';
+import { answeredHere, LINEARIZABLE, LOCAL, type Caller, type GrantedRead } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
-import { Fence, Writes, type Permits } from '@tribune/replica';
+import { Writes, type Permits } from '@tribune/replica';
 import {
   frozenTables,
   readTxn,
   type Outcome,
+  type ReadTables,
   type TxnError,
   type TxnOperation,
   type TxnResult,
-  type View,
 } from '@tribune/state-store';
+import { PUBLIC } from '../../http/answers/read-access';
+import type { Call } from '../../http/call';
 import type { QueryRun } from '../../http/queries/query-run';
-import { PERMITS, VIEW } from '../../http/tokens';
+import { PERMITS } from '../../http/tokens';
 
 type TxnOutcome = Extract<Outcome, { kind: 'txn' }>;
 
@@ -25,36 +27,26 @@ const RESULT_ROWS_MAX = 65_536;
 @Injectable()
 export class TxnService {
   constructor(
-    @Inject(VIEW) private readonly view: View,
-    private readonly fence: Fence,
     private readonly writes: Writes,
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
-  async read(
-    operations: readonly TxnOperation[],
-    isStale: boolean,
-    run: QueryRun,
-    caller: Caller,
-  ): Promise<TxnOutcome> {
-    return this.view.withTopics(topicsOf(operations), async () => {
-      if (!isStale) await this.fence.pass();
-      const grant = await caller.grant();
-      const errors = transactionErrors(grant, operations, this.view.tables);
+  read(operations: readonly TxnOperation[], isStale: boolean, run: QueryRun, call: Call): Promise<TxnOutcome> {
+    const evaluate = async (tables: ReadTables, { grant }: GrantedRead): Promise<TxnOutcome> => {
+      const errors = transactionErrors(grant, operations, tables);
       if (errors.length > 0) return { kind: 'txn', results: [], errors };
-      const outcome = await this.evaluate(operations, run);
+      const hasTrees = operations.some((each) => each.kind === 'kv' && each.operation.verb === 'get-tree');
+      const outcome = hasTrees
+        ? await this.readTrees(frozenTables(tables), operations, run)
+        : asTxn(readTxn(tables, operations));
       return { ...outcome, results: visibleResults(grant.authorizer, outcome.results) };
-    });
-  }
-
-  private evaluate(operations: readonly TxnOperation[], run: QueryRun): TxnOutcome | Promise<TxnOutcome> {
-    const hasTrees = operations.some((each) => each.kind === 'kv' && each.operation.verb === 'get-tree');
-    return hasTrees ? this.readTrees(operations, run) : asTxn(readTxn(this.view.tables, operations));
+    };
+    const query = { topics: topicsOf(operations), crossesTenants: true, access: PUBLIC, evaluate };
+    return answeredHere(call.read(query, isStale ? LOCAL : LINEARIZABLE));
   }
 
   /** Evaluates the operations in time slices on one consistent state: a tree can have many thousand rows. */
-  private async readTrees(operations: readonly TxnOperation[], run: QueryRun): Promise<TxnOutcome> {
-    const tables = frozenTables(this.view.tables);
+  private async readTrees(tables: ReadTables, operations: readonly TxnOperation[], run: QueryRun): Promise<TxnOutcome> {
     const limits = { rowsMax: RESULT_ROWS_MAX, bytesMax: run.resources.limits.replyBytesMax };
     const results: TxnResult[] = [];
     const errors: TxnError[] = [];

@@ -1,21 +1,9 @@
-import { NO_ACCESS_CONTROL } from '@tribune/acl';
-import { reaches } from '@tribune/http-api';
+import { Waiting } from '@tribune/pipeline';
 import { assert, seededRandom } from '@tribune/platform';
-import { Query } from '@tribune/platform/http';
-import { ownChange } from '@tribune/protocol';
-import { Fence, LeaderHold, LeaderWatch } from '@tribune/replica';
-import { LocalState, SimClock } from '@tribune/testkit';
-import type { Call } from '../call';
-import { ParkedReply } from '../reply';
+import { testPipeline } from '../../../test/http-call';
 import { catalogApiDefaults } from '../options';
-import { createQueryResources } from '../queries/query-run';
-import { Parking } from './parking';
-import { RequestTokens } from '../request-tokens';
 import { PUBLIC } from './read-access';
-import { Reads, type ReadSpec } from './reads';
-import { SharedStatus } from './shared-status';
-
-const TOKENS = new RequestTokens(NO_ACCESS_CONTROL, () => '');
+import type { ReadSpec } from './reads';
 
 const spec: ReadSpec = {
   topics: [{ kind: 'kvPrefix', prefix: 'a' }],
@@ -26,43 +14,10 @@ const spec: ReadSpec = {
 
 /** How long a read waits whose chance of a longer wait is `share` of the longest. Milliseconds. */
 async function waitedMs(query: string, share: number, stepMs = 1): Promise<number> {
-  const clock = new SimClock();
-  const state = new LocalState(clock);
-  const random = { ...seededRandom(1), next: () => share };
-  const parking = new Parking(
-    state.view,
-    catalogApiDefaults.limits,
-    createQueryResources(catalogApiDefaults.limits),
-    clock,
-    () => undefined,
-  );
-  const options = { ...catalogApiDefaults, http: [], nodeName: 'n', nodeId: '' };
-  const fence = new Fence(state, state.view, new LeaderHold(clock, random, { leaderHoldMs: 0 }));
-  const reads = new Reads(
-    options,
-    new SharedStatus(state, state.view),
-    state.view,
-    fence,
-    new LeaderWatch(state, state.view, fence, clock, { leaderHoldMs: 0 }),
-    parking,
-    random,
-    TOKENS,
-  );
-  const call = {
-    layout: 'compact',
-    path: '/v1/kv/a',
-    url: `/v1/kv/a?${query}`,
-    query: Query.parse(query)!,
-    reach: reaches['GET /v1/kv/{key}'],
-    header: () => undefined,
-    headers: {},
-    caller: TOKENS.callerOf({}, Query.EMPTY, ownChange('n1')),
-    onClose: () => undefined,
-    closeRequestBody: () => undefined,
-  } as unknown as Call;
+  const { clock, read } = testPipeline({ random: { ...seededRandom(1), next: () => share } });
   let isAnswered = false;
-  const reply = await reads.serve(call, spec);
-  assert(reply instanceof ParkedReply, 'it waits');
+  const reply = await read(query, spec);
+  assert(reply instanceof Waiting, 'it waits');
   reply.subscribe(() => (isAnswered = true));
   const began = clock.monotonicMs();
   while (!isAnswered) await clock.elapse(stepMs);

@@ -6,12 +6,20 @@ import { chain } from '@tribune/pipeline';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import type { Call } from '../call';
 import type { Content, Evaluated } from './content';
+import type { ReadSpec } from './http-query';
 import type { Evaluate } from './read-access';
 
-/** The same question about the services of a peer (`?peer=`): nothing for an unknown one. */
-export const queryOfPeer =
-  (call: Call, evaluate: Evaluate, grant: Grant) =>
-  (tables: ReadTables): Evaluated => {
+/** Returns the same read about the services of a peer (`?peer=`). It finds nothing for an unknown peer. */
+export const specOfPeer = (call: Call, spec: ReadSpec): ReadSpec => ({
+  ...spec,
+  crossesTenants: true,
+  access: { isFiltered: false, guard: (grant, tables) => checkImported(tables, call, grant) },
+  evaluate: queryOfPeer(call, spec.evaluate),
+});
+
+const queryOfPeer =
+  (call: Call, evaluate: Evaluate): Evaluate =>
+  (tables, grant): Evaluated => {
     const peer = peerOf(call);
     if (!importedNames(tables, peer)) {
       const index = latestEntryIndex(tables, [PEER_EXPORTS]);
@@ -27,7 +35,7 @@ export const queryOfPeer =
   };
 
 /** Throws if the token may not read what peers export. */
-export function checkImported(tables: ReadTables, call: Call, { authorizer }: Grant): void {
+function checkImported(tables: ReadTables, call: Call, { authorizer }: Grant): void {
   if (importedNames(tables, peerOf(call)) && !mayReadImported(authorizer, call.tenant)) throw forbidden();
 }
 

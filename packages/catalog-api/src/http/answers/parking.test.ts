@@ -1,14 +1,14 @@
 import { kvGet } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
-import type { Answer } from './answer';
-import type { Question } from './answer-cache';
+import type { CachedResponse } from './cached-response';
+import type { SharedQuery } from './response-cache';
 import { createQueryResources } from '../queries/query-run';
 import { Parking } from './parking';
 
 const LIMITS = { answersMax: 100, answerBytesMax: 1_000_000 };
 const RESOURCES = createQueryResources({ queryTimeMs: 60_000, replyBytesMax: 1_000_000 });
 const STAYS = { onClose: () => undefined };
-type Waited = [Question, Answer, number, number, Parameters<Parking['park']>[4]];
+type Waited = [SharedQuery, CachedResponse, number, number, Parameters<Parking['park']>[4]];
 
 function scene() {
   const clock = new SimClock();
@@ -16,7 +16,7 @@ function scene() {
   const failures: unknown[] = [];
   const parking = new Parking(state.view, LIMITS, RESOURCES, clock, (error) => failures.push(error));
   let evaluations = 0;
-  const question: Question = {
+  const question: SharedQuery = {
     key: 'a',
     layout: 'compact',
     evaluate: (tables) => {
@@ -27,9 +27,9 @@ function scene() {
   };
   const put = (value: string): void =>
     void state.apply({ type: 'kv', operation: { verb: 'set', key: 'a', value: Buffer.from(value), flags: 0n } });
-  const wait = (...[asked, answer, above, ms, signal]: Waited): Promise<Answer> =>
+  const wait = (...[asked, answer, above, ms, signal]: Waited): Promise<CachedResponse> =>
     new Promise((resolve) => parking.park(asked, answer, above, ms, signal, resolve));
-  const current = async (): Promise<Answer> => parking.answers.obtain(question, true);
+  const current = async (): Promise<CachedResponse> => parking.responses.obtain(question, true);
   return { clock, state, parking, wait, question, put, current, failures, evaluations: () => evaluations };
 }
 
@@ -92,7 +92,7 @@ test('a query that fails releases those who wait', async () => {
   const { wait, question, put, current, failures } = scene();
   put('one');
   const answer = await current();
-  const breaking: Question = {
+  const breaking: SharedQuery = {
     ...question,
     key: 'breaking',
     evaluate: () => {
@@ -111,11 +111,11 @@ test('an answer that nobody asks for any more is let go, one that is waited on s
   const answer = await current();
   const waiting = wait(question, answer, answer.index, 1_000_000, STAYS);
   clock.advance(120_000);
-  expect(parking.answers.size).toBe(1);
+  expect(parking.responses.size).toBe(1);
   put('two');
   await waiting;
   clock.advance(120_000);
-  expect(parking.answers.size).toBe(0);
+  expect(parking.responses.size).toBe(0);
   await parking.stop();
   expect(clock.pending).toBe(0);
 });

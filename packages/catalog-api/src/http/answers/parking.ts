@@ -1,27 +1,27 @@
 import type { Clock, Startable, Timer } from '@tribune/platform';
 import { isTenancySwitch, type View } from '@tribune/state-store';
-import type { Answer, Waiter } from './answer';
-import { AnswerCache, type CacheLimits, type Question } from './answer-cache';
+import type { CachedResponse, Waiter } from './cached-response';
+import { ResponseCache, type CacheLimits, type SharedQuery } from './response-cache';
 import type { QueryResources } from '../queries/query-run';
 
 /**
- * Time for sending answers in one turn of the event loop. It grows with the duration of the other work in a turn: clients
- * repeat their query at once, and those queries must not delay the answers to other clients.
+ * Time for sending responses in one turn of the event loop. It grows with the duration of the other work in a turn: clients
+ * repeat their query at once, and those queries must not delay the responses to other clients.
  */
 const SEND_MS = 10;
-/** Answers between two readings of the clock. */
+/** Responses between two readings of the clock. */
 const SENT_PER_CLOCK_READING = 16;
 
-/** Unused answers are dropped after one to two of these intervals. Milliseconds. */
+/** Unused responses are dropped after one to two of these intervals. Milliseconds. */
 const UNUSED_MS = 30_000;
 
 /**
- * Blocking queries. Requests that wait for the same change share an answer. When its rows change, the next answer is evaluated
+ * Blocking queries. Requests that wait for the same change share a response. When its rows change, the next response is evaluated
  * and encoded once and sent to all of them, for {@link SEND_MS} per turn of the event loop.
  */
 export class Parking implements Startable {
-  readonly answers: AnswerCache;
-  private readonly superseded: { readonly question: Question; readonly waiters: readonly Waiter[] }[] = [];
+  readonly responses: ResponseCache;
+  private readonly superseded: { readonly query: SharedQuery; readonly waiters: readonly Waiter[] }[] = [];
   private readonly waiting = new Set<Waiter>();
   private isScheduled = false;
   private sweep: Timer | undefined;
@@ -34,14 +34,14 @@ export class Parking implements Startable {
     private readonly clock: Clock,
     private readonly onFailure: (error: unknown) => void,
   ) {
-    this.answers = new AnswerCache(view, limits, resources, (question, answer) => this.supersede(question, answer));
+    this.responses = new ResponseCache(view, limits, resources, (query, response) => this.supersede(query, response));
   }
 
   async start(): Promise<void> {
     this.sweep ??= this.scheduleSweep();
-    // Rows are printed with or without their tenants, so no encoded answer outlasts a change of the switch.
+    // Rows are printed with or without their tenants, so no encoded response outlasts a change of the switch.
     this.unfollow ??= this.view.follow(
-      (_, deltas) => deltas.some(isTenancySwitch) && this.answers.renewAll(),
+      (_, deltas) => deltas.some(isTenancySwitch) && this.responses.renewAll(),
       ['entries'],
     );
   }
@@ -51,12 +51,12 @@ export class Parking implements Startable {
     this.sweep = undefined;
     this.unfollow?.();
     this.unfollow = undefined;
-    this.answers.clear();
+    this.responses.clear();
   }
 
   private scheduleSweep(): Timer {
     return this.clock.setTimer(UNUSED_MS, () => {
-      this.answers.dropUnused();
+      this.responses.dropUnused();
       this.sweep = this.scheduleSweep();
     });
   }
@@ -72,20 +72,20 @@ export class Parking implements Startable {
   }
 
   /**
-   * Calls `send` once: with the first answer above `aboveIndex`, or with the latest one at the timeout or a disconnect. The
+   * Calls `send` once: with the first response above `aboveIndex`, or with the latest one at the timeout or a disconnect. The
    * returned function ends the wait.
    */
   park(
-    question: Question,
-    answer: Answer,
+    query: SharedQuery,
+    response: CachedResponse,
     aboveIndex: number,
     timeoutMs: number,
     signal: { onClose(listener: () => void): void },
-    send: (answer: Answer) => void,
+    send: (response: CachedResponse) => void,
   ): () => void {
     const waiter: Waiter = {
       aboveIndex,
-      latest: answer,
+      latest: response,
       isReleased: false,
       release: (final) => {
         if (waiter.isReleased) return;
@@ -99,25 +99,25 @@ export class Parking implements Startable {
     this.waiting.add(waiter);
     const timer = this.clock.setTimer(timeoutMs, () => waiter.release(waiter.latest));
     signal.onClose(() => waiter.release(waiter.latest));
-    if (!waiter.isReleased) this.place(question, waiter, answer);
+    if (!waiter.isReleased) this.place(query, waiter, response);
     return () => waiter.release(waiter.latest);
   }
 
-  private place(question: Question, waiter: Waiter, answer: Answer): void {
-    waiter.latest = answer;
-    if (answer.isCurrent) answer.waiters.add(waiter);
-    else this.enqueue(question, [waiter]);
+  private place(query: SharedQuery, waiter: Waiter, response: CachedResponse): void {
+    waiter.latest = response;
+    if (response.isCurrent) response.waiters.add(waiter);
+    else this.enqueue(query, [waiter]);
   }
 
-  private supersede(question: Question, answer: Answer): void {
-    const waiters = [...answer.waiters];
-    answer.waiters.clear();
-    this.enqueue(question, waiters);
+  private supersede(query: SharedQuery, response: CachedResponse): void {
+    const waiters = [...response.waiters];
+    response.waiters.clear();
+    this.enqueue(query, waiters);
   }
 
   /** Later: the caller is the state machine, which is applying a batch. */
-  private enqueue(question: Question, waiters: readonly Waiter[]): void {
-    this.superseded.push({ question, waiters });
+  private enqueue(query: SharedQuery, waiters: readonly Waiter[]): void {
+    this.superseded.push({ query, waiters });
     if (this.isScheduled) return;
     this.isScheduled = true;
     setImmediate(() => void this.drain());
@@ -125,11 +125,11 @@ export class Parking implements Startable {
 
   private async drain(): Promise<void> {
     for (let next = this.superseded.shift(); next; next = this.superseded.shift()) {
-      const { question, waiters } = next;
+      const { query, waiters } = next;
       try {
-        const answer = this.answers.obtain(question, true, () => waiters.some(({ isReleased }) => !isReleased));
-        if (answer instanceof Promise) this.renewLater(question, waiters, answer);
-        else await this.renew(question, waiters, answer);
+        const response = this.responses.obtain(query, true, () => waiters.some(({ isReleased }) => !isReleased));
+        if (response instanceof Promise) this.renewLater(query, waiters, response);
+        else await this.renew(query, waiters, response);
       } catch (error) {
         this.fail(waiters, error);
       }
@@ -138,8 +138,8 @@ export class Parking implements Startable {
   }
 
   /** A long query does not delay the others. */
-  private renewLater(question: Question, waiters: readonly Waiter[], answer: Promise<Answer>): void {
-    answer.then((made) => this.renew(question, waiters, made)).catch((error: unknown) => this.fail(waiters, error));
+  private renewLater(query: SharedQuery, waiters: readonly Waiter[], response: Promise<CachedResponse>): void {
+    response.then((made) => this.renew(query, waiters, made)).catch((error: unknown) => this.fail(waiters, error));
   }
 
   private fail(waiters: readonly Waiter[], error: unknown): void {
@@ -147,16 +147,16 @@ export class Parking implements Startable {
     for (const waiter of waiters) waiter.release(waiter.latest);
   }
 
-  private async renew(question: Question, waiters: readonly Waiter[], answer: Answer): Promise<void> {
+  private async renew(query: SharedQuery, waiters: readonly Waiter[], response: CachedResponse): Promise<void> {
     let released = 0;
     let untilMs = this.clock.monotonicMs() + SEND_MS;
     for (const waiter of waiters) {
       if (waiter.isReleased) continue;
-      if (answer.index <= waiter.aboveIndex) {
-        this.place(question, waiter, answer);
+      if (response.index <= waiter.aboveIndex) {
+        this.place(query, waiter, response);
         continue;
       }
-      waiter.release(answer);
+      waiter.release(response);
       if (++released % SENT_PER_CLOCK_READING !== 0) continue;
       // Node completes a response in later ticks, which count as well.
       await ticksDone();

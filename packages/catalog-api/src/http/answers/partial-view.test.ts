@@ -1,55 +1,10 @@
-import { NO_ACCESS_CONTROL } from '@tribune/acl';
-import { reaches } from '@tribune/http-api';
-import { seededRandom } from '@tribune/platform';
-import { Query } from '@tribune/platform/http';
-import { ownChange } from '@tribune/protocol';
-import { Fence, LeaderHold, LeaderWatch, ReplicaError } from '@tribune/replica';
-import type { View } from '@tribune/state-store';
-import { LocalState, SimClock } from '@tribune/testkit';
-import type { Call } from '../call';
-import { catalogApiDefaults } from '../options';
-import { createQueryResources } from '../queries/query-run';
-import type { ParkedReply, Reply } from '../reply';
-import { Parking } from './parking';
-import { RequestTokens } from '../request-tokens';
+import { ReplicaError } from '@tribune/replica';
+import { testPipeline } from '../../../test/http-call';
+import type { Reply } from '../reply';
 import { PUBLIC } from './read-access';
-import { Reads, type ReadSpec } from './reads';
-import { SharedStatus } from './shared-status';
+import type { ReadSpec } from './reads';
 
-const LIMITS = catalogApiDefaults.limits;
-
-const TOKENS = new RequestTokens(NO_ACCESS_CONTROL, () => '');
-
-/** Reads over a view that differs from a server's in these parts. */
-function readsOver(parts: Partial<View>, clock = new SimClock(), state = new LocalState(clock)): Reads {
-  const random = seededRandom(1);
-  const view = Object.assign(Object.create(state.view) as View, parts);
-  const fence = new Fence(state, view, new LeaderHold(clock, random, { leaderHoldMs: 0 }));
-  const parking = new Parking(view, LIMITS, createQueryResources(LIMITS), clock, () => undefined);
-  const options = { ...catalogApiDefaults, http: [], nodeName: 'n', nodeId: '' };
-  return new Reads(
-    options,
-    new SharedStatus(state, view, clock),
-    view,
-    fence,
-    new LeaderWatch(state, view, fence, clock, { leaderHoldMs: 0 }),
-    parking,
-    random,
-    TOKENS,
-  );
-}
-
-const call = {
-  path: '/v1/kv/a',
-  url: '/v1/kv/a',
-  route: '/v1/kv/',
-  query: Query.EMPTY,
-  reach: reaches['GET /v1/kv/{key}'],
-  layout: 'compact',
-  header: () => undefined,
-  headers: {},
-  caller: TOKENS.callerOf({}, Query.EMPTY, ownChange('n1')),
-} as unknown as Call;
+const readOver = (viewParts) => testPipeline({ viewParts }).read;
 const spec: ReadSpec = {
   topics: [{ kind: 'kvPrefix', prefix: 'a' }],
   access: PUBLIC,
@@ -58,22 +13,22 @@ const spec: ReadSpec = {
 };
 
 test('rows that are on their way are waited for', async () => {
-  const reads = readsOver({ withTopics: (_topics, read) => Promise.resolve().then(read) });
-  await expect(reads.serve(call, spec)).resolves.toMatchObject({ status: 404 });
+  const read = readOver({ withTopics: (_topics, run) => Promise.resolve().then(run) });
+  await expect(read('', spec)).resolves.toMatchObject({ status: 404 });
 });
 
 test('without a server, stale reads come from memory and say how old they may be', async () => {
-  const reads = readsOver({ disconnectedMs: 1500 });
-  const stale = { ...call, url: '/v1/kv/a?stale', query: Query.parse('stale')! } as unknown as Call;
-  const { headers } = (await reads.serve(stale, spec)) as { headers: readonly string[] };
+  const { state, read } = testPipeline({ viewParts: { disconnectedMs: 1500 } });
+  state.apply({ type: 'kv', operation: { verb: 'set', key: 'b', value: Buffer.from('1'), flags: 0n } });
+  const { headers } = (await read('stale', spec)) as { headers: readonly string[] };
   expect(headers[headers.indexOf('X-Consul-Knownleader') + 1]).toBe('false');
   expect(headers[headers.indexOf('X-Consul-Lastcontact') + 1]).toBe('1500');
 });
 
 test('no way to a server is what Consul calls it', async () => {
   const unreachable = new ReplicaError({ code: 'REPLICA_UNREACHABLE' }, 'no server answered in time');
-  const reads = readsOver({ withTopics: () => Promise.reject(unreachable) });
-  await expect(reads.serve(call, spec)).rejects.toMatchObject({
+  const read = readOver({ withTopics: () => Promise.reject(unreachable) });
+  await expect(read('', { ...spec, family: 'discovery' })).rejects.toMatchObject({
     message: 'No known Consul servers',
     detail: { status: 500 },
   });
@@ -81,27 +36,20 @@ test('no way to a server is what Consul calls it', async () => {
 
 describe('a blocking query whose client has the current answer', () => {
   async function blocked(query: string, hasPassed: boolean) {
-    const clock = new SimClock();
-    const state = new LocalState(clock);
+    const deferFence = jest.fn(() => ({ end: () => hasPassed }));
+    const { state, read } = testPipeline({ viewParts: { deferFence } });
     const set = (value: string) =>
       state.apply({ type: 'kv', operation: { verb: 'set', key: 'a', value: Buffer.from(value), flags: 0n } });
     set('first');
-    const deferFence = jest.fn(() => ({ end: () => hasPassed }));
-    const reads = readsOver({ deferFence }, clock, state);
     const ofKey: ReadSpec = {
       ...spec,
       evaluate: ({ kv }) => ({ index: kv.get('a')!.modifyIndex, watch: ['kv/a'], content: { kind: 'notFound' } }),
     };
-    const blocking = {
-      ...call,
-      query: Query.parse(`index=${state.view.revision}&${query}`)!,
-      closeRequestBody: () => undefined,
-      onClose: () => undefined,
-    } as unknown as Call;
+    const blocking = `index=${state.view.revision}&${query}`;
     // The first query computes the answer, after an ordinary fence.
-    await reads.serve(blocking, ofKey);
+    await read(blocking, ofKey);
     const fences = jest.spyOn(state, 'readFence');
-    const parked = (await reads.serve(blocking, ofKey)) as ParkedReply;
+    const parked = await read(blocking, ofKey);
     const index = new Promise<Reply>((resolve) => parked.subscribe(resolve)).then(({ headers }) =>
       Number(headers[headers.indexOf('X-Consul-Index') + 1]),
     );

@@ -1,25 +1,13 @@
 import { parseGoDuration } from '@tribune/http-api';
+import { LINEARIZABLE, type ReadOptions } from '@tribune/pipeline';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../call';
-
-export type Consistency = 'leader' | 'stale' | 'consistent';
-
-export interface ReadOptions {
-  readonly consistency: Consistency;
-  /** If the state is older, a stale read gets default consistency. Milliseconds; Infinity: no limit. */
-  readonly maxStaleMs: number;
-  readonly cached: boolean;
-  /** 0: does not block. */
-  readonly index: number;
-  /** 0: the default. Milliseconds. */
-  readonly waitMs: number;
-}
 
 /** Reads `stale consistent leader cached max_stale wait index`. Errors are found in the same order as in Consul. */
 export function readOptions(call: Call, discoveryMaxStaleMs: number): ReadOptions {
   const { query } = call;
   checkCacheControl(call);
-  if (query.size === 0) return discoveryMaxStaleMs > 0 ? discoveryDefault(call, discoveryMaxStaleMs) : PLAIN;
+  if (query.size === 0) return discoveryMaxStaleMs > 0 ? discoveryDefault(call, discoveryMaxStaleMs) : LINEARIZABLE;
   const consistent = query.has('consistent');
   const cached = query.has('cached');
   const maxStaleMs = maxStale(query.get('max_stale'));
@@ -33,27 +21,11 @@ export function readOptions(call: Call, discoveryMaxStaleMs: number): ReadOption
   if (cached && consistent) throw badRequest('Cannot specify ?cached with ?consistent, conflicting semantics.');
   const consistency = consistent ? 'consistent' : stale ? 'stale' : 'leader';
   const waitMs = waitOf(query.get('wait'));
-  return { consistency, maxStaleMs: bound, cached, waitMs, index: indexOf(query.get('index')) };
+  return { consistency, maxStaleMs: bound, isLocal: false, cached, waitMs, index: indexOf(query.get('index')) };
 }
 
-const PLAIN: ReadOptions = { consistency: 'leader', maxStaleMs: Infinity, cached: false, index: 0, waitMs: 0 };
-
-/** Parameters that do not change the content of an answer. They are not part of its key. */
-export const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
-  'stale',
-  'consistent',
-  'leader',
-  'cached',
-  'max_stale',
-  'wait',
-  'index',
-  'dc',
-  'token',
-  'pretty',
-]);
-
 function discoveryDefault(call: Call, maxStaleMs: number): ReadOptions {
-  return call.reach.isDiscovery ? { ...PLAIN, consistency: 'stale', maxStaleMs } : PLAIN;
+  return call.reach.isDiscovery ? { ...LINEARIZABLE, consistency: 'stale', maxStaleMs } : LINEARIZABLE;
 }
 
 function maxStale(text: string): number {

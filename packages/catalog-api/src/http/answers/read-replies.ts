@@ -1,51 +1,52 @@
 import type { KnownReach } from '@tribune/http-api';
-import { HttpError, serverError } from '@tribune/platform/http-error';
+import type { Freshness, GrantedRead } from '@tribune/pipeline';
+import { HttpError } from '@tribune/platform/http-error';
 import { httpErrorOf } from '../http-error';
-import { askServers, text, type Reply } from '../reply';
-import type { Answer, Freshness } from './answer';
+import type { Reply } from '../reply';
+import type { CachedResponse } from './cached-response';
 import { HIDDEN_ROWS, isToldOfHidden } from './read-access';
-import type { GrantedRead, ReadRequest, ReadSpec } from './read-request';
 
-export const FRESH: Freshness = { knownLeader: true, lastContactMs: 0 };
+/**
+ * Says which headers a route has, as in Consul.
+ *
+ * - `kv`: responses have the index headers, and errors do not.
+ * - `session`: errors have them, too.
+ * - `discovery`: responses also have `X-Consul-Effective-Consistency`.
+ * - `plain`: only errors have the index headers.
+ */
+export type Family = 'kv' | 'session' | 'discovery' | 'plain';
+
 const NO_BODY = { kind: 'none' } as const;
-
-/** The same object for equal replies, so that the encoded response can be reused. `ageMs` is for cache hits. */
-export function replyOf(request: GrantedRead, answer: Answer, freshness: Freshness, ageMs: number): Reply {
-  const { spec, options } = request;
-  if (options.cached) return newReply(request, answer, freshness, ageMs);
-  const consistency =
-    (spec.family === 'discovery' ? options.consistency : '') + (tellsFiltered(request, answer) ? '-' : '');
-  const last = answer.replied;
-  if (last?.consistency === consistency && isSame(last.freshness, freshness)) return last.reply;
-  const reply = newReply(request, answer, freshness);
-  answer.replied = { consistency, freshness, reply };
-  return reply;
-}
-
-function isSame(one: Freshness, other: Freshness): boolean {
-  return one.knownLeader === other.knownLeader && one.lastContactMs === other.lastContactMs;
-}
 
 /** With `?cached`, Consul serves these routes from its streaming backend, which does not report hidden rows. */
 const STREAMED: ReadonlySet<string> = new Set(['/v1/health/service/', '/v1/health/connect/']);
 
-function tellsFiltered({ call, grant, options }: GrantedRead, { isFiltered }: Answer): boolean {
-  return isFiltered && !(options.cached && STREAMED.has(call.route)) && isToldOfHidden(grant);
+/** Returns the same object for equal replies, so that their encoded form can be reused. `ageMs` is for cache hits. */
+export function replyOf(
+  response: CachedResponse,
+  { options, freshness, grant }: GrantedRead,
+  route: string,
+  { family, cacheable }: { readonly family: Family; readonly cacheable?: boolean },
+  ageMs: number,
+): Reply {
+  const consistency = family === 'discovery' ? options.consistency : '';
+  const ageS = !options.cached || !cacheable ? undefined : options.isLocal ? Math.floor(ageMs / 1000) : 'MISS';
+  const isFiltered = response.isFiltered && !(options.cached && STREAMED.has(route)) && isToldOfHidden(grant);
+  const form = ageS === undefined && !isFiltered ? consistency : `${consistency} ${ageS} ${isFiltered}`;
+  const last = response.replied;
+  if (last?.form === form && isSame(last.freshness, freshness)) return last.reply;
+  const headers = [...response.headers];
+  if (family !== 'plain') headers.push(...indexHeaders(response.reportedIndex, freshness));
+  if (consistency !== '') headers.push('X-Consul-Effective-Consistency', consistency);
+  if (ageS !== undefined) headers.push('X-Cache', ...(ageS === 'MISS' ? [ageS] : ['HIT', 'Age', String(ageS)]));
+  if (isFiltered) headers.push(...HIDDEN_ROWS);
+  const body = response.byteLength === 0 ? NO_BODY : ({ kind: 'shared', bytes: response } as const);
+  response.replied = { form, freshness, reply: { status: response.status, headers, body } };
+  return response.replied.reply;
 }
 
-function newReply(request: GrantedRead, answer: Answer, freshness: Freshness, ageMs = 0): Reply {
-  const { spec, options, isHit } = request;
-  const headers = [...answer.headers, ...(spec.family === 'plain' ? [] : indexHeaders(answer.index, freshness))];
-  if (spec.family === 'discovery') headers.push('X-Consul-Effective-Consistency', options.consistency);
-  if (options.cached && spec.cacheable)
-    headers.push('X-Cache', isHit ? 'HIT' : 'MISS', ...(isHit ? ['Age', String(Math.floor(ageMs / 1000))] : []));
-  if (tellsFiltered(request, answer)) headers.push(...HIDDEN_ROWS);
-  return {
-    status: answer.status,
-    headers,
-    body: answer.byteLength === 0 ? NO_BODY : { kind: 'shared', bytes: answer },
-  };
-}
+const isSame = (one: Freshness, other: Freshness): boolean =>
+  one.knownLeader === other.knownLeader && one.lastContactMs === other.lastContactMs;
 
 export function indexHeaders(index: number, freshness: Freshness): string[] {
   return [
@@ -73,24 +74,9 @@ export const queryMetaJson = (index: number, freshness: Freshness, consistency: 
 
 const NOTHING_KNOWN = indexHeaders(1, { knownLeader: false, lastContactMs: 0 });
 
-export function fail(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): never {
-  throw readError(family, thrown, reach) ?? thrown;
-}
-
-function readError(family: ReadSpec['family'], thrown: unknown, reach?: KnownReach): HttpError | undefined {
+/** Returns the error of a read with the index headers. */
+export function readError(thrown: unknown, { refusesWithoutIndex }: KnownReach): unknown {
   const error = httpErrorOf(thrown);
-  if (!error || family === 'kv' || (error.status !== 404 && reach?.refusesWithoutIndex)) return error;
+  if (!error || (error.status !== 404 && refusesWithoutIndex)) return thrown;
   return new HttpError(error.status, error.message, { ...error.detail, cause: error.cause, headers: NOTHING_KNOWN });
-}
-
-export function failureReply({ call, spec }: ReadRequest, thrown: Error): Reply {
-  const { status, message, detail } = readError(spec.family, thrown, call.reach) ?? serverError(thrown.message);
-  return text(status, message, detail.headers);
-}
-
-/** A server takes over a blocking query. If the token has changed, it answers at once, as it does for its own clients. */
-export function handedOver({ call: { url }, permit }: GrantedRead, leftMs: number): Reply {
-  const first = permit?.isTokenCurrent ? `wait=${Math.max(1, Math.round(leftMs))}ms` : 'index=0';
-  // Of repeated parameters, the first one counts.
-  return askServers(url.replace('?', `?${first}&`));
 }

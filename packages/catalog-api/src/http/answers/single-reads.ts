@@ -1,15 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Grant } from '@tribune/acl';
+import { answeredHere, LINEARIZABLE, LOCAL } from '@tribune/pipeline';
 import type { Topic } from '@tribune/protocol';
-import { Fence } from '@tribune/replica';
-import { frozenTables, type ReadTables } from '@tribune/state-store';
+import { frozenTables, type ReadTables, type View } from '@tribune/state-store';
 import type { Call } from '../call';
 import type { Reply } from '../reply';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import type { CatalogApiOptions } from '../options';
-import { OPTIONS, QUERY_RESOURCES } from '../tokens';
+import { OPTIONS, QUERY_RESOURCES, VIEW } from '../tokens';
 import { encodeContent } from './content';
-import { HIDDEN_ROWS, isToldOfHidden } from './read-access';
+import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from './read-access';
 import { readOptions } from './read-options';
 import { checkDatacenter } from './reads';
 
@@ -30,30 +30,36 @@ export type SingleQuery = (tables: ReadTables, grant: Grant, run: QueryRun) => P
 export class SingleReads {
   constructor(
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    private readonly fence: Fence,
+    @Inject(VIEW) private readonly view: View,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
   ) {}
 
   async answer(call: Call, topics: readonly Topic[], query: SingleQuery): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const isStale = readOptions(call, 0).consistency === 'stale';
-    const run = new QueryRun(this.resources, () => !call.isOver);
-    const read = (current: ReadTables) => this.encoded(call, frozenTables(current), run, query);
-    const { revision, value } = await this.fence.read(topics, isStale, read, call.tenant);
-    const { status, headers, body } = await value;
-    return {
-      status,
-      headers: [...headers, 'X-Consul-Index', String(revision)],
-      body: { kind: 'bytes', bytes: body },
-    };
+    return answeredHere(
+      call.read(
+        {
+          topics,
+          access: PUBLIC,
+          evaluate: (tables, { grant }) => this.reply(call, frozenTables(tables), grant, query),
+        },
+        isStale ? LOCAL : LINEARIZABLE,
+      ),
+    );
   }
 
-  private async encoded(call: Call, tables: ReadTables, run: QueryRun, query: SingleQuery) {
-    const grant = await call.caller.grant();
+  private async reply(call: Call, tables: ReadTables, grant: Grant, query: SingleQuery): Promise<Reply> {
+    const index = ['X-Consul-Index', String(this.view.revision)];
+    const run = new QueryRun(this.resources, () => !call.isOver);
     const { members, isFiltered } = await query(tables, grant, run);
     const isTold = isFiltered && isToldOfHidden(grant);
     const content = { kind: 'members', members: { ...members, ResultsFilteredByACLs: isTold } } as const;
-    const encoded = await encodeContent(content, call.layout, run);
-    return isTold ? { ...encoded, headers: [...encoded.headers, ...HIDDEN_ROWS] } : encoded;
+    const { status, headers, body } = await encodeContent(content, call.layout, run);
+    return {
+      status,
+      headers: [...headers, ...(isTold ? HIDDEN_ROWS : []), ...index],
+      body: { kind: 'bytes', bytes: body },
+    };
   }
 }

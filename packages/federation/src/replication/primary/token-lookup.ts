@@ -14,7 +14,7 @@ import {
   type Role,
   type Token,
 } from '@tribune/acl';
-import { askJson, type Asker } from '@tribune/forwarding';
+import { askJson } from '@tribune/forwarding';
 import { formatTime, parseTime } from '@tribune/http-api';
 import { BoundedMap, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
@@ -55,18 +55,6 @@ export class TokenLookup {
   ) {
     this.startedMs = clock.monotonicMs();
     this.logger = logger.child('replication');
-  }
-
-  /** Undefined if the token of a request is known, or cannot be asked for. */
-  forCaller(caller: Asker): Promise<void> | undefined {
-    if (this.primary.isHere || caller.token === '') return undefined;
-    try {
-      void caller.grant();
-      return undefined;
-    } catch (error) {
-      const isUnknown = error instanceof AccessError && error.code === 'UNKNOWN_TOKEN';
-      return isUnknown ? this.find(caller.token) : undefined;
-    }
   }
 
   /** Resolves when the token is here, or is not known in the primary datacenter. Never rejects. */

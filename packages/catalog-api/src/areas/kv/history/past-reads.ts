@@ -1,16 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PAST_PARAMETERS } from '@tribune/http-api';
+import { answeredHere, hasHiddenRows, LOCAL, rowsFor, type GrantedRead } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import { inTenant, PastKeys } from '@tribune/state-store';
+import { PastKeys } from '@tribune/state-store';
 import { encodeContent } from '../../../http/answers/content';
-import {
-  HIDDEN_ROWS,
-  isToldOfHidden,
-  queryFor,
-  type Evaluate,
-  type ReadAccess,
-} from '../../../http/answers/read-access';
+import { HIDDEN_ROWS, isToldOfHidden, type Evaluate, type ReadAccess } from '../../../http/answers/read-access';
 import { FRESH, indexHeaders } from '../../../http/answers/reads';
 import { historyJson } from '../../history/history.json';
 import type { Moment } from '../../history/moment';
@@ -53,8 +48,10 @@ export class PastReads {
 
   /** The same answer as now, from the keys as they were. */
   private async state(call: Call, subject: RowSubject, moment: Moment, { access, evaluate }: KeyRead): Promise<Reply> {
-    const grant = await call.caller.grant();
-    const query = queryFor(access, evaluate, grant);
+    const read = await answeredHere(
+      call.read<GrantedRead>({ topics: [], access, evaluate: (_tables, granted) => granted }, LOCAL),
+    );
+    const { grant } = read;
     const { tables, revision, changed } = await this.history.since(subject, moment, readerOf(call));
     const run = new QueryRun(this.resources, () => !call.isOver);
     const past = new PastKeys(tables);
@@ -63,12 +60,13 @@ export class PastReads {
       past.put(key, entry);
       if (!isKnown) unknown++;
     });
-    const { content, isFiltered } = query.evaluate(inTenant(past.tables, call.tenant));
+    const rows = rowsFor(read)(past.tables);
+    const { content } = evaluate(rows, grant);
     const { status, headers, body } = await encodeContent(content, call.layout, run);
     const told = [
       ...indexHeaders(revision, FRESH),
       ...(unknown > 0 ? [KEYS_NOT_KEPT, String(unknown)] : []),
-      ...(isFiltered?.() && isToldOfHidden(grant) ? HIDDEN_ROWS : []),
+      ...(hasHiddenRows(rows) && isToldOfHidden(grant) ? HIDDEN_ROWS : []),
     ];
     return {
       status,

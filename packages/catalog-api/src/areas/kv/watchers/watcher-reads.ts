@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
 import { OtherServers } from '@tribune/forwarding';
+import { keyOf } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
@@ -52,7 +53,7 @@ export class WatcherReads {
     const [path] = call.url.split('?');
     const { partition, namespace } = call.tenant;
     const target = `${path}?${PARAMETER}=${LOCAL}${call.hasTenants ? `&partition=${partition}&ns=${namespace}` : ''}`;
-    const id = call.caller.scopedTarget(target);
+    const id = keyOf(call, 'token', key);
     const known = this.asked.get(id);
     if (known) return known;
     if (this.asked.size >= QUESTIONS_MAX)

@@ -80,20 +80,3 @@ test('a server in this process is asked each time, without a promise', () => {
   const shared = new SharedStatus({ status: () => status(++term) }, CONNECTED, STOPPED);
   expect([shared.get(), shared.get()]).toEqual([status(1), status(2)]);
 });
-
-test('what a stale read reported holds until the time since the last contact changes, or the connection is lost', () => {
-  const view = { disconnectedMs: 0 };
-  let lastContactMs = 0;
-  const shared = new SharedStatus(
-    { status: () => ({ leaderAddress: 'a:8300', lastContactMs }) as LeaderStatus },
-    view,
-    STOPPED,
-  );
-  const reported = { knownLeader: true, lastContactMs: 0 };
-  expect(shared.isStill(reported)).toBe(true);
-  lastContactMs = 20;
-  expect(shared.isStill(reported)).toBe(false);
-  expect(shared.isStill({ ...reported, lastContactMs: 20 })).toBe(true);
-  view.disconnectedMs = 20;
-  expect(shared.isStill({ ...reported, lastContactMs: 20 })).toBe(false);
-});

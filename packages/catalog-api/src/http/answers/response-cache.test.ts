@@ -1,25 +1,29 @@
-import { UNLIMITED_GRANT } from '@tribune/acl';
 import { encodeString } from '@tribune/http-api';
 import { kvGet, kvList, type ReadTables } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { createQueryResources } from '../queries/query-run';
-import { AnswerCache, type Question } from './answer-cache';
+import { ResponseCache, type SharedQuery } from './response-cache';
 
 const LIMITS = { answersMax: 100, answerBytesMax: 1_000_000 };
 const RESOURCES = createQueryResources({ queryTimeMs: 60_000, replyBytesMax: 1_000_000 });
 
-function scene(limits = LIMITS): { state: LocalState; cache: AnswerCache; evaluated: string[]; superseded: string[] } {
+function scene(limits = LIMITS): {
+  state: LocalState;
+  cache: ResponseCache;
+  evaluated: string[];
+  superseded: string[];
+} {
   const state = new LocalState(new SimClock());
   const evaluated: string[] = [];
   const superseded: string[] = [];
-  const cache = new AnswerCache(state.view, limits, RESOURCES, (question) => superseded.push(question.key));
+  const cache = new ResponseCache(state.view, limits, RESOURCES, (question) => superseded.push(question.key));
   return { state, cache, evaluated, superseded };
 }
 
 const put = (state: LocalState, key: string, value: string): void =>
   void state.apply({ type: 'kv', operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n } });
 
-function question(key: string, evaluated: string[] = []): Question {
+function question(key: string, evaluated: string[] = []): SharedQuery {
   const evaluate = (tables: ReadTables) => {
     evaluated.push(key);
     const { index, watch, value } = kvGet(tables, key);
@@ -48,16 +52,24 @@ test('an answer leaves with the row that made it, and with no other', async () =
   expect((await cache.obtain(question('a'), true)).bytes).toBe('"two"');
 });
 
-test('a request target leads to its answer only while the answer is current', async () => {
+test('a cached response reports the index that a new evaluation would, and keeps its own for blocking queries', async () => {
   const { state, cache } = scene();
   put(state, 'a', 'one');
-  const answer = await cache.obtain(question('a'), true);
-  cache.alias('/v1/kv/a', { answer, grant: UNLIMITED_GRANT, route: '/v1/kv/', headers: [], staleness: undefined });
-  expect(cache.atTarget('/v1/kv/a')?.answer).toBe(answer);
-  put(state, 'a', 'two');
-  expect(cache.atTarget('/v1/kv/a')).toBeUndefined();
-  cache.alias('/v1/kv/a', { answer, grant: UNLIMITED_GRANT, route: '/v1/kv/', headers: [], staleness: undefined });
-  expect(cache.atTarget('/v1/kv/a')).toBeUndefined();
+  const missing = await cache.obtain(question('missing'), true);
+  const { index } = missing;
+  put(state, 'b', 'two');
+  expect(cache.get('missing')).toBe(missing);
+  expect([missing.index, missing.reportedIndex]).toEqual([index, kvGet(state.view.tables, 'missing').index]);
+  expect(missing.reportedIndex).toBeGreaterThan(index);
+});
+
+test('a query whose index does not depend on other rows is not evaluated again when they change', async () => {
+  const { state, cache, evaluated } = scene();
+  put(state, 'a', 'one');
+  await cache.obtain(question('a', evaluated), true);
+  put(state, 'b', 'two');
+  cache.get('a');
+  expect(evaluated).toEqual(['a']);
 });
 
 test('memory is bounded in entries and bytes; what waits or was used stays longest', async () => {
@@ -78,7 +90,7 @@ test('a large list is encoded once for all who ask meanwhile, and not kept when 
     while (performance.now() < until);
     return encodeString(row.key);
   };
-  const list: Question = {
+  const list: SharedQuery = {
     key: 'list',
     layout: 'compact',
     evaluate: (tables) => {

@@ -1,9 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
 import type { Clock } from '@tribune/platform';
 import type { LeaderStatus, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import { CLOCK, STATE, VIEW } from '../tokens';
-import type { Freshness } from './answer';
+import type { Freshness } from './read';
 
 type Contact = Pick<LeaderStatus, 'leaderAddress' | 'lastContactMs'>;
 
@@ -13,7 +11,6 @@ const REUSE_MS = 100;
 const WAIT_MS = 1_000;
 
 /** How current the view is, as every stale read reports it. In a separate process that needs a round trip, which reads share. */
-@Injectable()
 export class SharedStatus {
   private pending: Promise<Contact> | undefined;
   private limited: Promise<Contact> | undefined;
@@ -22,9 +19,9 @@ export class SharedStatus {
   private received: { readonly contact: Contact; readonly untilMs: number } | undefined;
 
   constructor(
-    @Inject(STATE) private readonly state: Pick<StateApi, 'status'>,
-    @Inject(VIEW) private readonly view: Pick<View, 'disconnectedMs'>,
-    @Inject(CLOCK) private readonly clock: Pick<Clock, 'monotonicMs'>,
+    private readonly state: Pick<StateApi, 'status'>,
+    private readonly view: Pick<View, 'disconnectedMs'>,
+    private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
   /** Returns a status that arrived at most {@link REUSE_MS} ago. Without one, it soon reports that no leader is known. */
@@ -48,16 +45,6 @@ export class SharedStatus {
     if (!(status instanceof Promise)) return status;
     this.pending = status.then((contact) => this.keep(contact)).finally(() => (this.pending = undefined));
     return this.pending;
-  }
-
-  /** Whether a stale or cached read would report this now. False if that is not known without a round trip. */
-  isStill(reported: Freshness | 'cached'): boolean {
-    if (reported === 'cached') return this.view.disconnectedMs === 0;
-    const { knownLeader, lastContactMs } = reported;
-    const status = this.recent();
-    if (status instanceof Promise) return false;
-    const now = freshnessOf(status);
-    return now.knownLeader === knownLeader && now.lastContactMs === lastContactMs;
   }
 
   private limit(status: Promise<Contact>): Promise<Contact> {

@@ -1,0 +1,82 @@
+import type { KnownReach } from '@tribune/http-api';
+import {
+  answeredHere,
+  LOCAL,
+  type Caller,
+  type DirectQuery,
+  type Operation,
+  type Outcome,
+  type Reader,
+  type ReadOptions,
+} from '@tribune/pipeline';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
+import { callTenant, type CallTenant } from './call-tenant';
+
+/** What has been decoded of a call. */
+export interface DecodedCall {
+  readonly reach: KnownReach;
+  readonly isRead: boolean;
+  readonly datacenter: string;
+  readonly caller: Caller;
+  /** The parts of a tenant that an application names. The agent's own calls have stored names, and none. */
+  readonly named: Partial<Tenant> | undefined;
+  readonly hasTenants: boolean;
+  /** Runs the method on this agent. */
+  readonly run: (call: GrpcCall) => unknown;
+  /** A client agent with ACLs answers the call with this query. */
+  readonly replicated: DirectQuery<unknown> | undefined;
+}
+
+/** A call of the public API, over gRPC or from DNS in the same process, as an operation of the pipeline. */
+export class GrpcCall implements Operation {
+  readonly reach: KnownReach;
+  readonly isRead: boolean;
+  readonly datacenter: string;
+  readonly caller: Caller;
+  readonly hasTenants: boolean;
+  /** Undefined if the call's names are the stored ones already. */
+  readonly tenantOfCall: CallTenant | undefined;
+  readonly path = '';
+  readonly hops = 0;
+  readonly shared = undefined;
+  readonly rejection = undefined;
+  private reader: Reader | undefined;
+
+  constructor(private readonly decoded: DecodedCall) {
+    const { named, hasTenants, caller } = decoded;
+    this.reach = decoded.reach;
+    this.isRead = decoded.isRead;
+    this.datacenter = decoded.datacenter;
+    this.caller = caller;
+    this.hasTenants = hasTenants && named !== undefined;
+    this.tenantOfCall = named && callTenant(named, hasTenants, caller);
+  }
+
+  get tenant(): Tenant {
+    return this.tenantOfCall?.(true) ?? DEFAULT_TENANT;
+  }
+
+  /** Only watches of other datacenters are shared, and their keys have what they watch as the variant. */
+  get subject(): string {
+    return this.datacenter;
+  }
+
+  get needsServers(): boolean {
+    return this.reach.answeredBy === 'servers';
+  }
+
+  get atAgent(): Operation['atAgent'] {
+    return this.decoded.replicated && 'replica';
+  }
+
+  handle(reader: Reader): Outcome<unknown> {
+    const { run, replicated } = this.decoded;
+    this.reader = reader;
+    return replicated ? reader(this, replicated, LOCAL) : run(this);
+  }
+
+  /** Sends a query through the rest of the pipeline. */
+  read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response> {
+    return answeredHere(this.reader!(this, query, options));
+  }
+}

@@ -1,0 +1,58 @@
+import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
+import type { CatalogApi, InDatacenter, KvApi, LeaseApi } from '@tribune/protocol';
+import { isReadOnlyTxn } from '@tribune/state-store';
+
+/** What the pipeline needs to know of a gRPC method. */
+export interface Method<Args extends readonly unknown[] = never> {
+  readonly reach: KnownReach;
+  readonly isRead: (...args: Args) => boolean;
+  readonly isWatch?: boolean;
+  /** Returns the argument that can name another datacenter. */
+  readonly place?: (...args: Args) => InDatacenter | undefined;
+}
+
+/** A new method of an API does not compile without its row. */
+export type Methods<Api> = {
+  readonly [Name in keyof Api]: Api[Name] extends (...args: infer Args) => unknown ? Method<Args> : never;
+};
+
+const reach = (given: Reach): KnownReach => reachOf('GET', { summary: '', ...given });
+const write = (given: Reach = {}) => ({ reach: reach(given), isRead: () => false });
+const read = (limitedAs: RequestCategory, tenancy?: Reach['tenancy']) => ({
+  reach: reach({ limitedAs, tenancy }),
+  isRead: () => true,
+});
+const watch = (tenancy?: Reach['tenancy']) => ({ ...read('Subscribe', tenancy), isWatch: true });
+
+export const CATALOG_METHODS: Methods<CatalogApi> = {
+  register: { ...write(), place: ({ node }) => node },
+  deregister: { ...write(), place: (deregistration) => deregistration },
+  listServices: { ...read('Catalog'), place: (options) => options },
+  listNodes: { ...read('Catalog', 'partition'), place: (options) => options },
+  instances: { ...read('Health'), place: (query) => query },
+  executeQuery: { ...read('PreparedQuery'), place: (execution) => execution },
+  virtualAddress: read('Catalog'),
+  listDatacenters: read('Catalog', 'none'),
+  watch: { ...watch(), place: (_service, options) => options },
+  watchServices: { ...watch(), place: (options) => options },
+  watchNodes: { ...watch('partition'), place: (options) => options },
+};
+
+export const KV_METHODS: Methods<KvApi> = {
+  get: read('KV'),
+  list: read('KV'),
+  listKeys: read('KV'),
+  history: read('KV'),
+  put: write(),
+  delete: write(),
+  txn: {
+    ...read('Txn'),
+    isRead: (operations) => isReadOnlyTxn(operations.map((operation) => ({ kind: 'kv', operation }))),
+  },
+  watch: watch(),
+};
+
+/** A client agent's copy of the state does not have all leases. */
+const OF_LEASES = write({ answeredBy: 'servers' });
+
+export const LEASE_METHODS: Methods<LeaseApi> = { register: OF_LEASES, renew: OF_LEASES, release: OF_LEASES };

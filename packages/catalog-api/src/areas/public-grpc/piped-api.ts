@@ -1,0 +1,66 @@
+import type { AccessControl } from '@tribune/acl';
+import { Caller, Forward, type DirectQuery, type Pipeline } from '@tribune/pipeline';
+import type { Sender } from '@tribune/protocol';
+import type { Tenant } from '@tribune/tenancy';
+import { withApiErrors } from './api-errors';
+import { GrpcCall } from './grpc-call';
+import type { Method, Methods } from './methods';
+
+export interface PipedApiParts {
+  readonly pipeline: Pipeline;
+  readonly access: AccessControl;
+  readonly hasTenants: () => boolean;
+}
+
+/** Who makes the calls. */
+export interface Client {
+  readonly token: () => string;
+  readonly sender: Sender;
+  readonly named: Partial<Tenant> | undefined;
+}
+
+/** The places at which the methods of an API can run. */
+export interface Sources<Api> {
+  here(call: GrpcCall): Api;
+  server(): Api;
+  /** Only an API whose methods can name a datacenter has this. */
+  datacenter?(call: GrpcCall): Api;
+  /** Returns the query with which a client agent with ACLs answers a call itself. */
+  replica?: ((name: keyof Api, args: readonly unknown[]) => DirectQuery<unknown> | undefined) | undefined;
+}
+
+type AnyMethod = Method<readonly unknown[]>;
+
+/** Returns an API whose every call passes the pipeline, and then runs where that has decided. */
+export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, client: Client, parts: PipedApiParts): Api {
+  const { sender, named } = client;
+  const origin = { node: sender.node, address: sender.address, message: '' };
+  const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
+    const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
+    const call = new GrpcCall({
+      reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
+      isRead: method.isRead(...args),
+      datacenter: method.place?.(...args)?.datacenter ?? '',
+      caller: new Caller(client.token(), parts.access, origin),
+      named,
+      hasTenants: parts.hasTenants(),
+      run: (own) => runAt(sources.here(own)),
+      replicated: sources.replica?.(name, args),
+    });
+    const outcome = await withApiErrors(() => parts.pipeline(call));
+    if (!(outcome instanceof Forward)) return outcome;
+    if (outcome.to === 'server') return runAt(sources.server());
+    // The other datacenter gets stored names, so the token's tenant is that of this one.
+    if (call.hasTenants) await call.caller.findTenant();
+    return withApiErrors(() => runAt(sources.datacenter!(call)));
+  };
+  const piped = (name: keyof Api, method: AnyMethod): ((...args: unknown[]) => unknown) =>
+    method.isWatch
+      ? async function* (...args) {
+          yield* (await invoke(name, method, args)) as AsyncIterable<unknown>;
+        }
+      : (...args) => invoke(name, method, args);
+  const api: Partial<Record<keyof Api, unknown>> = {};
+  for (const name in methods) api[name] = piped(name, methods[name] as AnyMethod);
+  return api as Api;
+}

@@ -1,0 +1,57 @@
+import {
+  addRelay,
+  catalogService,
+  KV_VALUE_BYTES_MAX,
+  kvService,
+  leaseService,
+  PROXY_SERVICES,
+  vouchedSender,
+  type Callers,
+  type CallSender,
+  type GrpcServer,
+  type PublicClient,
+  type RelayOptions,
+  type Sender,
+} from '@tribune/protocol';
+import type { Tenant } from '@tribune/tenancy';
+
+export interface PublicGrpcOptions {
+  readonly nodeName: string;
+  readonly callers: Callers;
+  /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
+  readonly discovery?: RelayOptions;
+}
+
+const UNNAMED: Partial<Tenant> = {};
+
+/** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
+export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: PublicGrpcOptions): void {
+  const { nodeName, callers, discovery } = options;
+  const clientOf = (token: string, sender: CallSender | undefined): Parameters<PublicClient['kvFor']> => [
+    () => token,
+    sender && senderFor(sender, options),
+    sender?.tenant ?? UNNAMED,
+  ];
+  if (discovery)
+    for (const name of PROXY_SERVICES)
+      addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
+  server.add(
+    'tribune.catalog.v1.Catalog',
+    catalogService((...call) => api.catalogFor(...clientOf(...call))),
+  );
+  server.add(
+    'tribune.kv.v1.KV',
+    kvService((...call) => api.kvFor(...clientOf(...call))),
+  );
+  server.add(
+    'tribune.lease.v1.Leases',
+    leaseService((...call) => api.leasesFor(...clientOf(...call))),
+  );
+}
+
+function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions): Sender {
+  const sender = vouchedSender(given, nodeName, callers);
+  if (callers === 'applications') return sender;
+  // An older agent does not send its limit.
+  return given.relayed ? { valueBytesMax: KV_VALUE_BYTES_MAX, ...sender } : { ...sender, isComponent: true };
+}

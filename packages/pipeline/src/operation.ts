@@ -1,0 +1,43 @@
+import type { KnownReach } from '@tribune/http-api';
+import type { Tenant } from '@tribune/tenancy';
+import type { Caller } from './caller';
+import type { Outcome } from './outcome';
+import type { Query, ReadOptions } from './query';
+
+/** A request after its interface has decoded it. The stages know nothing else about a request. */
+export interface Operation<Response = unknown> {
+  /** The metadata of the route: who may answer it, and how it is limited. */
+  readonly reach: KnownReach;
+  readonly isRead: boolean;
+  /** The token and the origin. */
+  readonly caller: Caller;
+  /** Throws if the request names an invalid tenant, or leaves the tenant to a token that does not exist. */
+  readonly tenant: Tenant;
+  /** Whether names are parsed with their tenants. If not, {@link tenant} is the default one, whatever the token. */
+  readonly hasTenants: boolean;
+  /** The decoded path of an HTTP request, and '' on other interfaces. */
+  readonly path: string;
+  /** Everything that the request says about the content of its response, in a canonical form. */
+  readonly subject: string;
+  /** The datacenter that the request names, or '' for this one. */
+  readonly datacenter: string;
+  /** The number of other datacenters that have forwarded the request. */
+  readonly hops: number;
+  /** What the request is about, if the primary datacenter keeps it for all others. */
+  readonly shared: KnownReach['shared'];
+  /** Only servers have the data, even where a client agent has a copy of the state. */
+  readonly needsServers: boolean;
+  /** How a client agent with ACLs can serve the request itself: from its replica, as a proposal to the leader, or not at all. */
+  readonly atAgent: 'replica' | 'proposal' | undefined;
+  /** The response to a request that the interface has found invalid. */
+  readonly rejection: Response | undefined;
+  /** Parses the arguments and does the work. The handler reads the state through `reader`. */
+  handle(reader: Reader): Outcome<Response>;
+}
+
+/** Sends a query through the stages that follow the handler. */
+export type Reader = <Response>(
+  operation: Operation,
+  query: Query<Response>,
+  options: ReadOptions,
+) => Outcome<Response>;

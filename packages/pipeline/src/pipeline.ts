@@ -1,0 +1,56 @@
+import { Fence, KeyReads, LeaderHold, LeaderWatch } from '@tribune/replica';
+import { GrantedWaits } from './granted-waits';
+import type { Operation } from './operation';
+import type { Outcome } from './outcome';
+import { SharedStatus } from './shared-status';
+import { Stages, type PipelineSettings } from './stage';
+import { blockedPaths, validity, writers } from './stages/access-rules';
+import { consistency } from './stages/consistency';
+import { deferredFence } from './stages/deferred-fence';
+import { evaluation, responseCache } from './stages/evaluation';
+import { forwarding } from './stages/forwarding';
+import { handler } from './stages/handler';
+import { keyBatch } from './stages/key-batch';
+import { permission } from './stages/permission';
+import { rateLimits } from './stages/rate-limits';
+import { replica } from './stages/replica';
+import { foreignToken, tokenTenant } from './stages/token';
+
+/** Every request passes these stages in this order, until one of them responds. docs/concepts/requests.md explains them. */
+const STAGES = Stages.of<Operation>()
+  // These refuse a request, or leave it to another agent.
+  .add(blockedPaths)
+  .add(validity)
+  .add(writers)
+  .add(foreignToken)
+  .add(forwarding)
+  .add(tokenTenant)
+  .add(rateLimits)
+  // A write goes from its handler to the leader's admission. A read continues with its query.
+  .add(handler)
+  // These choose where the rows come from, and wait until they are current.
+  .add(keyBatch)
+  .add(replica)
+  .add(deferredFence)
+  .add(consistency)
+  // The token is checked after the fence, and before any cache.
+  .add(permission)
+  .add(responseCache)
+  .end(evaluation);
+
+export type Pipeline = <Response>(operation: Operation<Response>) => Outcome<Response>;
+
+/** Creates the pipeline of one listener. An operation that has nothing to wait for passes it without a promise. */
+export function createPipeline(settings: PipelineSettings): Pipeline {
+  const { state, view, access, clock, random } = settings;
+  const hold = new LeaderHold(clock, random, settings);
+  const fence = new Fence(state, view, hold);
+  return STAGES({
+    ...settings,
+    fence,
+    status: new SharedStatus(state, view, clock),
+    keyReads: new KeyReads(state, view, hold),
+    leader: new LeaderWatch(state, view, fence, clock, settings),
+    waits: new GrantedWaits(view, access),
+  }) as Pipeline;
+}

@@ -1,0 +1,30 @@
+import { DATACENTERS_MAX } from '@tribune/forwarding';
+import { serverError } from '@tribune/platform/http-error';
+import type { Operation } from '../operation';
+import { Forward, TO_SERVER } from '../outcome';
+import type { Parts, Stage } from '../stage';
+
+/** Leaves a request to another datacenter or to a server, unless this agent can answer it. */
+export const forwarding: Stage<Operation> = (parts, next) => (operation) =>
+  destinationOf(operation, parts) ?? next(operation);
+
+function destinationOf(operation: Operation, parts: Parts): Forward | undefined {
+  if (parts.isBesideServers && operation.needsServers) return TO_SERVER;
+  const { datacenter: own, primaryDatacenter: primary = own } = parts;
+  const { shared, reach } = operation;
+  const isOfPrimary = shared === 'configuration' || (shared === 'access' && primary !== own);
+  const wanted = isOfPrimary ? primary : operation.datacenter;
+  if (wanted === '' || wanted === own || !reach.dc) return needsServer(operation, parts) ? TO_SERVER : undefined;
+  if (operation.hops < (isOfPrimary ? DATACENTERS_MAX : 1) && parts.reaches?.(wanted))
+    return new Forward('datacenter', wanted);
+  if (parts.asksServers?.()) return new Forward('server', wanted);
+  if (shared) throw serverError('No path to datacenter');
+  // The handler refuses the datacenter, because Consul reports invalid arguments first.
+  return undefined;
+}
+
+function needsServer(operation: Operation, { asksServers, permits }: Parts): boolean {
+  if (operation.reach.answeredBy === 'agent' || !asksServers?.()) return false;
+  const atAgent = permits && operation.atAgent;
+  return !(atAgent === 'replica' || (atAgent === 'proposal' && permits!.areServed));
+}

@@ -1,0 +1,40 @@
+import type { Topic } from '@tribune/protocol';
+import { jointPermit, type Permit, type Permits } from '@tribune/replica';
+import { spansNamespaces, type View } from '@tribune/state-store';
+import { chain } from '../chain';
+import { TO_SERVER } from '../outcome';
+import type { Read } from '../read';
+import type { Stage } from '../stage';
+
+/** Subscribes a client agent to the query's topics. With ACLs that takes a permit, and without one a server answers. */
+export const replica: Stage<Read> =
+  ({ view, permits }, next) =>
+  (read) => {
+    if (!permits || read.operation.reach.answeredBy === 'agent')
+      return view.withTopics(read.query.topics, () => next(read));
+    return chain(permitFor(read, permits), (permit) => {
+      if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
+      read.permit = permit;
+      return next(read);
+    });
+  };
+
+/** An agent that has just started may not know yet that names are parsed with the token's tenant. */
+const lacksTenant = ({ operation, query }: Read, { tenant }: Permit): boolean =>
+  tenant !== undefined && !operation.hasTenants && !query.crossesTenants;
+
+function permitFor({ operation: { caller }, query, options }: Read, permits: Permits): ReturnType<Permits['get']> {
+  const { keys } = query;
+  if (keys !== undefined && spansNamespaces(keys)) return undefined;
+  // A server refuses the permit for keys with canary values, so the topics that describe those are not needed.
+  const topics: readonly Topic[] = keys === undefined ? query.topics : [{ kind: 'kvPrefix', prefix: keys }];
+  if (topics.length !== 1 && !query.needsServerSettings) return undefined;
+  if (query.yieldsRoom && permits.isCrowdedFor?.(caller.token, topics[0])) return undefined;
+  return jointPermit(topics.map((topic) => permits.get(caller, topic, options.cached)));
+}
+
+/** The result of a blocking query can come to depend on the servers' configuration while it waits. */
+export function isLeftToServers({ query: { needsServerSettings }, options }: Read, view: View): boolean {
+  if (!needsServerSettings || view.disconnectedMs > 0) return false;
+  return options.index > 0 || needsServerSettings(view.tables);
+}
