@@ -60,7 +60,9 @@ const register = (at: AgentProcess, token: string, Port: number) =>
   ask(at, token, 'PUT agent/service/register', { Name: 'web', Port, Check: { TTL: '1h', Status: 'passing' } });
 
 beforeAll(async () => {
-  cluster = await ServerCluster.start(3, { configuration: { acl, tenancy: { enabled: true } } });
+  cluster = await ServerCluster.start(3, {
+    configuration: { acl, connect: { enabled: true }, tenancy: { enabled: true } },
+  });
   await eventually('tenants are enabled', () => manage('PUT partition', { Name: 'eu' }));
   const tenants = { a: { Namespace: 'a' }, b: { Namespace: 'b' }, eu: { Namespace: 'a', Partition: 'eu' } };
   for (const [name, tenant] of Object.entries<any>(tenants)) {
@@ -160,4 +162,46 @@ test('registrations and maintenance keep their namespaces across a crash of the 
   await ask(agent, tokens.a, 'PUT agent/service/deregister/web');
   await resolves(agent, 'web.service.a.ns');
   expect(await portsInDns(agent, 'web.service.b.ns')).toEqual([2]);
+});
+
+test('a new namespace gets neither the services nor the private keys of a deleted one with its name', async () => {
+  const privateKey = async (at: AgentProcess, token: string): Promise<string> =>
+    (await ask(at, token, 'GET agent/connect/ca/leaf/web')).PrivateKeyPEM;
+  const create = async (): Promise<string> => {
+    await eventually('the name is free', () => manage('PUT namespace', { Name: 'again' }));
+    return teamToken({ Namespace: 'again' });
+  };
+  const identity = { NodeIdentities: [{ NodeName: 'c0', Datacenter: 'dc1' }] };
+  await ask(agent, ROOT, 'PUT agent/token/agent', { Token: (await manage('PUT acl/token', identity)).SecretID });
+  let team = await create();
+  for (const isDown of [false, true]) {
+    await register(agent, team, 4);
+    const keys = [await privateKey(agent, team), await privateKey(cluster.servers[0], team)];
+    expect(await privateKey(agent, team)).toBe(keys[0]);
+    if (isDown) await agent.kill();
+    await manage('DELETE namespace/again');
+    team = await create();
+    if (isDown) await agent.start().ready();
+    expect([await ask(agent, team, 'GET agent/services'), await ask(agent, team, 'GET agent/checks')]).toEqual([
+      {},
+      {},
+    ]);
+    for (const at of [agent, cluster.servers[0]]) expect(keys).not.toContain(await privateKey(at, team));
+  }
+});
+
+test('a new partition gets neither of them from a deleted one', async () => {
+  const agentToken = async (): Promise<void> => {
+    const identity = { Partition: 'eu', NodeIdentities: [{ NodeName: 'c1', Datacenter: 'dc1' }] };
+    await ask(inEu, ROOT, 'PUT agent/token/agent', { Token: (await manage('PUT acl/token', identity)).SecretID });
+  };
+  await agentToken();
+  await register(inEu, ROOT, 5);
+  const { PrivateKeyPEM } = await ask(inEu, ROOT, 'GET agent/connect/ca/leaf/web');
+  await manage('DELETE partition/eu');
+  await eventually('the name is free', () => manage('PUT partition', { Name: 'eu' }));
+  await agentToken();
+  const team = await teamToken({ Partition: 'eu' });
+  expect(await ask(inEu, team, 'GET agent/services')).toEqual({});
+  expect((await ask(inEu, team, 'GET agent/connect/ca/leaf/web')).PrivateKeyPEM).not.toBe(PrivateKeyPEM);
 });

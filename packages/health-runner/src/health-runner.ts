@@ -23,6 +23,7 @@ import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners, type Report } from './checks/check-runners';
 import { LeasedChecks } from './leased/leased-checks';
 import { CheckRegistry } from './local/check-registry';
+import { FormerTenants } from './local/former-tenants';
 import { LastResults } from './local/last-results';
 import { checkRow } from './local/local-records';
 import { ExposingProxies } from './local/exposing-proxies';
@@ -63,6 +64,7 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly registry: CheckRegistry;
   private readonly registrar: Registrar;
   private readonly maintenance: Maintenance;
+  private readonly formerTenants: FormerTenants;
   private readonly reaper: Reaper;
   private readonly overrides: ServerOverrides;
   private readonly leasedChecks: LeasedChecks;
@@ -123,6 +125,15 @@ export class HealthRunner implements AgentApi, Startable {
     this.registrar = new Registrar(settings, { local, registry: this.registry, store: this.store });
     this.maintenance = new Maintenance({ local, registry: this.registry, store: this.store });
     this.reaper = new Reaper({ local, registrar: this.registrar, clock, logger });
+    this.formerTenants = new FormerTenants({
+      local,
+      registrar: this.registrar,
+      store: this.store.tenants,
+      state,
+      view,
+      clock,
+      logger,
+    });
     this.syncWait = new SyncWait(settings.syncWaitMs, clock, () => this.syncer.syncChanges());
     this.syncer = new Syncer(
       {
@@ -133,6 +144,7 @@ export class HealthRunner implements AgentApi, Startable {
       {
         node: () => ({ ...this.localNode, node: this.storedName }),
         hasTenants: () => collaborators.tenancy?.isEnabled ?? hasTenants(view.tables),
+        tenantsSettled: () => this.formerTenants.settled(),
         origins: this.origins,
         tokens: this.syncTokens,
         isViewPartial: collaborators.isViewPartial ?? (() => false),
@@ -180,6 +192,7 @@ export class HealthRunner implements AgentApi, Startable {
     await this.registry.load();
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
+    await this.formerTenants.start();
     this.results.start();
     this.reaper.start();
     this.overrides.start();
@@ -192,6 +205,7 @@ export class HealthRunner implements AgentApi, Startable {
     if (!this.started) return;
     await this.started;
     this.started = undefined;
+    this.formerTenants.stop();
     this.reaper.stop();
     this.overrides.stop();
     this.exposingProxies.stop();
@@ -200,26 +214,32 @@ export class HealthRunner implements AgentApi, Startable {
     this.aliases.stop();
     await this.syncer.stop();
     await this.results.stop();
-    await Promise.all([this.store.services.settled(), this.store.checks.settled(), this.store.ttls.settled()]);
+    await Promise.all([
+      this.store.services.settled(),
+      this.store.checks.settled(),
+      this.store.ttls.settled(),
+      this.store.tenants.settled(),
+    ]);
   }
 
   node(): Promise<LocalNode> {
     return Promise.resolve(this.localNode);
   }
 
-  services(wanted: ServiceSelector = () => true): Promise<readonly LocalService[]> {
+  async services(wanted: ServiceSelector = () => true): Promise<readonly LocalService[]> {
+    await this.formerTenants.settled();
     const records = this.local.services().filter(({ service }) => wanted(service));
-    const rows = records.map(({ service, fromFile }) => ({
+    return records.map(({ service, fromFile }) => ({
       service: { ...localInstance(service), weights: this.overrides.weights(service.id, service.weights) },
       fromFile,
     }));
-    return Promise.resolve(rows);
   }
 
-  checks(wanted: CheckSelector = () => true): Promise<readonly HealthCheck[]> {
+  async checks(wanted: CheckSelector = () => true): Promise<readonly HealthCheck[]> {
+    await this.formerTenants.settled();
     const records = this.local.checks().filter(({ id, serviceId }) => wanted({ checkId: id, serviceId }));
     const own = records.map((record) => checkRow(record, this.storedName));
-    return Promise.resolve(this.overrides.adopt(own));
+    return this.overrides.adopt(own);
   }
 
   changed(version: number, signal: AbortSignal): Promise<number> {
@@ -231,7 +251,9 @@ export class HealthRunner implements AgentApi, Startable {
     { replaceExistingChecks, origin }: { readonly replaceExistingChecks: boolean; readonly origin?: Origin },
   ): Promise<AgentOutcome> {
     return this.asked(serviceSubject(definition.service.id), origin, () =>
-      this.registrar.registerService(definition, { replaceExistingChecks, fromFile: false }),
+      this.formerTenants.register(definition.service.id, () =>
+        this.registrar.registerService(definition, { replaceExistingChecks, fromFile: false }),
+      ),
     );
   }
 
@@ -241,7 +263,9 @@ export class HealthRunner implements AgentApi, Startable {
 
   registerCheck(definition: CheckDefinition, origin?: Origin): Promise<AgentOutcome> {
     return this.asked(checkSubject(definition.checkId || definition.name), origin, () =>
-      this.registrar.registerCheck(definition, { fromFile: false, isPartOfService: false }),
+      this.formerTenants.register(definition.serviceId, () =>
+        this.registrar.registerCheck(definition, { fromFile: false, isPartOfService: false }),
+      ),
     );
   }
 

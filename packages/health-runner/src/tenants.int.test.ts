@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serviceDefinitionIn, TENANCY } from '@tribune/model';
+import { NAMESPACE, serviceDefinitionIn, TENANCY } from '@tribune/model';
 import { encodeCommand } from '@tribune/state-store';
 import { inPartition, qualify, readable, tenant } from '@tribune/tenancy';
 import { RunnerFixture, service } from './testing/runner-fixture';
@@ -92,4 +92,47 @@ test('an agent in a partition registers its node there', async () => {
     'eu/default/service:web',
     '_node_maintenance',
   ]);
+});
+
+describe('the registrations of a namespace', () => {
+  const create = (ID: string) =>
+    agent.state.apply({ type: 'entry-set', kind: NAMESPACE, name: 'team', value: JSON.stringify({ ID }) });
+  const registered = async () => (await agent.runner.services()).map(({ service }) => readable(service.id));
+
+  test('outlast its deletion, and end when another namespace takes its name', async () => {
+    agent = await new RunnerFixture({ services: [serviceDefinitionIn(team, service({ name: 'file' }))] }).start();
+    await enable();
+    create('first');
+    await register(team, WEB);
+    await register(tenant(), WEB);
+    agent.state.apply({ type: 'entry-delete', kind: NAMESPACE, name: 'team' });
+    create('first');
+    expect(await registered()).toEqual(['team/file', 'team/web', 'web']);
+    create('second');
+    await register(team, { name: 'new' });
+    expect(await registered()).toEqual(['team/file', 'web', 'team/new']);
+    expect(await agent.localChecks()).toEqual(['service:web critical']);
+  });
+
+  test.each([
+    ['first', ['team/web']],
+    ['second', []],
+  ])('of an agent that was down, while the ID became %s', async (id, expected) => {
+    const dataDir = await mkdtemp(join(tmpdir(), 'agent-'));
+    const startWith = async (ID: string): Promise<void> => {
+      agent = new RunnerFixture({ dataDir });
+      await enable();
+      create(ID);
+      await agent.start();
+    };
+    await startWith('first');
+    await register(team, WEB);
+    await agent.stop();
+    await startWith(id);
+    expect(await registered()).toEqual(expected);
+    await agent.runner.syncNow();
+    expect(agent.catalogServices().map(readable)).toEqual(expected);
+    await agent.runner.stop();
+    await rm(dataDir, { recursive: true });
+  });
 });

@@ -60,6 +60,8 @@ export interface Quota {
 }
 
 export interface Partition {
+  /** This UUID tells a partition from an earlier one with the same name. Those that earlier versions created have none. */
+  readonly ID?: string;
   readonly Description?: string;
   readonly DisableGossip?: boolean;
   /** The time, in RFC 3339, at which the deletion began. */

@@ -142,6 +142,8 @@ export {
   namespacesIn,
   partitionNames,
   partitionOf,
+  TENANT_KINDS,
+  tenantIdOf,
 } from './queries/tenancy';
 export {
   bytesOf,

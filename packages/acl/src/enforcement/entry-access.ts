@@ -1,4 +1,4 @@
-import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, type EntryKind } from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, PARTITION, type EntryKind } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE, localName, qualify, qualifyLike, tenant, tenantOf } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
@@ -70,6 +70,8 @@ function writeRequirements(
 /** Whether a token may read this entry. Prepared queries have rules of their own, as they may contain a token. */
 export function canReadEntry(authorizer: Authorizer, entry: Pick<EntryRow, 'kind' | 'name'>): boolean {
   if (entry.kind === NAMESPACE) return canReadNamespace(authorizer, namespaceOfEntry(entry.name));
+  // Agents must notice when another partition takes the name of theirs.
+  if (entry.kind === PARTITION && authorizer.allowsAny('node', 'write', tenant(entry.name))) return true;
   const needed = readRequirement(entry);
   if (typeof needed === 'string') return needed === 'public';
   if (authorizer.allows(needed.resource, needed.permission, needed.name)) return true;

@@ -53,12 +53,15 @@ export interface AgentStore {
   readonly checks: RecordStore<StoredCheck>;
   readonly ttls: RecordStore<StoredTtl>;
   readonly results: RecordStore<StoredResults>;
+  /** The directory `tenants/` has the IDs of the tenants that made the registrations, by the prefix of their names. */
+  readonly tenants: RecordStore<{ readonly id: string }>;
 }
 
 export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'remove' | 'load' | 'settled'>;
 
 export function openAgentStore(dataDir: string | undefined, logger: Logger): AgentStore {
-  if (dataDir === undefined) return { services: inMemory(), checks: inMemory(), ttls: inMemory(), results: inMemory() };
+  if (dataDir === undefined)
+    return { services: inMemory(), checks: inMemory(), ttls: inMemory(), results: inMemory(), tenants: inMemory() };
   return {
     services: new RecordFolder(join(dataDir, 'services'), logger, {
       read: serviceFromConsul,
@@ -67,6 +70,7 @@ export function openAgentStore(dataDir: string | undefined, logger: Logger): Age
     checks: new RecordFolder(join(dataDir, 'checks'), logger, { read: checkFromConsul, members: checkForConsul }),
     ttls: new RecordFolder(join(dataDir, 'checks', 'state'), logger, { read: ttlFromConsul, members: ttlForConsul }),
     results: new RecordFolder(join(dataDir, 'checks', 'results'), logger),
+    tenants: new RecordFolder(join(dataDir, 'tenants'), logger),
   };
 }
 

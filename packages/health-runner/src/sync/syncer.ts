@@ -27,6 +27,8 @@ export interface SyncerCollaborators {
   /** The view has only the rows that the agent's token may read. */
   readonly isViewPartial: () => boolean;
   readonly hasTenants: () => boolean;
+  /** Resolves when the registrations of former tenants are removed. */
+  readonly tenantsSettled: () => Promise<void> | undefined;
   readonly local: LocalState;
   readonly state: StateApi;
   readonly view: View;
@@ -229,6 +231,7 @@ export class Syncer {
   private attempt(changed: Scope | undefined, registered: ReadonlySet<string>): Promise<AgentOutcome> {
     const name = this.collaborators.node().node;
     return this.link.withNode(name, async () => {
+      await this.collaborators.tenantsSettled();
       const removals = new Removals(this.link.tables, name, registered);
       if (removals.ofNode) return DONE;
       // Before the comparison, which removes what can be seen.

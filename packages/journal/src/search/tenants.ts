@@ -1,5 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
-import { NAMESPACE, type Namespace } from '@tribune/model';
+import type { Namespace } from '@tribune/model';
 import type { JournalQuery } from '@tribune/protocol';
 import { coversKey, isRowIn, tenantOfRow, type Change, type TenantHistory } from '@tribune/state-store';
 import { isDefaultTenant, qualify, type Tenant } from '@tribune/tenancy';
@@ -12,7 +12,7 @@ import { changesOf } from './steps';
 
 export type HistoryOf = (tenant: Tenant) => TenantHistory;
 
-/** A restored namespace whose entry has more changes than this loses the history before them. */
+/** A restored tenant whose entry has more changes than this loses the history before them. */
 const ENTRY_CHANGES_MAX = 1_000;
 
 /** Whether a change is of the tenant that a query asks about. Those of deleted tenants are only for the servers. */
@@ -39,13 +39,13 @@ export function tenantFilter(
   };
 }
 
-/** The history of a restored namespace reaches back as far as the journal shows that no other one had its name. */
+/** The history of a restored tenant reaches back as far as the journal shows that no other one had its name. */
 async function restoredStart(
   start: number,
   { revision, entry, id }: NonNullable<TenantHistory['restored']>,
   store: Store,
 ): Promise<number> {
-  const entity = entityNamed({ of: 'entry', kind: NAMESPACE, name: entry });
+  const entity = entityNamed({ of: 'entry', kind: entry.kind, name: entry.name });
   const first = (): number => Math.max(start, Math.min(completeAfter(store.state), revision) + 1);
   const span = { from: startOf(first()), to: startOf(revision + 1) };
   let count = 0;

@@ -32,6 +32,8 @@ export interface RemoteAccessCollaborators {
   readonly isCutOff?: () => boolean;
   /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
+  /** Brings the agent's replica up to date, or gives up after a short time. Never rejects. @default nothing */
+  readonly catchUp?: () => Promise<unknown>;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -89,6 +91,8 @@ export class RemoteAccess implements AccessControl {
     try {
       const token = await this.collaborators.ask(secret);
       if (token === NOT_CONTROLLED) return UNLIMITED_GRANT;
+      // A new token can belong to a tenant that has replaced the one that the replica still shows.
+      if (token.tenant && !this.known.has(secret)) await this.collaborators.catchUp?.();
       const grant = this.grantOf(secret, token);
       this.known.set(secret, grant);
       return grant;

@@ -1,9 +1,10 @@
 import type { Agent } from 'node:http';
 import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { throughServers, type RemoteCatalogs } from '@tribune/federation';
-import type { Security } from '@tribune/platform';
-import { connectAnsweringServers, type FeedServer, type PublicClient } from '@tribune/protocol';
+import { sleep, type Security } from '@tribune/platform';
+import { connectAnsweringServers, type FeedServer, type PublicClient, type StateApi } from '@tribune/protocol';
 import type { Permits } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
 import type { ServerList } from './server-list';
 import { RemoteAccess } from './remote-access';
@@ -24,15 +25,19 @@ export interface ServerAnswers {
 
 interface AgentFeedParts {
   readonly feedServer: FeedServer;
+  readonly state: Pick<StateApi, 'readFence'>;
   /** Returns the agent's replica, which is created later. */
-  readonly replica: () => { readonly disconnectedMs: number; readonly permits?: Permits | undefined };
+  readonly replica: () => Pick<View, 'disconnectedMs' | 'atLeast'> & { readonly permits?: Permits | undefined };
 }
+
+/** A request with a new token waits at most this long for the replica. */
+const CATCH_UP_MS = 2_000;
 
 export function serverAnswers(
   { config, ports, tokens }: CompositionInput,
   list: ServerList,
   security: Security,
-  { feedServer, replica }: AgentFeedParts,
+  { feedServer, state, replica }: AgentFeedParts,
 ): { readonly answers: ServerAnswers; close(): void } {
   const { accessControl, datacenter, nodeName } = config;
   const holdMs = config.keys.performance.rpc_hold_timeout;
@@ -62,12 +67,22 @@ export function serverAnswers(
     // Reads need the remaining room more urgently.
     return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, false);
   };
+  const reachFence = async (): Promise<void> => {
+    const fence = await state.readFence();
+    if (fence.kind === 'confirmed') await replica().atLeast(fence.revision);
+  };
+  const catchUp = async (): Promise<void> => {
+    const waiting = new AbortController();
+    await Promise.race([reachFence().catch(() => undefined), sleep(ports.clock, CATCH_UP_MS, waiting.signal)]);
+    waiting.abort();
+  };
   const access = new RemoteAccess(accessControl, {
     ...ports,
     logger: ports.logger.child('acl'),
     ask,
     follow,
     isCutOff,
+    catchUp,
   });
   return { answers: { servers: agent, publicApi, access: withRecoveryToken(access, tokens, nodeName) }, close };
 }

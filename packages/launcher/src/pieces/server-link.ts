@@ -32,7 +32,11 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const otherFeeds = connectState({ ...toServers, agentCount });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
-  const { answers, close } = serverAnswers(input, servers, security.internalRpc, { feedServer, replica: () => view });
+  const { answers, close } = serverAnswers(input, servers, security.internalRpc, {
+    feedServer,
+    state,
+    replica: () => view,
+  });
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
   const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };

@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { seededRandom } from '@tribune/platform';
-import { CERTIFICATE_ROOT } from '@tribune/model';
+import { CERTIFICATE_ROOT, NAMESPACE } from '@tribune/model';
 import { ApiError } from '@tribune/protocol';
+import { qualify, tenant } from '@tribune/tenancy';
 import { LocalAuthority, LocalState, SimClock } from '@tribune/testkit';
 import { LeafCertificates } from './leaf-certificates';
 
@@ -34,6 +35,21 @@ describe('certificates of the services on an agent', () => {
     }
     return result;
   }
+
+  test('a tenant does not get the key of an earlier one with its name', async () => {
+    const owner = { service: qualify(tenant('', 'shop'), 'web') };
+    const keyFor = async (token: string): Promise<string> => (await leaves.current(owner, token)).privateKey;
+    const create = (ID: string) =>
+      state.apply({ type: 'entry-set', kind: NAMESPACE, name: 'shop', value: JSON.stringify({ ID }) });
+    // An agent that may not read the namespace does not see it either.
+    const unseen = [await keyFor('t'), await keyFor('u')];
+    expect([await keyFor('t'), await keyFor('u')]).toEqual(unseen);
+    create('first');
+    const first = await keyFor('t');
+    expect(await keyFor('u')).toBe(first);
+    create('second');
+    expect(new Set([...unseen, first, await keyFor('t')]).size).toBe(4);
+  });
 
   test('all who ask for a service get the same one, with its key', async () => {
     const [one, other] = await Promise.all([leaves.current(web, 't'), leaves.current(web, 'u')]);

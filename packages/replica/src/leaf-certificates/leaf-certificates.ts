@@ -1,12 +1,23 @@
+import { hash } from 'node:crypto';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import { BoundedMap } from '@tribune/platform';
+import type { Topic } from '@tribune/protocol';
+import { TENANT_KINDS, tenantIdOf } from '@tribune/state-store';
+import { isQualified, tenantOf } from '@tribune/tenancy';
 import { ReplicaError } from '../topic-leases';
 import type { Leaf, LeafOwner } from './leaf';
 import { RenewedLeaf, type LeafCollaborators, type LeafQuestion } from './renewed-leaf';
 
 const TOPICS = [{ kind: 'entries', of: CERTIFICATE_ROOT }] as const;
+const TENANT_TOPICS = [...TOPICS, ...TENANT_KINDS.map((of) => ({ kind: 'entries', of }) as const)];
 /** The one that was not used for the longest time is forgotten first. */
 const LEAVES_MAX = 10_000;
+
+interface KnownLeaf {
+  readonly renewed: RenewedLeaf;
+  /** A later tenant with the same name must not get the private key. */
+  readonly tenantId: string | undefined;
+}
 
 /**
  * The certificates of the services on an agent, with their keys. All who ask for the same owner share one, so each of them must have write
@@ -15,39 +26,48 @@ const LEAVES_MAX = 10_000;
 export class LeafCertificates {
   /** How many were issued, and how often that failed. */
   readonly renewals = { succeeded: 0, failed: 0 };
-  private readonly leaves = new BoundedMap<string, RenewedLeaf>({
+  private readonly leaves = new BoundedMap<string, KnownLeaf>({
     sizeMax: LEAVES_MAX,
-    isPinned: (leaf) => leaf.isWaitedFor,
+    isPinned: ({ renewed }) => renewed.isWaitedFor,
   });
 
   constructor(private readonly collaborators: LeafCollaborators) {}
 
   /** All that have not expired. */
   get valid(): readonly Leaf[] {
-    return [...this.leaves.values()].flatMap(({ valid }) => valid ?? []);
+    return [...this.leaves.values()].flatMap(({ renewed }) => renewed.valid ?? []);
   }
 
   /** One that can be used now. */
   async current(owner: LeafOwner, token: string): Promise<Leaf> {
-    const leaf = this.of(owner);
     try {
-      return await this.collaborators.view.withTopics(TOPICS, () => leaf.current(token));
+      return await this.collaborators.view.withTopics(topicsOf(owner), () => this.of(owner, token).current(token));
     } catch (thrown) {
       // Without servers, nobody knows whether there is another root.
-      if (thrown instanceof ReplicaError && leaf.valid) return leaf.valid;
+      const valid = (this.leaves.get(keyOf(owner)) ?? this.leaves.get(keyOf(owner, token)))?.renewed.valid;
+      if (thrown instanceof ReplicaError && valid) return valid;
       throw thrown;
     }
   }
 
   /** Resolves with a later certificate than that of the given index, or with the last one when `signal` is aborted. */
   async next(owner: LeafOwner, question: LeafQuestion): Promise<Leaf> {
-    return this.collaborators.view.withTopics(TOPICS, () => this.of(owner).next(question));
+    return this.collaborators.view.withTopics(topicsOf(owner), () => this.of(owner, question.token).next(question));
   }
 
-  private of(owner: LeafOwner): RenewedLeaf {
-    const key = JSON.stringify([owner.service, owner.dnsNames ?? []]);
-    const leaf = this.leaves.get(key) ?? new RenewedLeaf(owner, this.collaborators, this.renewals);
-    this.leaves.set(key, leaf);
-    return leaf;
+  /** If this agent may not read the tenant, only requests with the same token are known to be of the same one. */
+  private of(owner: LeafOwner, token: string): RenewedLeaf {
+    const tenantId = tenantIdOf(this.collaborators.view.tables, tenantOf(owner.service));
+    const key = keyOf(owner, tenantId === undefined ? token : undefined);
+    const known = this.leaves.get(key);
+    if (known && known.tenantId === tenantId) return known.renewed;
+    const renewed = new RenewedLeaf(owner, this.collaborators, this.renewals);
+    this.leaves.set(key, { renewed, tenantId });
+    return renewed;
   }
 }
+
+const topicsOf = ({ service }: LeafOwner): readonly Topic[] => (isQualified(service) ? TENANT_TOPICS : TOPICS);
+
+const keyOf = ({ service, dnsNames = [] }: LeafOwner, token?: string): string =>
+  JSON.stringify([service, dnsNames, token === undefined ? null : hash('sha256', token)]);

@@ -33,6 +33,19 @@ export function namespaceOf(tables: Entries, tenant: Tenant): Namespace | undefi
   return isBuiltIn ? { Description: 'Builtin Default Namespace' } : undefined;
 }
 
+/** {@link tenantIdOf} reads the entries of these kinds. */
+export const TENANT_KINDS: readonly string[] = [NAMESPACE, PARTITION];
+
+/**
+ * Returns what tells a tenant from earlier ones with its name, which is '' if it has no ID. Returns undefined if it does not exist,
+ * or if a replica may not read it.
+ */
+export function tenantIdOf(tables: Entries, tenant: Tenant): string | undefined {
+  const stored =
+    tenant.namespace === DEFAULT_NAME ? partitionOf(tables, tenant.partition) : namespaceOf(tables, tenant);
+  return stored && (stored.ID ?? '');
+}
+
 /** Returns the names of all partitions, in order. */
 export const partitionNames = ({ entries }: Entries): readonly string[] =>
   [...new Set([DEFAULT_NAME, ...entries.ofKind(PARTITION).map(({ name }) => name)])].sort();

@@ -2,13 +2,14 @@ import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Namespace } fro
 import { ANY_NAMESPACE, DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import { latestEntryIndex } from '../queries/records';
 import type { ReadTables } from '../tables/tables';
+import type { EntryRow } from '../view/delta';
 
 /** Says which changes with the name of a tenant are those of the tenant that exists now. */
 export interface TenantHistory {
   /** Earlier changes are those of a deleted tenant. This is Infinity for a tenant that does not exist. */
   readonly start: number;
-  /** The namespace comes from a restored backup. Up to that revision, its entry can have had another ID. */
-  readonly restored?: { readonly revision: number; readonly entry: string; readonly id: string };
+  /** The tenant comes from a restored backup. Up to that revision, its entry can have had another ID. */
+  readonly restored?: { readonly revision: number; readonly entry: EntryRow; readonly id: string };
 }
 
 /** A tenant whose deletion was undone keeps its first start, as `HistoryAfter`. */
@@ -21,8 +22,8 @@ export function tenantHistory({ entries, indexes }: ReadTables, tenant: Tenant):
   if (!entry) return { start: Infinity };
   const { ID: id, HistoryAfter: start = entry.createIndex } = JSON.parse(entry.value) as Namespace;
   if (start > indexes.floor) return { start };
-  // Without an ID, which partitions lack, nothing tells it from another tenant that the backup has replaced.
-  return id ? { start, restored: { revision: indexes.floor, entry: entry.name, id } } : { start: indexes.floor + 1 };
+  // Without an ID, nothing tells it from another tenant that the backup has replaced.
+  return id ? { start, restored: { revision: indexes.floor, entry, id } } : { start: indexes.floor + 1 };
 }
 
 /**

@@ -21,7 +21,8 @@ const LOSSES = {
   misfit: 'configuration entries that no longer fit those of other namespaces',
   session: 'sessions with their locks: their clients create new ones',
   sessionKey: 'keys that existed only as long as their session',
-  ofAgent: 'service instances of agents and leases: these register them again',
+  ofAgent:
+    'service instances of agents and leases: register them again with new tokens, unless theirs belong to another namespace',
   withoutNode: 'service instances whose node no longer exists',
 } as const;
 

@@ -48,8 +48,9 @@ export class TenantWrites {
   async storePartition(caller: Caller, partition: string, value: Partition): Promise<void> {
     let isNew = false;
     await this.store(caller, PARTITION, partition, (tables) => {
-      isNew = !partitionOf(tables, partition);
-      return value;
+      const stored = partitionOf(tables, partition);
+      isNew = !stored;
+      return { ID: stored ? stored.ID : this.random.uuid(), ...value };
     });
     if (isNew) await this.addManagementPolicy({ partition, namespace: DEFAULT_NAME });
   }
