@@ -135,7 +135,11 @@ function forClients(
     forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, outageCache }),
     senderOf: ({ socket }) => ({ node: nodeName, address: clientAddress(socket) }),
     site: ui.enabled
-      ? new Site(ui, pageSettings(options, tokens.access.isEnabled), shared.dispatcher.logger)
+      ? new Site(
+          ui,
+          pageSettings(options, tokens.access.isEnabled, shared.dispatcher.tenancy),
+          shared.dispatcher.logger,
+        )
       : undefined,
     audit: audit && new AuditLog(audit, clock, random),
   });

@@ -53,7 +53,7 @@ export function withCentralConfig(service: string, proxy: Proxy, entries: Entrie
   const extensions = [...(globals?.EnvoyExtensions ?? []), ...(defaults?.EnvoyExtensions ?? [])];
   return {
     ...proxy,
-    EnvoyExtensions: extensions.length > 0 ? extensions.map((one) => envoyExtension.print(one)) : undefined,
+    EnvoyExtensions: extensions.length > 0 ? extensions.map((one) => envoyExtension.print(one, false)) : undefined,
     Mode: mode,
     Config: given(filled(proxy.Config, { ...globals?.Config, ...configOf(defaults) })),
     Upstreams: given(new Upstreams(entries, service, proxy, mode === 'transparent').all()),
@@ -88,7 +88,7 @@ export const rateLimitsOf = (service: string, entries: Entries): InstanceRateLim
   defaultsOf(entries, service)?.RateLimits?.InstanceLevel;
 
 const firstText = (texts: readonly string[]): string => texts.find((text) => text !== '') ?? '';
-const printed = <T>(type: Type<T>, value: T): Json => type.print(value) as Json;
+const printed = <T>(type: Type<T>, value: T): Json => type.print(value, false) as Json;
 const given = <T extends object>(value: T): T | undefined => (Object.keys(value).length === 0 ? undefined : value);
 
 const isObject = (value: unknown): value is Json =>
@@ -218,7 +218,8 @@ class Upstreams {
   }
 }
 
-const gatewayJson = (mode: string): Json => (mode === '' ? {} : { mesh_gateway: meshGateway.print({ Mode: mode }) });
+const gatewayJson = (mode: string): Json =>
+  mode === '' ? {} : { mesh_gateway: meshGateway.print({ Mode: mode }, false) };
 
 const centralUpstream = (name: string, peer: string, config: Json): ProxyUpstream => ({
   DestinationType: '',

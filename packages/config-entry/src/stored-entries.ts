@@ -1,4 +1,3 @@
-import { showsTenants } from '@tribune/http-api';
 import { hasTenants, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { entryOf, storedOf, unsetMembers } from './stored-rows';
 import { hash64 } from './hash';
@@ -17,9 +16,9 @@ import { groupNamed, type Group } from './sameness';
 import { printedWithTenants } from './tenancy/qualified-entry';
 
 /** The entry as Consul prints it. Entries of its controllers have no hash. */
-export const entryJson = (row: EntryRow): Record<string, unknown> => ({
+export const entryJson = (row: EntryRow, hasTenants: boolean): Record<string, unknown> => ({
   ...unsetMembers(row.kind),
-  ...(showsTenants()
+  ...(hasTenants
     ? printedWithTenants(kindNamed(row.kind)!, entryOf(row))
     : (JSON.parse(row.value) as Record<string, unknown>)),
   Hash: kindNamed(row.kind)?.refusal === undefined ? hash64(row.value) : undefined,

@@ -42,7 +42,7 @@ export const storedOf = <E extends Entry>(row: EntryText & Omit<Stored<E>, 'entr
 /** An entry that concerns only the default tenant is stored without tenants, as earlier versions store it. */
 export function textOf(entry: Entry): string {
   const kind = kindNamed(entry.Kind)!;
-  const plain = storedText(entry.Kind, kind.type.print(entry) as Readonly<Record<string, unknown>>);
+  const plain = storedText(entry.Kind, kind.type.print(entry, false) as Readonly<Record<string, unknown>>);
   const namesTenants = isQualified(entry.Name) || containsQualified(plain);
   return namesTenants ? storedText(entry.Kind, printedWithTenants(kind, entry)) : plain;
 }
@@ -65,7 +65,7 @@ const NONE: Readonly<Record<string, unknown>> = {};
 export function unsetMembers(kind: string): Readonly<Record<string, unknown>> {
   const { type, added } = kindNamed(kind) ?? {};
   if (!type || !added) return NONE;
-  const empty = type.print(type.zero) as Readonly<Record<string, unknown>>;
+  const empty = type.print(type.zero, false) as Readonly<Record<string, unknown>>;
   return Object.fromEntries(added.map((name) => [name, empty[name]]));
 }
 

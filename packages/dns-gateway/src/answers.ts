@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { Clock, Logger, Random, Startable } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi, type QueryResult } from '@tribune/protocol';
-import { isDefaultTenant, tenant, type Tenant } from '@tribune/tenancy';
+import { isDefaultTenant, tenant, type Tenancy, type Tenant } from '@tribune/tenancy';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
 import { WHOLE_CATALOG } from './catalog/catalog-reader';
@@ -20,8 +20,7 @@ import { QueryHandler } from './server/query-handler';
 import { nameFromText, type Name } from './wire/name';
 
 /** The cluster's switch for namespaces and admin partitions. */
-export interface Tenancy {
-  readonly isEnabled: boolean;
+export interface FollowedTenancy extends Tenancy {
   follow(listener: () => void): () => void;
 }
 
@@ -33,7 +32,7 @@ export interface AnswersCollaborators {
   readonly logger: Logger;
   readonly metrics: DnsMetrics;
   /** @default tenants are off */
-  readonly tenancy?: Tenancy;
+  readonly tenancy?: FollowedTenancy;
 }
 
 /** Answers queries from the catalog, as one access token may read it. `ownTenant` is that of names which say none. */
@@ -151,7 +150,7 @@ export class Answers implements Startable {
       virtualAddress: this.virtualAddresses.lookup,
       importedInstances: this.importedInstances.lookup,
       sharedInstances: this.sharedInstances.lookup,
-      hasTenants: this.collaborators.tenancy?.isEnabled ?? false,
+      hasTenants: this.collaborators.tenancy?.hasTenants ?? false,
       tenant: this.ownTenant,
       ownTenant: this.ownTenant,
       settings,

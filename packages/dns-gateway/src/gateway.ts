@@ -9,7 +9,7 @@ import {
 } from '@tribune/platform';
 import { invalidArgument, type CallSender, type CatalogApi, type DnsApi, type DnsTransport } from '@tribune/protocol';
 import { isSameTenant, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
-import { Answers, type Tenancy } from './answers';
+import { Answers, type FollowedTenancy } from './answers';
 import { dnsMetrics, type DnsMetrics } from './metrics';
 import { OptionsInvalid, validateDnsOptions, validateDnsSettings } from './options-validation';
 import type { DnsGatewayOptions, DnsSettings } from './options';
@@ -25,7 +25,7 @@ export interface DnsGatewayCollaborators {
   /** The same for queries that come with an access token. @default `catalog` */
   readonly catalogFor?: (token: string) => CatalogApi;
   /** @default tenants are off */
-  readonly tenancy?: Tenancy;
+  readonly tenancy?: FollowedTenancy;
   /** @default none */
   readonly queryLimit?: QueryLimit;
   readonly random: Random;
@@ -125,7 +125,7 @@ class Gateway implements DnsGateway {
 
   /** The metadata of a call gives the tenant of names that say none. While tenants are off it is ignored, as in Consul. */
   private tenantOf(sender: CallSender | undefined): Tenant {
-    const named = this.collaborators.tenancy?.isEnabled ? sender?.tenant : undefined;
+    const named = this.collaborators.tenancy?.hasTenants ? sender?.tenant : undefined;
     for (const [part, name] of Object.entries(named ?? {})) {
       const problem = name && tenantNameProblem(name);
       if (problem) throw invalidArgument(part, problem);

@@ -11,7 +11,7 @@ import { registration } from './testing/registrations';
 let gateway: DnsGateway;
 afterEach(() => gateway.stop());
 
-async function start({ isEnabled = true, preferNamespace = false, ...options } = {}) {
+async function start({ hasTenants = true, preferNamespace = false, ...options } = {}) {
   const catalog = new MemoryCatalog();
   const tenants = [tenant(), tenant('', 'a'), tenant('', 'ingress'), tenant('eu'), tenant('eu', 'a')];
   for (const [at, of] of tenants.entries()) {
@@ -31,7 +31,7 @@ async function start({ isEnabled = true, preferNamespace = false, ...options } =
   catalog.virtualAddresses.set(qualify(tenant('', 'a'), 'web'), '240.0.0.1');
   const settings = { ...dnsSettingsDefaults, preferNamespace, serviceTtl: { web: 5 } };
   const ports = { clock: systemClock, random: seededRandom(1), logger: silentLogger, metrics: new Metrics() };
-  const tenancy = { isEnabled, follow: () => () => undefined };
+  const tenancy = { hasTenants, follow: () => () => undefined };
   gateway = createDnsGateway(
     { ...dnsGatewayDefaults, addresses: [], settings, ...options },
     { catalog, tenancy, ...ports },
@@ -74,7 +74,7 @@ describe.each(['full', 'on-demand'])('with a catalog that is %s', (catalogScope)
 });
 
 test('names with tenants do not exist while tenants are off, and metadata is ignored', async () => {
-  await start({ isEnabled: false });
+  await start({ hasTenants: false });
   for (const name of ['web.service.a.ns', 'web.service.a.dc1', 'a.ns'])
     expect(await ask(`${name}.consul`)).toBe('NXDOMAIN');
   expect(await ask('web.service.consul', 'A', { namespace: 'a' })).toBe('10.0.0.0');

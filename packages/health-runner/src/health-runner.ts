@@ -143,7 +143,7 @@ export class HealthRunner implements AgentApi, Startable {
       },
       {
         node: () => ({ ...this.localNode, node: this.storedName }),
-        hasTenants: () => collaborators.tenancy?.isEnabled ?? hasTenants(view.tables),
+        hasTenants: () => collaborators.tenancy?.hasTenants ?? hasTenants(view.tables),
         tenantsSettled: () => this.formerTenants.settled(),
         origins: this.origins,
         tokens: this.syncTokens,

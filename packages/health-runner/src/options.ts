@@ -3,7 +3,7 @@ import { CONSUL_VERSION, type Clock, type Logger, type Metrics, type Random } fr
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import { DEFAULT_NAME } from '@tribune/tenancy';
+import { DEFAULT_NAME, type Tenancy } from '@tribune/tenancy';
 import type { ViewOfToken } from './checks/alias/token-views';
 
 export interface HealthRunnerOptions {
@@ -74,7 +74,7 @@ export interface HealthRunnerCollaborators {
   /** @default aliases of other nodes read `view` */
   readonly viewOfToken?: ViewOfToken;
   /** Whether the cluster has namespaces and partitions. @default as the view says */
-  readonly tenancy?: { readonly isEnabled: boolean };
+  readonly tenancy?: Tenancy;
   /** Number of members of the cluster, for the interval of full syncs. @default the nodes in the view */
   readonly clusterSize?: () => number;
   /** With which a server writes the results of leased instances' checks. @default none */

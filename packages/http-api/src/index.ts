@@ -156,6 +156,7 @@ export {
   type GivenRecord,
   type PrintedOf,
   type PrintedRecord,
+  type PrintedType,
   type RecordOf,
   type RecordType,
   type Selector,
@@ -165,5 +166,4 @@ export {
 } from './type';
 export { asksForPeer } from './description/reach';
 export { asksForPast, asksForRestore, PAST_PARAMETERS } from './description/journal-parameters';
-export { showsTenants, showTenants } from './tenancy/display';
 export { localText, namespaceField, partitionField, tenantFields, withTenantsOnly } from './tenancy/fields';

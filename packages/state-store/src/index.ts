@@ -137,6 +137,7 @@ export {
 export {
   gossipPartitions,
   hasTenants,
+  tenancyOf,
   isTenancySwitch,
   namespaceOf,
   namespacesIn,

@@ -7,6 +7,14 @@ export interface Tenant {
   readonly namespace: string;
 }
 
+/**
+ * The switch for namespaces and admin partitions. Requests are parsed and responses printed by its position, which `hasTenants` in
+ * `state-store` derives from the replicated state. An agent's `Tenancy` follows that state, and a request keeps what it found.
+ */
+export interface Tenancy {
+  readonly hasTenants: boolean;
+}
+
 /** The name of the built-in partition, and of the built-in namespace of each partition. */
 export const DEFAULT_NAME = 'default';
 /** In place of a namespace, this stands for all namespaces of the partition. */
@@ -61,6 +69,9 @@ export const QUALIFIED_RANGE = [MARKER, String.fromCharCode(MARKER_CODE + 1)] as
 export const isQualified = (name: string): boolean => name.charCodeAt(0) === MARKER_CODE;
 
 export const localName = (name: string): string => (isQualified(name) ? name.slice(localStart(name)) : name);
+
+/** Returns a stored name as a response shows it. Without tenants, a user's own name can begin with the marker, and stays whole. */
+export const shownName = (name: string, hasTenants: boolean): string => (hasTenants ? localName(name) : name);
 
 export function tenantOf(name: string): Tenant {
   const end = localStart(name);

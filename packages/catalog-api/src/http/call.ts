@@ -92,7 +92,7 @@ export class Call implements Operation<Reply> {
 
   get subject(): string {
     const { layout, path, query, headers } = this;
-    const target = `${layout[0]}${path.length}:${path}${query.canonical(TRANSPORT_PARAMETERS)}`;
+    const target = `${layout[0]}${this.hasTenants ? '+' : '-'}${path.length}:${path}${query.canonical(TRANSPORT_PARAMETERS)}`;
     const { 'x-consul-partition': partition, 'x-consul-namespace': namespace } = headers;
     return partition || namespace ? target + JSON.stringify([partition, namespace]) : target;
   }

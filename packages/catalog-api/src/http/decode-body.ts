@@ -1,6 +1,7 @@
 import { DecodeError, decodeJson, JsonSyntaxError, parseJsonFloats, type Type } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JsonObject, JsonValue } from '@tribune/model';
+import type { Tenancy } from '@tribune/tenancy';
 import type { Call } from './call';
 
 export interface DecodeOptions {
@@ -19,10 +20,11 @@ export const explained = (sentence: string): Error =>
 /** Decodes a JSON body, with Go's error texts after Consul's prefix `Request decode failed: `. */
 export async function decodeBody<T>(call: Call, type: Type<T>, options: DecodeOptions): Promise<T> {
   const refuse = options.explainsNamespace ? explained : badRequest;
-  return decodeBytes(await call.body(options.bytesMax), type, options.isStrict, undefined, refuse);
+  return decodeBytes(call, await call.body(options.bytesMax), type, options.isStrict, undefined, refuse);
 }
 
 export function decodeBytes<T>(
+  { hasTenants }: Tenancy,
   body: Buffer,
   type: Type<T>,
   isStrict: boolean,
@@ -30,7 +32,7 @@ export function decodeBytes<T>(
   refuse: (sentence: string) => Error = badRequest,
 ): T {
   try {
-    return decodeJson(body.toString('utf8'), type, isStrict);
+    return decodeJson(body.toString('utf8'), type, isStrict, hasTenants);
   } catch (error) {
     if (error instanceof DecodeError || error instanceof JsonSyntaxError) throw refuse(prefix + error.message);
     throw error;

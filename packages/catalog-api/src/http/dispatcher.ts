@@ -29,7 +29,7 @@ export interface DispatcherCollaborators {
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
   readonly tokens: RequestTokens;
-  readonly tenancy: Pick<TenancySwitch, 'isEnabled' | 'isKnown' | 'confirm'>;
+  readonly tenancy: Pick<TenancySwitch, 'hasTenants' | 'isKnown' | 'confirm'>;
   readonly audit?: AuditLog | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
   /** The requests come from other agents, whose key limits apply. @default false */
@@ -84,12 +84,12 @@ export class Dispatcher {
   }
 
   private get routes(): Router {
-    return this.collaborators.tenancy.isEnabled ? this.router : this.withoutTenants;
+    return this.collaborators.tenancy.hasTenants ? this.router : this.withoutTenants;
   }
 
   private route(request: IncomingMessage, response: ServerResponse): void {
     const { tenancy, tokens } = this.collaborators;
-    if (tenancy.isEnabled || !needsConfirmation(request, tenancy, tokens.access.isEnabled))
+    if (tenancy.hasTenants || !needsConfirmation(request, tenancy, tokens.access.isEnabled))
       return this.find(request, response);
     void tenancy.confirm().then(() => this.responses.guarded(request, response, () => this.find(request, response)));
   }
@@ -164,7 +164,7 @@ export class Dispatcher {
       end: audit?.begin(auditedRequest(request, path, query), caller),
     };
     if (!given) return this.responses.answer(exchange, text(500, ''));
-    const hasTenants = tenancy.isEnabled;
+    const hasTenants = tenancy.hasTenants;
     const rejection =
       (route.method === method ? undefined : withoutHandler(endpoint, method)) ??
       (hasTenants ? undefined : enterpriseRefusal(route.reach, headers, query)) ??
@@ -194,8 +194,8 @@ export class Dispatcher {
   /** Continues after a wait. A read that was decoded before this agent learned of tenants is decoded again, with its token's. */
   private resume(exchange: Exchange, call: Call, outcome: Answering): void {
     try {
-      const isOutdated = call.isRead && !call.hasTenants && this.collaborators.tenancy.isEnabled;
-      if (isOutdated && !('body' in outcome && outcome.body.kind === 'stream')) this.find(call.request, call.response);
+      if (this.isOutdated(call) && !('body' in outcome && outcome.body.kind === 'stream'))
+        this.find(call.request, call.response);
       else this.settle(exchange, call, outcome);
     } catch (error) {
       this.refuse(exchange, call, error);
@@ -212,11 +212,23 @@ export class Dispatcher {
     const fail = (error: unknown): void => this.refuse(exchange, call, error);
     waiting.subscribe((outcome) => {
       try {
-        this.settle(exchange, call, outcome);
+        if (this.isOutdated(call) && !call.isOver) this.readAgain(call);
+        else this.settle(exchange, call, outcome);
       } catch (error) {
         fail(error);
       }
     }, fail);
+  }
+
+  /** A read is printed by the switch that it was parsed by. Returns whether that has changed since. */
+  private isOutdated(call: Call): boolean {
+    return call.isRead && call.hasTenants !== this.collaborators.tenancy.hasTenants;
+  }
+
+  /** Decodes a blocking query again, and responds at once. Of repeated parameters, the first one counts. */
+  private readAgain({ request, response, url }: Call): void {
+    request.url = url.replace('?', '?index=0&');
+    this.find(request, response);
   }
 
   private forward(exchange: Exchange, call: Call, destination: Forward): void {

@@ -35,7 +35,7 @@ export class OutageCache {
     if (method !== 'GET' || query.size === 0 || !query.has('cached')) return undefined;
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
     // A prepared query can sort by the address of its client.
-    const key = keyOf(call, 'client', JSON.stringify([call.hasTenants, query.canonical(NOT_IN_KEY), isGzipped]));
+    const key = keyOf(call, 'client', JSON.stringify([query.canonical(NOT_IN_KEY), isGzipped]));
     const permit = this.permits.get(caller, undefined, true);
     return {
       isPreferred: () => this.view.disconnectedMs > 0,

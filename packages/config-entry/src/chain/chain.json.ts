@@ -1,4 +1,4 @@
-import { formatGoDuration, showsTenants, type Type } from '@tribune/http-api';
+import { formatGoDuration, type Type } from '@tribune/http-api';
 import { localName, tenantOf } from '@tribune/tenancy';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
@@ -19,6 +19,7 @@ interface VirtualAddresses {
 export const chainJson = (
   chain: DiscoveryChain,
   virtualAddresses: VirtualAddresses | undefined,
+  hasTenants: boolean,
 ): Record<string, unknown> => ({
   ServiceName: localName(chain.service),
   ...tenantJson(chain.service),
@@ -27,9 +28,10 @@ export const chainJson = (
   Default: given(chain.isDefault),
   Protocol: chain.protocol,
   ServiceMeta: chain.serviceMeta && Object.keys(chain.serviceMeta).length > 0 ? chain.serviceMeta : undefined,
-  EnvoyExtensions: chain.extensions.length > 0 ? chain.extensions.map((one) => envoyExtension.print(one)) : undefined,
+  EnvoyExtensions:
+    chain.extensions.length > 0 ? chain.extensions.map((one) => envoyExtension.print(one, false)) : undefined,
   StartNode: chain.start,
-  Nodes: byKey(chain.nodes, (node) => nodeJson(node, chain.service)),
+  Nodes: byKey(chain.nodes, (node) => nodeJson(node, chain.service, hasTenants)),
   Targets: byKey(chain.targets, targetJson),
   AutoVirtualIPs: virtualAddresses ? [virtualAddresses.own] : null,
   AutoPortVirtualIPs: virtualAddresses?.ports ?? null,
@@ -41,8 +43,8 @@ function tenantJson(name: string): Record<string, string> {
   return { Namespace: namespace, Partition: partition };
 }
 
-const definitionJson = (type: Type<unknown>, definition: object, service: string): unknown =>
-  showsTenants() ? printedReferences(type, definition, service) : type.print(definition);
+const definitionJson = (type: Type<unknown>, definition: object, service: string, hasTenants: boolean): unknown =>
+  hasTenants ? printedReferences(type, definition, service) : type.print(definition, false);
 
 const given = <T extends string | number | boolean>(value: T): T | undefined => value || undefined;
 const durationJson = (ns: number): string | undefined => (ns === 0 ? undefined : formatGoDuration(ns));
@@ -50,24 +52,24 @@ const durationJson = (ns: number): string | undefined => (ns === 0 ? undefined :
 const byKey = <T>(map: ReadonlyMap<string, T>, print: (one: T) => unknown): Record<string, unknown> =>
   Object.fromEntries([...map.keys()].sort().map((key) => [key, print(map.get(key)!)]));
 
-const nodeJson = (node: ChainNode, service: string): Record<string, unknown> => ({
+const nodeJson = (node: ChainNode, service: string, hasTenants: boolean): Record<string, unknown> => ({
   Type: node.type,
   Name: node.name,
   ...(node.type === 'router' && {
     Routes: node.routes.map(({ definition, next }) => ({
-      Definition: definitionJson(route, definition, service),
+      Definition: definitionJson(route, definition, service, hasTenants),
       NextNode: next,
     })),
   }),
   ...(node.type === 'splitter' && {
     Splits: node.splits.map(({ definition, weight, next }) => ({
-      Definition: definitionJson(split, definition, service),
+      Definition: definitionJson(split, definition, service, hasTenants),
       Weight: given(weight),
       NextNode: next,
     })),
   }),
   ...(node.type === 'resolver' && { Resolver: resolverJson(node) }),
-  ...(node.type !== 'router' && node.loadBalancer && { LoadBalancer: loadBalancer.print(node.loadBalancer) }),
+  ...(node.type !== 'router' && node.loadBalancer && { LoadBalancer: loadBalancer.print(node.loadBalancer, false) }),
 });
 
 const resolverJson = (node: ResolverNode): Record<string, unknown> => ({
@@ -79,7 +81,7 @@ const resolverJson = (node: ResolverNode): Record<string, unknown> => ({
     node.failover.length > 0
       ? {
           Targets: node.failover,
-          ...(node.failoverPolicy && { Policy: failoverPolicy.print(node.failoverPolicy) }),
+          ...(node.failoverPolicy && { Policy: failoverPolicy.print(node.failoverPolicy, false) }),
         }
       : undefined,
 });
@@ -93,12 +95,12 @@ const targetJson = (target: Target): Record<string, unknown> => ({
   Datacenter: given(target.datacenter),
   Peer: given(target.peer),
   MeshGateway: { Mode: given(target.meshGatewayMode) },
-  Subset: subset.print(target.filter),
+  Subset: subset.print(target.filter, false),
   TransparentProxy: { DialedDirectly: given(target.isDialedDirectly) },
   External: given(target.isExternal),
   SNI: given(target.sni),
   Name: given(target.name),
   ...(target.prioritizeByLocality && {
-    PrioritizeByLocality: prioritizeByLocality.print(target.prioritizeByLocality),
+    PrioritizeByLocality: prioritizeByLocality.print(target.prioritizeByLocality, false),
   }),
 });

@@ -347,7 +347,7 @@ function isDefaultResolver(entry: ServiceResolver): boolean {
     Name: _name,
     Meta: _meta,
     ...settings
-  } = serviceResolver.type.print(entry) as Record<string, unknown>;
+  } = serviceResolver.type.print(entry, false) as Record<string, unknown>;
   return Object.keys(settings).length === 0;
 }
 

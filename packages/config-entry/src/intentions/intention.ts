@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { intentionRecord, MapReading, showsTenants, type ValueOf } from '@tribune/http-api';
+import { intentionRecord, MapReading, type ValueOf } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
 import { DEFAULT_NAME, displayName, isQualified, localName, tenantOf } from '@tribune/tenancy';
 import type { Stored } from '../kind';
@@ -29,8 +29,8 @@ export function intentionText(intention: Intention): string {
 const pathOf = (name: string): string => (isQualified(name) ? displayName(name) : `${DEFAULT_NAME}/${name}`);
 
 /** Returns the intention as clients see it. */
-export function shownIntention(intention: Intention): Intention {
-  if (!showsTenants()) return intention;
+export function shownIntention(intention: Intention, hasTenants: boolean): Intention {
+  if (!hasTenants) return intention;
   const { SourceName, DestinationName, SourcePeer, SourceSamenessGroup } = intention;
   return {
     ...intention,

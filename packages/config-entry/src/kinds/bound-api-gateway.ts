@@ -9,7 +9,10 @@ const type = record('BoundAPIGatewayConfigEntry', {
   Listeners: list(
     record('BoundAPIGatewayListener', { Name: text, Routes: list(reference), Certificates: list(reference) }),
   ),
-  Services: { ...routesByService, print: (value) => routesByService.print(value ?? {}) } as typeof routesByService,
+  Services: {
+    ...routesByService,
+    print: (value) => routesByService.print(value ?? {}, false),
+  } as typeof routesByService,
   ...meta,
 });
 export type BoundApiGateway = ValueOf<typeof type>;

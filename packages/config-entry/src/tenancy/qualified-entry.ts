@@ -95,7 +95,7 @@ export function printedWithTenants({ type, kind }: Kind, entry: Entry): Fields {
 
 /** The same for a part of the entry named `owner`. */
 export const printedReferences = (type: Type<unknown>, value: unknown, owner: string): unknown =>
-  mapReferences(type, value, type.print(value), (one, rule, part) => printedReference(one, rule, part, owner));
+  mapReferences(type, value, type.print(value, false), (one, rule, part) => printedReference(one, rule, part, owner));
 
 function printedReference(one: Fields, rule: ReferenceRule, part: Fields, owner: string): Fields {
   const { field, members, isShownAsGiven } = rule;
@@ -113,7 +113,7 @@ export function printedAsGiven({ type }: Kind, entry: Entry): Fields {
     ...(Partition && { Partition }),
     ...(Namespace && { Namespace }),
   });
-  const printed = mapReferences(type, entry, type.print(entry), (one, _, part) => ({ ...part, ...named(one) }));
+  const printed = mapReferences(type, entry, type.print(entry, false), (one, _, part) => ({ ...part, ...named(one) }));
   return { ...(printed as Fields), ...named(entry as ReferredTenant) };
 }
 

@@ -62,16 +62,16 @@ function* catalogRecords({ nodes, services, checks }: ReadTables): Generator<Com
 function* aclRecords(tables: ReadTables): Generator<ComparedRecord> {
   const { entries } = tables;
   for (const row of entries.ofKind(ACL_KINDS.token)) {
-    const token = tokenJson(tables, row, true) as Fields;
+    const token = tokenJson(tables, row, true, false) as Fields;
     const accessor = String(token['AccessorID']);
     const times = accessor === ANONYMOUS_ACCESSOR ? {} : { CreateTime: Date.parse(String(token['CreateTime'])) };
     const ExpirationTime = Date.parse(String(token['ExpirationTime'])) || 0;
     yield compared('ACL token', accessor, row, { ...token, CreateTime: 0, ...times, ExpirationTime }, 'Hash');
   }
   for (const row of entries.ofKind(ACL_KINDS.policy))
-    if (!builtinPolicy(row.name)) yield compared('ACL policy', row.name, row, policyJson(row) as Fields, 'Hash');
+    if (!builtinPolicy(row.name)) yield compared('ACL policy', row.name, row, policyJson(row, false) as Fields, 'Hash');
   for (const row of entries.ofKind(ACL_KINDS.role))
-    yield compared('ACL role', row.name, row, roleJson(tables, row) as Fields, 'Hash');
+    yield compared('ACL role', row.name, row, roleJson(tables, row, false) as Fields, 'Hash');
 }
 
 /** These kinds of entries are compared as they are stored, apart from the fields that follow the name. */

@@ -14,9 +14,9 @@ const authMethod = formOf(api.authMethodRecord);
 export function* aclRecords(tables: ReadTables): Generator<Exported> {
   const { entries } = tables;
   for (const row of entries.ofKind(ACL_KINDS.token))
-    yield recordOf(ACL_RECORD.token, token, tokenJson(tables, row, true));
-  for (const row of entries.ofKind(ACL_KINDS.policy)) yield recordOf(ACL_RECORD.policy, policy, policyJson(row));
-  for (const row of entries.ofKind(ACL_KINDS.role)) yield recordOf(ACL_RECORD.role, role, roleJson(tables, row));
+    yield recordOf(ACL_RECORD.token, token, tokenJson(tables, row, true, false));
+  for (const row of entries.ofKind(ACL_KINDS.policy)) yield recordOf(ACL_RECORD.policy, policy, policyJson(row, false));
+  for (const row of entries.ofKind(ACL_KINDS.role)) yield recordOf(ACL_RECORD.role, role, roleJson(tables, row, false));
   for (const row of entries.ofKind(ACL_KINDS.bindingRule))
     yield recordOf(ACL_RECORD.bindingRule, bindingRule, valueOf(row));
   for (const row of entries.ofKind(ACL_KINDS.authMethod)) {

@@ -46,7 +46,7 @@ export function intentionCommand(request: PackedMap, tables: ReadTables): Comman
   const change = changeOf(textOf(request, 'Op'), plainJson(mutation) as Mutation, new StoredEntries(tables));
   const { kind } = serviceIntentions;
   if (change.type === 'write') {
-    const value = JSON.stringify(serviceIntentions.type.print(change.entry));
+    const value = JSON.stringify(serviceIntentions.type.print(change.entry, false));
     return { type: 'entry-set', kind, name: change.entry.Name, value };
   }
   // What is refused here was refused by Consul as well.

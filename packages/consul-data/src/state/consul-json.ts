@@ -16,8 +16,8 @@ export const objectOf = (value: PackedValue, what: string): ParsedObject =>
   jsonOf(membersOf(value, what)) as ParsedObject;
 
 /** Reads Consul's structure with the type of the request that creates it. Members without a meaning there are ignored. */
-export function readAs<T>(type: Type<T>, value: ParsedJson, what: string): T {
-  const reading = new JsonReading(false);
+export function readAs<T>(type: Type<T>, value: ParsedJson, what: string, hasTenants = false): T {
+  const reading = new JsonReading(false, false, hasTenants);
   const read = type.read(value, reading);
   if (reading.firstProblem !== undefined) throw new ArchiveError(`${what}: ${reading.firstProblem}`);
   return read;

@@ -9,7 +9,6 @@ import {
   preparedQuery,
   record,
   sessionRequest,
-  showTenants,
   text,
   type ParsedObject,
   type ValueOf,
@@ -120,15 +119,9 @@ export function queryOf(value: PackedValue): EntryRow {
   };
 }
 
-/** The members that name the tenant of a query's target are read only while tenants are shown. */
-function readQuery(json: ParsedObject): ValueOf<typeof preparedQuery> {
-  const hide = namesOtherTenant(json) ? showTenants() : undefined;
-  try {
-    return readAs(preparedQuery, json, 'PreparedQuery');
-  } finally {
-    hide?.();
-  }
-}
+/** The members that name the tenant of a query's target are read only if they name another one than the default. */
+const readQuery = (json: ParsedObject): ValueOf<typeof preparedQuery> =>
+  readAs(preparedQuery, json, 'PreparedQuery', namesOtherTenant(json));
 
 /** The range of virtual addresses. Consul stores how far one is from its start. */
 const VIRTUAL_START = [240, 0, 0, 0];

@@ -1,11 +1,9 @@
 import { Readable } from 'node:stream';
 import { ACL_KINDS, policyOf } from '@tribune/acl';
-import { showTenants } from '@tribune/http-api';
 import { NAMESPACE } from '@tribune/model';
 import { hasTenants, namespaceOf, partitionOf, StateMachine } from '@tribune/state-store';
 import { qualify, readable, tenant } from '@tribune/tenancy';
 import { readConsulArchive } from '../archive/snapshot-archive';
-import { compareStates } from '../compare/compare-states';
 import { exportToConsul } from '../export/consul-export';
 import { consulArchiveOf, ENTERPRISE_RECORDS } from '../testing';
 import { ConsulRows } from './consul-rows';
@@ -44,13 +42,6 @@ test('rows keep their tenants, and missing tenants are inferred and named', asyn
   });
   expect(namespaceOf(tables, tenant('', 'old'))?.DeletedAt).toBe('2025-01-02T00:00:00Z');
   expect(partitionOf(tables, 'eu')).toEqual({ Description: 'Europe', DisableGossip: true });
-});
-
-test('the rows do not depend on whether the reading process shows tenants', async () => {
-  const hidden = await imported(ENTERPRISE_RECORDS);
-  const hide = showTenants();
-  const shown = await imported(ENTERPRISE_RECORDS).finally(hide);
-  expect(compareStates(hidden.tables, shown.tables, true).differences).toEqual([]);
 });
 
 test('records of unknown types are counted, and the tenants are inferred without them', async () => {

@@ -1,5 +1,5 @@
 import { flatPolicyJson, linkedObjects, roleJson, tokenOf, tokenWithSecret } from '@tribune/acl';
-import type { ReadTables } from '@tribune/state-store';
+import { hasTenants, type ReadTables } from '@tribune/state-store';
 import {
   aclPolicyBatchGetRequest,
   aclPolicyBatchResponse,
@@ -41,7 +41,10 @@ export const accessMethods: Methods = {
     aclPolicyBatchGetRequest,
     aclPolicyBatchResponse,
     async ({ Token, PolicyIDs }, { state: { tables } }) => ({
-      Policies: among(PolicyIDs, linkedBy(tables, Token).policies.map(flatPolicyJson)),
+      Policies: among(
+        PolicyIDs,
+        linkedBy(tables, Token).policies.map((row) => flatPolicyJson(row, hasTenants(tables))),
+      ),
       ...META,
     }),
   ),
@@ -51,7 +54,7 @@ export const accessMethods: Methods = {
     async ({ Token, RoleIDs }, { state: { tables } }) => ({
       Roles: among(
         RoleIDs,
-        linkedBy(tables, Token).roles.map((row) => roleJson(tables, row)),
+        linkedBy(tables, Token).roles.map((row) => roleJson(tables, row, hasTenants(tables))),
       ),
       ...META,
     }),

@@ -15,7 +15,7 @@ import { flag, text, type Form } from '@tribune/consul-data/forms';
 import { decodeJson, importedHealthRecord, list } from '@tribune/http-api';
 import { FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { AuthorityApi } from '@tribune/protocol';
-import { healthOf, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { hasTenants, healthOf, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { encodeBody } from '../http/request-body';
 import {
@@ -36,7 +36,7 @@ interface Batch<Request> {
   readonly needs: Requirement;
   readonly ids: (request: Request) => readonly string[] | null;
   readonly find: (tables: ReadTables, id: string) => EntryRow | undefined;
-  readonly shape: (tables: ReadTables, row: EntryRow) => object;
+  readonly shape: (tables: ReadTables, row: EntryRow, hasTenants: boolean) => object;
   readonly member: string;
 }
 
@@ -53,7 +53,7 @@ const batch = <Request extends ReadOptions>(
       watch: [`entries/${kind}`],
       value: (ids(given) ?? []).flatMap((id) => {
         const row = ifOwnedBy(DEFAULT_TENANT, find(tables, id));
-        return row ? [shape(tables, row)] : [];
+        return row ? [shape(tables, row, hasTenants(tables))] : [];
       }),
     }));
     return { [member]: value, ...meta };
@@ -65,7 +65,7 @@ const gateways = list(importedHealthRecord);
 export const secondaryMethods = (authority: AuthorityApi): Methods => ({
   'ACL.PolicyBatchRead': batch(aclPolicyBatchGetRequest, aclPolicyBatchResponse, {
     ...{ kind: ACL_KINDS.policy, needs: reading('acl'), member: 'Policies' },
-    ...{ ids: ({ PolicyIDs }) => PolicyIDs, find: policyWithId, shape: (_, row) => flatPolicyJson(row) },
+    ...{ ids: ({ PolicyIDs }) => PolicyIDs, find: policyWithId, shape: (_, row, isOn) => flatPolicyJson(row, isOn) },
   }),
   'ACL.RoleBatchRead': batch(aclRoleBatchGetRequest, aclRoleBatchResponse, {
     ...{ kind: ACL_KINDS.role, needs: reading('acl'), member: 'Roles' },
@@ -75,7 +75,7 @@ export const secondaryMethods = (authority: AuthorityApi): Methods => ({
     // With the secrets.
     ...{ kind: ACL_KINDS.token, needs: writing('acl'), member: 'Tokens' },
     ...{ ids: ({ AccessorIDs }) => AccessorIDs, find: tokenWithAccessor },
-    shape: (tables, row) => tokenJson(tables, row, true),
+    shape: (tables, row, isOn) => tokenJson(tables, row, true, isOn),
   }),
   'ConnectCA.SignIntermediate': method(caSignRequest, text, async ({ CSR, Token }, { agent }) => {
     const { readRequest } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');

@@ -6,9 +6,10 @@ import type { Asked, Read } from './answer';
 import { bodyAs, printed, Refusal, write, type Json } from './operation';
 import { read } from './reads';
 
-const jsonOf = <T>(type: api.Type<T>, value: unknown): string => api.encodeJson(printed(type, value));
-const listOf = <T>(type: api.Type<T>, values: readonly unknown[] | null): unknown[] =>
-  (values ?? []).map((value) => printed(type, value));
+const jsonOf = <T>(type: api.Type<T>, value: unknown, asked: Asked): string =>
+  api.encodeJson(printed(type, value, asked));
+const listOf = <T>(type: api.Type<T>, values: readonly unknown[] | null, asked: Asked): unknown[] =>
+  (values ?? []).map((value) => printed(type, value, asked));
 
 /** The object of a body, with the ID from the path. */
 function objectOf<T>(type: api.Type<T>, asked: Asked, idMember: string): Json {
@@ -28,11 +29,14 @@ const tokenRead = (members: (asked: Asked) => object): Read =>
     acl.aclTokenGetRequest,
     acl.aclTokenResponse,
     (asked) => ({ ...members(asked), Expanded: asked.query.has('expanded') }),
-    ({ Token, ExpandedPolicies, ExpandedRoles }, { query }) => {
+    ({ Token, ExpandedPolicies, ExpandedRoles }, asked) => {
       if (!Token) throw new Refusal(403, 'ACL not found');
-      const token = printed(api.tokenRecord, Token) as object;
-      if (!query.has('expanded')) return api.encodeJson(token);
-      const [policies, roles] = [listOf(api.policyRecord, ExpandedPolicies), listOf(api.roleRecord, ExpandedRoles)];
+      const token = printed(api.tokenRecord, Token, asked) as object;
+      if (!asked.query.has('expanded')) return api.encodeJson(token);
+      const [policies, roles] = [
+        listOf(api.policyRecord, ExpandedPolicies, asked),
+        listOf(api.roleRecord, ExpandedRoles, asked),
+      ];
       return api.encodeJson({ ExpandedPolicies: policies, ExpandedRoles: roles, ...token });
     },
   );
@@ -52,13 +56,13 @@ const tokens: Readonly<Record<string, Read>> = {
       AuthMethod: query.get('authmethod'),
       ServiceName: query.get('servicename'),
     }),
-    ({ Tokens }) => api.encodeJson(listOf(api.tokenRecord, Tokens)),
+    ({ Tokens }, asked) => api.encodeJson(listOf(api.tokenRecord, Tokens, asked)),
   ),
   'PUT /v1/acl/token/{accessor}/clone': write({
     method: 'ACL.TokenClone',
     forms: [acl.aclTokenSetRequest, acl.aclToken],
     members: (asked) => ({ Create: true, ACLToken: objectOf(api.givenToken, asked, 'AccessorID') }),
-    print: (token) => jsonOf(api.tokenRecord, token),
+    print: (token, asked) => jsonOf(api.tokenRecord, token, asked),
   }),
   'PUT /v1/acl/token/{accessor}': write({
     method: 'ACL.TokenSet',
@@ -69,7 +73,7 @@ const tokens: Readonly<Record<string, Read>> = {
       const expires = Date.parse(String(token['ExpirationTime'])) > 0;
       return { Create: asked.name === '', ACLToken: expires ? token : { ...token, ExpirationTime: null } };
     },
-    print: (token) => jsonOf(api.tokenRecord, token),
+    print: (token, asked) => jsonOf(api.tokenRecord, token, asked),
   }),
   'DELETE /v1/acl/token/{accessor}': deletion('ACL.TokenDelete', acl.aclTokenDeleteRequest, 'TokenID'),
   'POST /v1/acl/logout': write({ method: 'ACL.Logout', forms: [acl.aclLogoutRequest, flag], members: () => ({}) }),
@@ -86,9 +90,9 @@ const objectRead = <T>(
     request,
     answer,
     ({ name }) => ({ [`${kind}${by}`]: name }),
-    (found) => {
+    (found, asked) => {
       if (!found[kind]) throw new Refusal(404, `Requested ${kind.toLowerCase()} does not exist: ACL not found`);
-      return jsonOf(record, found[kind]);
+      return jsonOf(record, found[kind], asked);
     },
   );
 
@@ -105,13 +109,13 @@ export const accessOperations: Readonly<Record<string, Read>> = {
     acl.aclPolicyListRequest,
     acl.aclPolicyListResponse,
     () => ({}),
-    ({ Policies }) => api.encodeJson(listOf(api.policySummaryRecord, Policies)),
+    ({ Policies }, asked) => api.encodeJson(listOf(api.policySummaryRecord, Policies, asked)),
   ),
   'PUT /v1/acl/policy/{id}': write({
     method: 'ACL.PolicySet',
     forms: [acl.aclPolicySetRequest, acl.aclPolicy],
     members: (asked) => ({ Policy: objectOf(api.givenPolicy, asked, 'ID') }),
-    print: (policy) => jsonOf(api.policyRecord, policy),
+    print: (policy, asked) => jsonOf(api.policyRecord, policy, asked),
   }),
   'DELETE /v1/acl/policy/{id}': deletion('ACL.PolicyDelete', acl.aclPolicyDeleteRequest, 'PolicyID'),
   'GET /v1/acl/role/name/{name}': objectRead('Role', 'Name', ONE_ROLE),
@@ -121,13 +125,13 @@ export const accessOperations: Readonly<Record<string, Read>> = {
     acl.aclRoleListRequest,
     acl.aclRoleListResponse,
     ({ query }) => ({ Policy: query.get('policy') }),
-    ({ Roles }) => api.encodeJson(listOf(api.roleRecord, Roles)),
+    ({ Roles }, asked) => api.encodeJson(listOf(api.roleRecord, Roles, asked)),
   ),
   'PUT /v1/acl/role/{id}': write({
     method: 'ACL.RoleSet',
     forms: [acl.aclRoleSetRequest, acl.aclRole],
     members: (asked) => ({ Role: objectOf(api.givenRole, asked, 'ID') }),
-    print: (role) => jsonOf(api.roleRecord, role),
+    print: (role, asked) => jsonOf(api.roleRecord, role, asked),
   }),
   'DELETE /v1/acl/role/{id}': deletion('ACL.RoleDelete', acl.aclRoleDeleteRequest, 'RoleID'),
 };

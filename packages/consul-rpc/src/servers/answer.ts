@@ -1,6 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { quoteGo } from '@tribune/http-api';
 import { percentDecode, Query } from '@tribune/platform/http';
+import type { Tenancy } from '@tribune/tenancy';
 import type { Meta } from '../structures/read-options';
 import { accessOperations } from './access-operations';
 import { catalogOperations } from './catalog-operations';
@@ -12,7 +13,7 @@ import { RemoteError, type RemoteCalls } from './remote-calls';
 import { replicationOperations } from './replication';
 
 /** A request of the HTTP API to a datacenter of Consul. */
-export interface Asked {
+export interface Asked extends Tenancy {
   /** What the path ends with: a name. */
   readonly name: string;
   readonly query: Query;
@@ -33,6 +34,8 @@ export interface RemoteDatacenter {
   readonly calls: RemoteCalls;
   readonly datacenter: string;
   readonly signal: AbortSignal;
+  /** The position of the switch in this datacenter, whose API the response belongs to. */
+  readonly hasTenants: boolean;
 }
 
 interface Answer {
@@ -56,6 +59,7 @@ export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): 
       parameters: [...new URLSearchParams(parameters).keys()],
       token: tokenOf(request),
       agent: String(request.headers['x-tribune-agent'] ?? ''),
+      hasTenants: at.hasTenants,
       bytes,
       body: bytes.toString(),
     };

@@ -24,7 +24,7 @@ const queryRead = (method: string): Read =>
     preparedQuerySpecificRequest,
     indexedPreparedQueries,
     ({ name }) => ({ QueryID: name }),
-    ({ Queries }) => api.encodeJson((Queries ?? []).map((one) => printed(api.preparedQuery, one))),
+    ({ Queries }, asked) => api.encodeJson((Queries ?? []).map((one) => printed(api.preparedQuery, one, asked))),
   );
 const [oneQuery, allQueries] = [queryRead('PreparedQuery.Get'), queryRead('PreparedQuery.List')];
 

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Tunnel, TunnelOptions } from '@tribune/protocol';
+import type { Tenancy } from '@tribune/tenancy';
 import { connectionPair } from '../http/connection-pair';
 import { answerTo } from './answer';
 import { connectServer } from './connect-server';
@@ -8,6 +9,8 @@ import type { RemoteCalls } from './remote-calls';
 
 export interface ConsulTunnelOptions extends Pick<TunnelOptions, 'servers' | 'security' | 'acceptMs' | 'refused'> {
   readonly datacenter: string;
+  /** @default no tenants */
+  readonly tenancy?: Tenancy | undefined;
 }
 
 /**
@@ -74,7 +77,12 @@ export class ConsulTunnel implements Tunnel {
     try {
       const { datacenter } = this.options;
       const calls = await this.connected();
-      const { status, headers, body } = await answerTo(request, { calls, datacenter, signal: aborter.signal });
+      const { status, headers, body } = await answerTo(request, {
+        calls,
+        datacenter,
+        signal: aborter.signal,
+        hasTenants: this.options.tenancy?.hasTenants ?? false,
+      });
       response.writeHead(status, { ...headers, 'Content-Length': Buffer.byteLength(body) }).end(body);
     } catch {
       // The connection to the server is lost: whoever asks can do it again.

@@ -31,7 +31,7 @@ function entryIn({ body }: Asked): Json {
   const kind = kindOf(given['Kind'] ?? given['kind']);
   const decoded = decodeEntry(kind, given);
   if (typeof decoded === 'string') throw new Refusal(400, `Request decoding failed: ${decoded}`);
-  const entry = api.parseJson(api.encodeJson(kind.type.print(decoded))) as Json;
+  const entry = api.parseJson(api.encodeJson(kind.type.print(decoded, false))) as Json;
   const packed = new MsgpackWriter();
   entryForm(kind.kind).write(entry, packed);
   const sent = { Kind: kind.kind, ...(entryForm(kind.kind).read(unpackFirst(packed.finish(), 1)[0]) as object) };

@@ -65,8 +65,8 @@ const keys: Readonly<Record<string, Read>> = {
   }),
 };
 
-const sessionsJson = ({ Sessions }: { readonly Sessions: readonly unknown[] | null }): string =>
-  api.encodeJson((Sessions ?? []).map((one) => printed(api.sessionRecord, one)));
+const sessionsJson = ({ Sessions }: { readonly Sessions: readonly unknown[] | null }, asked: Asked): string =>
+  api.encodeJson((Sessions ?? []).map((one) => printed(api.sessionRecord, one, asked)));
 
 const sessions: Readonly<Record<string, Read>> = {
   'PUT /v1/session/create': write({
@@ -91,9 +91,9 @@ const sessions: Readonly<Record<string, Read>> = {
     method: 'Session.Renew',
     forms: [sessionSpecificRequest, indexedSessions],
     members: ({ name }) => ({ SessionID: name, Session: name }),
-    print(found, { name }) {
-      if (!found.Sessions?.length) throw new Refusal(404, `Session id '${name}' not found`);
-      return sessionsJson(found);
+    print(found, asked) {
+      if (!found.Sessions?.length) throw new Refusal(404, `Session id '${asked.name}' not found`);
+      return sessionsJson(found, asked);
     },
   }),
   'GET /v1/session/info/{id}': read(
@@ -144,10 +144,10 @@ export const keyOperations: Readonly<Record<string, Read>> = {
     method: 'Txn.Apply',
     forms: [txnRequest, txnResponse],
     members: (asked) => ({ Ops: operationsOf(asked) }),
-    print({ Results, Errors }) {
+    print({ Results, Errors }, asked) {
       const errors = Errors?.map((error) => ({ OpIndex: error!.OpIndex, What: error!.What }));
       if (errors?.length) throw new Refusal(409, JSON.stringify({ Results: null, Errors: errors }));
-      const results = (Results ?? []).map((result) => ({ KV: printed(api.keyRecord, result!.KV) }));
+      const results = (Results ?? []).map((result) => ({ KV: printed(api.keyRecord, result!.KV, asked) }));
       return api.encodeJson({ Results: results, Errors: null });
     },
   }),

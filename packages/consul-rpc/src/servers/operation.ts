@@ -46,17 +46,19 @@ export const write =
   };
 
 /** The body of a request, with the names that Consul's structures have. Clients may write them in any letter case. */
-export function bodyAs<T>(type: Type<T>, { body }: Pick<Asked, 'body'>): Json {
+export function bodyAs<T>(type: Type<T>, { body, hasTenants }: Asked): Json {
   try {
-    return parseJson(encodeJson(type.print(decodeJson(body.trim() || '{}', type, true)))) as Json;
+    return parseJson(
+      encodeJson(type.print(decodeJson(body.trim() || '{}', type, true, hasTenants), hasTenants)),
+    ) as Json;
   } catch (error) {
     throw new Refusal(400, `Request decode failed: ${messageOf(error)}`);
   }
 }
 
 /** A structure of an answer as the HTTP API prints it. */
-export const printed = <T>(type: Type<T>, value: unknown): unknown =>
-  type.print(decodeJson(encodeBody(value), type, false));
+export const printed = <T>(type: Type<T>, value: unknown, { hasTenants }: Asked): unknown =>
+  type.print(decodeJson(encodeBody(value), type, false, hasTenants), hasTenants);
 
 /** A parameter that is an index or flags; undefined if it is not given. */
 export function unsigned({ query }: Asked, name: string): bigint | undefined {

@@ -98,11 +98,11 @@ const health = (kind: object): Read =>
       ...kind,
       ...(asked.query.has('passing') && { HealthFilterType: HEALTH_FILTER_PASSING }),
     }),
-    ({ Nodes }, { query }) => {
+    ({ Nodes }, { query, hasTenants }) => {
       const rows = instancesOf(Nodes);
       // Earlier versions leave this to the agents.
       const shown = query.has('passing') ? rows.filter(({ checks }) => aggregatedStatus(checks) === 'passing') : rows;
-      return encodeJson(shown.map((row) => serviceHealthRecord.print(row)));
+      return encodeJson(shown.map((row) => serviceHealthRecord.print(row, hasTenants)));
     },
   );
 
@@ -112,8 +112,10 @@ const checks = (method: string, request: Form<unknown>, members: (name: string) 
     request,
     indexedHealthChecks,
     ({ name }) => members(name),
-    ({ HealthChecks }) =>
-      encodeJson(rowsOf(txnCheck, HealthChecks).map((row) => checkRecord.print(indexedCheck(checkOf(row, ''), row)))),
+    ({ HealthChecks }, { hasTenants }) =>
+      encodeJson(
+        rowsOf(txnCheck, HealthChecks).map((row) => checkRecord.print(indexedCheck(checkOf(row, ''), row), hasTenants)),
+      ),
   );
 
 /** The members of an instance and its node, which stand side by side. */
@@ -132,9 +134,11 @@ const instances = (kind: object): Read =>
     serviceSpecificRequest,
     indexedServiceNodes,
     (asked) => ({ ...tagged(asked), ...kind }),
-    ({ ServiceNodes }) =>
+    ({ ServiceNodes }, { hasTenants }) =>
       encodeJson(
-        instancesOf((ServiceNodes ?? []).map((one) => nested(one!))).map((row) => serviceNodeRecord.print(row)),
+        instancesOf((ServiceNodes ?? []).map((one) => nested(one!))).map((row) =>
+          serviceNodeRecord.print(row, hasTenants),
+        ),
       ),
   );
 
@@ -145,12 +149,12 @@ const ofNode = (shape: (services: readonly (readonly [string, object])[]) => unk
     nodeSpecificRequest,
     indexedNodeServices,
     ({ name }) => ({ Node: name }),
-    ({ NodeServices: found }) => {
+    ({ NodeServices: found }, { hasTenants }) => {
       if (!found) return 'null';
       const rows = instancesOf(Object.values(found.Services ?? {}).map((Service) => ({ Node: found.Node, Service })));
       const [node] = rowsOf(txnNode, [found.Node]).map((row) => indexedNode(nodeOf(row, ''), row));
-      const services = rows.map(({ service }) => [service.id, instanceRecord.print(service)] as const);
-      return encodeJson({ Node: nodeRecord.print(node!), Services: shape(services) });
+      const services = rows.map(({ service }) => [service.id, instanceRecord.print(service, hasTenants)] as const);
+      return encodeJson({ Node: nodeRecord.print(node!, hasTenants), Services: shape(services) });
     },
   );
 
@@ -160,11 +164,11 @@ const entries = (method: string): Read =>
     keyRequest,
     indexedDirEntries,
     ({ name }) => ({ Key: name }),
-    ({ Entries }, { query }) => {
+    ({ Entries }, { query, hasTenants }) => {
       const found = Entries ?? [];
       if (found.length === 0) return undefined;
       if (query.has('raw')) return found[0]!.Value ?? Buffer.alloc(0);
-      return encodeJson(rowsOf(keyRecord, found).map((row) => keyRecord.print(row)));
+      return encodeJson(rowsOf(keyRecord, found).map((row) => keyRecord.print(row, hasTenants)));
     },
   );
 
@@ -183,8 +187,8 @@ const executed = (method: string, request: Form<unknown>, members: (asked: Asked
     request,
     preparedQueryExecuteResponse,
     (asked) => ({ ...members(asked), Limit: Number(asked.query.get('limit')), Connect: asked.query.has('connect') }),
-    ({ Service, Nodes, DNS, Datacenter, PeerName, Failovers }) => {
-      const rows = instancesOf(Nodes).map((row) => serviceHealthRecord.print(row));
+    ({ Service, Nodes, DNS, Datacenter, PeerName, Failovers }, { hasTenants }) => {
+      const rows = instancesOf(Nodes).map((row) => serviceHealthRecord.print(row, hasTenants));
       return encodeJson({ Service, Nodes: rows, DNS, Datacenter, PeerName, Failovers });
     },
   );
@@ -211,7 +215,8 @@ export const reads: Readonly<Partial<Record<OperationName | Inner, Read>>> = {
     dcSpecificRequest,
     indexedNodes,
     () => ({}),
-    ({ Nodes }) => encodeJson(rowsOf(txnNode, Nodes).map((row) => nodeRecord.print(indexedNode(nodeOf(row, ''), row)))),
+    ({ Nodes }, { hasTenants }) =>
+      encodeJson(rowsOf(txnNode, Nodes).map((row) => nodeRecord.print(indexedNode(nodeOf(row, ''), row), hasTenants))),
   ),
   'GET /v1/catalog/services': read(
     'Catalog.ListServices',
@@ -242,6 +247,7 @@ export const reads: Readonly<Partial<Record<OperationName | Inner, Read>>> = {
     serviceDumpRequest,
     indexedNodesWithGateways,
     ({ name }) => ({ ServiceKind: name, UseServiceKind: true }),
-    ({ Nodes }) => encodeJson(instancesOf(Nodes).map((row) => serviceHealthRecord.print(row))),
+    ({ Nodes }, { hasTenants }) =>
+      encodeJson(instancesOf(Nodes).map((row) => serviceHealthRecord.print(row, hasTenants))),
   ),
 };

@@ -100,7 +100,7 @@ function rootRows(members: PackedMap): readonly EntryRow[] {
 
 function gatewaysOf({ body }: Asked): object {
   const { datacenter, gateways, updatedAt } = JSON.parse(body) as FederationState;
-  const MeshGateways = parseJson(encodeJson(gateways.map((gateway) => serviceHealthRecord.print(gateway))));
+  const MeshGateways = parseJson(encodeJson(gateways.map((gateway) => serviceHealthRecord.print(gateway, false))));
   return { Op: 'upsert', State: { Datacenter: datacenter, MeshGateways, UpdatedAt: updatedAt } };
 }
 

@@ -1,4 +1,4 @@
-import { showsTenants, type peeringRecord, type ValueOf } from '@tribune/http-api';
+import type { peeringRecord, ValueOf } from '@tribune/http-api';
 import { PEER_STREAMS, PEERING } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { exportedName } from './stream/exported-name';
@@ -78,18 +78,17 @@ export interface PeerStatus {
   readonly heardMs: number;
 }
 
-const shownService = (name: string): string => (showsTenants() ? exportedName(name) : name);
-
 /** What its users see, without secrets. */
 export function shownPeering(
   row: EntryRow,
   status: PeerStatus | undefined,
   exported: readonly string[],
+  hasTenants: boolean,
 ): ValueOf<typeof peeringRecord> {
   const { ID, Name, Meta, State, Remote, contact } = peeringOf(row);
   const time = status?.heardMs ? new Date(status.heardMs).toISOString() : null;
   const names = (list: readonly string[] = []): readonly string[] | null =>
-    list.length > 0 ? list.map(shownService) : null;
+    list.length === 0 ? null : hasTenants ? list.map(exportedName) : list;
   return {
     ID,
     Name,

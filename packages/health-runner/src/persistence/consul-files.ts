@@ -12,12 +12,15 @@ import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 export function serviceForConsul({ service, token, sidecarOf }: StoredService): object {
   return {
     service: {
-      ...instanceRecord.print({
-        ...instanceRecord.zero,
-        ...service,
-        id: localName(service.id),
-        service: localName(service.service),
-      }),
+      ...instanceRecord.print(
+        {
+          ...instanceRecord.zero,
+          ...service,
+          id: localName(service.id),
+          service: localName(service.service),
+        },
+        false,
+      ),
       ...tenantMembers(service.id),
     },
     Token: token,
@@ -37,7 +40,7 @@ export function checkForConsul({ definition, name, notes, serviceId, type, token
       ...displayed(definition, type),
       ...tenantMembers(id),
     },
-    ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(definition)) : null,
+    ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(definition), false) : null,
     Token: token ?? definition?.token ?? '',
     Source: 'remote',
   };

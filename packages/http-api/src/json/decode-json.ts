@@ -7,8 +7,8 @@ export class DecodeError extends Error {
 }
 
 /** Throws a {@link DecodeError}, or a `JsonSyntaxError`. */
-export function decodeJson<T>(text: string, type: Type<T>, isStrict: boolean): T {
-  const reading = new JsonReading(isStrict);
+export function decodeJson<T>(text: string, type: Type<T>, isStrict: boolean, hasTenants = false): T {
+  const reading = new JsonReading(isStrict, false, hasTenants);
   const value = type.read(parseWithNumberLiterals(text), reading);
   if (reading.firstProblem !== undefined) throw new DecodeError(reading.firstProblem);
   return value;

@@ -76,13 +76,16 @@ const definition: Type<JsonObject, unknown, unknown> = {
   selector: () => undefined,
   read(value, reading) {
     const given = givenDefinition.read(value, reading);
-    return printedDefinition.print({
-      ...given,
-      Interval: given.Interval || given.IntervalDuration,
-      Timeout: given.Timeout || given.TimeoutDuration,
-      DeregisterCriticalServiceAfter:
-        given.DeregisterCriticalServiceAfter || given.DeregisterCriticalServiceAfterDuration,
-    }) as JsonObject;
+    return printedDefinition.print(
+      {
+        ...given,
+        Interval: given.Interval || given.IntervalDuration,
+        Timeout: given.Timeout || given.TimeoutDuration,
+        DeregisterCriticalServiceAfter:
+          given.DeregisterCriticalServiceAfter || given.DeregisterCriticalServiceAfterDuration,
+      },
+      false,
+    ) as JsonObject;
   },
   print: asItIs,
 };

@@ -145,7 +145,7 @@ export const serviceNodeRecord = joined(
       ...indexes,
       PeerName: as('peerName', peerName),
     }),
-    (row: ServiceNode) => withUpstreamTenants(row.service),
+    (row: ServiceNode, hasTenants) => withUpstreamTenants(row.service, hasTenants),
   ],
   'ServiceNode',
 );

@@ -111,7 +111,7 @@ export const proxyRecord: Type<JsonObject | null, unknown, Proxy> = {
   schema: () => schema.nullable(proxySchema()),
   printedSchema: () => schema.record('Proxy'),
   read(given, reading) {
-    const printed = table.print(table.read(given, reading)) as JsonObject;
+    const printed = table.print(table.read(given, reading), false) as JsonObject;
     return isUnset(printed) ? null : printed;
   },
   // Rows written by earlier versions have no `Mode`.
@@ -170,4 +170,4 @@ function isUnset({ Mode: mode, MeshGateway: gateway, Expose: expose, ...rest }: 
 
 /** A proxy with these members, in the order in which Consul prints them and with those that it always prints. */
 export const proxyOf = (members: JsonObject): JsonObject =>
-  table.print(table.read(members, new JsonReading(false))) as JsonObject;
+  table.print(table.read(members, new JsonReading(false)), false) as JsonObject;

@@ -1,16 +1,15 @@
-import { localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { shownName, tenantOf, type Tenant } from '@tribune/tenancy';
 import { as, maybe, text, type FromField, type Type } from '../type';
-import { showsTenants } from './display';
 
 /** A stored name, which is printed without its tenant. It is read as it is given, and the handler qualifies it. */
 export const localText: Type<string, string> = {
   ...text,
-  print: (name) => (showsTenants() ? localName(name) : name),
+  print: shownName,
 };
 
 type TenantMember<Part extends keyof Tenant> = Type<string | undefined, string, string | undefined> & FromField<Part>;
 
-/** The member `Partition` of a record whose stored name is in `field`. It exists only while tenants are shown. */
+/** The member `Partition` of a record whose stored name is in `field`. It exists only with tenants. */
 export const partitionField = (field: string): TenantMember<'partition'> => tenantMember('partition', field);
 
 /** The same for `Namespace`. */
@@ -23,7 +22,7 @@ export const tenantFields = (
   Namespace: namespaceField(field),
 });
 
-/** Marks any other member as one that exists only while tenants are shown. */
+/** Marks any other member as one that exists only with tenants. */
 export const withTenantsOnly = <Described extends Type<unknown>>(type: Described): Described => ({
   ...type,
   needsTenants: true,

@@ -1,15 +1,14 @@
 import { tenantOf } from '@tribune/tenancy';
 import type { JsonObject } from '../json/json-value';
-import { showsTenants } from './display';
 
 interface Proxied {
   readonly id: string;
   readonly proxy: JsonObject | null;
 }
 
-/** An upstream that names no tenant is stored without one. While tenants are shown, it is printed with that of its proxy. */
-export function withUpstreamTenants<Instance extends Proxied>(instance: Instance): Instance {
-  const upstreams = showsTenants() ? instance.proxy?.Upstreams : undefined;
+/** An upstream that names no tenant is stored without one. With tenants, it is printed with that of its proxy. */
+export function withUpstreamTenants<Instance extends Proxied>(instance: Instance, hasTenants: boolean): Instance {
+  const upstreams = hasTenants ? instance.proxy?.Upstreams : undefined;
   if (!Array.isArray(upstreams)) return instance;
   const { partition, namespace } = tenantOf(instance.id);
   const Upstreams = (upstreams as readonly JsonObject[]).map((upstream) =>
@@ -25,9 +24,11 @@ export function withUpstreamTenants<Instance extends Proxied>(instance: Instance
 }
 
 /** Makes the record of an instance print it {@link withUpstreamTenants}. */
-export function printingUpstreamTenants<Described extends { print(instance: Proxied): unknown }>(
+export function printingUpstreamTenants<Described extends { print(instance: Proxied, hasTenants: boolean): unknown }>(
   type: Described,
 ): Described {
   const print = type.print.bind(type);
-  return Object.assign(type, { print: (instance: Proxied) => print(withUpstreamTenants(instance)) });
+  return Object.assign(type, {
+    print: (instance: Proxied, hasTenants: boolean) => print(withUpstreamTenants(instance, hasTenants), hasTenants),
+  });
 }

@@ -17,13 +17,14 @@ export function list<T, Given, Printed>(
     zero: null,
     schema: () => schema.nullable(schema.list(item.schema())),
     printedSchema: () => schema.nullable(schema.list(item.printedSchema())),
-    selector() {
-      const selector = item.selector();
+    selector(hasTenants) {
+      const selector = item.selector(hasTenants);
       if (selector?.kind === 'string') return { kind: 'strings' };
       return selector?.kind === 'struct' ? { ...selector, kind: 'structs' } : undefined;
     },
     read: (given, reading) => (given === null ? null : reading.list(given, rules)),
-    print: item.print === asItIs ? asItIs : (value) => value && value.map((one) => item.print(one)),
+    print:
+      item.print === asItIs ? asItIs : (value, hasTenants) => value && value.map((one) => item.print(one, hasTenants)),
   };
 }
 
@@ -43,15 +44,15 @@ export function map<T, Given, Printed>(
     zero: null,
     schema: () => schema.nullable(schema.map(item.schema())),
     printedSchema: () => schema.nullable(schema.map(item.printedSchema())),
-    selector() {
-      const selector = item.selector();
+    selector(hasTenants) {
+      const selector = item.selector(hasTenants);
       return selector && { kind: 'map', item: selector };
     },
     read: (given, reading) => (given === null ? null : reading.map(given, rules)),
-    print(value) {
+    print(value, hasTenants) {
       if (value === null || item.print === asItIs) return sortedMap(value);
       const printed: Record<string, unknown> = {};
-      for (const key of Object.keys(value)) put(printed, key, item.print(value[key]!));
+      for (const key of Object.keys(value)) put(printed, key, item.print(value[key]!, hasTenants));
       return sortedMap(printed);
     },
   };
@@ -68,7 +69,7 @@ export function nullable<T, Given, Printed>(
     schema: () => schema.nullable(type.schema()),
     printedSchema: () => schema.nullable(type.printedSchema()),
     read: (given, reading) => (given === null ? null : type.read(given, reading)),
-    print: (value) => value && type.print(value),
+    print: (value, hasTenants) => value && type.print(value, hasTenants),
   };
 }
 
@@ -78,7 +79,7 @@ export const optional = <T, Given, Printed>(
 ): Type<T | null, Given | null, Printed | undefined> => ({
   ...nullable(type),
   printedSchema: () => type.printedSchema() as JsonSchema<Printed | undefined>,
-  print: (value) => ((value ?? null) === null ? undefined : type.print(value!)),
+  print: (value, hasTenants) => ((value ?? null) === null ? undefined : type.print(value!, hasTenants)),
 });
 
 /** Left out of answers while it is empty: Go's `omitempty`. */
@@ -87,7 +88,7 @@ export const omitEmpty = <T, Given, Printed>(
 ): Type<T, Given, NonNullable<Printed> | undefined> => ({
   ...type,
   printedSchema: () => present(type.printedSchema()) as JsonSchema<NonNullable<Printed> | undefined>,
-  print: (value) => (isEmpty(value) ? undefined : type.print(value)),
+  print: (value, hasTenants) => (isEmpty(value) ? undefined : type.print(value, hasTenants)),
 });
 
 /** A member that records of answers can lack. */
@@ -109,7 +110,7 @@ export const filled = <T, Given, Printed>(
 ): Type<T, Given, NonNullable<Printed>> => ({
   ...type,
   printedSchema: () => present(type.printedSchema()),
-  print: (value) => type.print(value) ?? empty,
+  print: (value, hasTenants) => type.print(value, hasTenants) ?? empty,
 });
 
 /** A member that has `value` if it is absent or null. */
@@ -131,8 +132,8 @@ export const initially = <T, Given, Printed>(type: Type<T, Given, Printed>, valu
 /** A record that is left out of answers while nothing in it is printed. */
 export const omitUnset = <T, Given, Printed>(type: Type<T, Given, Printed>): Type<T, Given, Printed | undefined> => ({
   ...type,
-  print(value) {
-    const printed = type.print(value);
+  print(value, hasTenants) {
+    const printed = type.print(value, hasTenants);
     return isEmpty(printed) ? undefined : printed;
   },
 });

@@ -31,6 +31,7 @@ export class JsonReading implements Reading {
   constructor(
     private readonly isStrict: boolean,
     private readonly isFile = false,
+    readonly hasTenants = false,
   ) {}
 
   /** Go reports no other. */

@@ -8,6 +8,8 @@ import type { Type } from './type';
  * clear, and names match without regard to case and underscores.
  */
 export class MapReading implements Reading {
+  /** Configuration entries name their tenants by rules of their own. */
+  readonly hasTenants = false;
   readonly problems: string[] = [];
   /** Members that no type knows. */
   readonly unknown: string[] = [];

@@ -3,6 +3,8 @@ import type { Type } from './type';
 
 /** A manner of reading: what is converted, which spellings are known, and how problems are worded. */
 export interface Reading {
+  /** Without tenants, the members that name one are unknown. */
+  readonly hasTenants: boolean;
   scalar<T>(given: unknown, rules: ScalarRules<T>): T;
   list<T>(given: unknown, rules: ItemRules<T>): readonly T[] | null;
   map<T>(given: unknown, rules: ItemRules<T>): Readonly<Record<string, T>> | null;

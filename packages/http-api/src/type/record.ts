@@ -1,5 +1,4 @@
 import { schema, type JsonSchema } from '../description/json-schema';
-import { showsTenants } from '../tenancy/display';
 import { omitEmpty } from './composed';
 import { Members, type Member, type Spellings } from './members';
 import { printerOf } from './printer';
@@ -49,17 +48,17 @@ interface Documented {
 export interface RecordType<M> extends Type<RecordOf<M>, GivenRecord<M>, PrintedRecord<M>> {
   /** The members that Consul's community edition has. */
   readonly members: readonly Member[];
-  /** All members, including those that exist only while tenants are shown. */
+  /** All members, including those that exist only with tenants. */
   readonly tenantMembers: readonly Member[];
-  print(value: RecordOf<M>): PrintedRecord<M>;
+  print(value: RecordOf<M>, hasTenants: boolean): PrintedRecord<M>;
 }
 
 /** An object with these members. */
 export function record<M extends MemberTypes>(name: string, types: M, options: RecordOptions = {}): RecordType<M> {
   const { goName = `structs.${name}`, documented } = options;
-  const plain = once(() => partsOf(name, goName, withoutTenants(types), options));
-  const whole = once(() => partsOf(name, goName, types, options));
-  const made = () => (showsTenants() ? whole() : plain());
+  const plain = once(() => partsOf(name, goName, types, options, false));
+  const whole = once(() => partsOf(name, goName, types, options, true));
+  const made = (hasTenants: boolean) => (hasTenants ? whole() : plain());
   return {
     goName,
     get members() {
@@ -77,23 +76,29 @@ export function record<M extends MemberTypes>(name: string, types: M, options: R
         schemasOf(inOrder(whole().members, documented), (type) => type.schema()),
       ) as JsonSchema<GivenRecord<M>>,
     printedSchema: once(() => printedSchemaOf(whole().members, documented) as JsonSchema<PrintedRecord<M>>),
-    selector: () => made().selector(),
+    selector: (hasTenants) => made(hasTenants).selector(),
     read(given, reading) {
-      const { rules } = made();
+      const { rules } = made(reading.hasTenants);
       return (given === null ? rules.zero : reading.record(given, rules)) as RecordOf<M>;
     },
-    print: (value) => made().print(value as Fields, {}) as PrintedRecord<M>,
+    print: (value, hasTenants) => made(hasTenants).print(value as Fields, {}) as PrintedRecord<M>,
   };
 }
 
 /** What reading and printing need. An agent uses few of its records. */
-function partsOf(name: string, goName: string, types: MemberTypes, options: RecordOptions) {
+function partsOf(name: string, goName: string, all: MemberTypes, options: RecordOptions, hasTenants: boolean) {
+  const types = hasTenants ? all : withoutTenants(all);
   const { isCustom = false, isLenient = false, documented: _, goName: __, ...spellings } = options;
   const members = Object.entries(types).map(([member, type]) => ({ name: member, field: fieldOf(type, member), type }));
   const kept = members.filter(({ field }) => field !== '');
   const zero = Object.fromEntries(kept.map(({ field, type }) => [field, type.zero]));
   const rules: RecordRules = { name, goName, zero, members: new Members(members, spellings), isCustom, isLenient };
-  return { members, rules, print: printerOf(members), selector: once(() => selectorOf(members)) };
+  return {
+    members,
+    rules,
+    print: printerOf(members, hasTenants),
+    selector: once(() => selectorOf(members, hasTenants)),
+  };
 }
 
 const withoutTenants = (types: MemberTypes): MemberTypes =>
@@ -101,35 +106,35 @@ const withoutTenants = (types: MemberTypes): MemberTypes =>
 
 export interface JoinedType<Value, Printed> extends PrintedType<Value, Printed> {
   readonly members: readonly Member[];
-  print(value: Value): Printed;
+  print(value: Value, hasTenants: boolean): Printed;
 }
 
 /** Two records that are printed as one object. */
 export const joined = <Value, A, B>(
   [one, ofOne]: readonly [RecordType<A>, (value: Value) => RecordOf<A>],
-  [other, ofOther]: readonly [RecordType<B>, (value: Value) => RecordOf<B>],
+  [other, ofOther]: readonly [RecordType<B>, (value: Value, hasTenants: boolean) => RecordOf<B>],
   title?: string,
 ): JoinedType<Value, PrintedRecord<A> & PrintedRecord<B>> => {
   const members = () => [...one.members, ...other.members];
-  const partsWith = (first: readonly Member[], second: readonly Member[]) => ({
-    one: printerOf(first),
-    other: printerOf(second),
-    selector: once(() => selectorOf([...first, ...second])),
+  const partsWith = (first: readonly Member[], second: readonly Member[], hasTenants: boolean) => ({
+    one: printerOf(first, hasTenants),
+    other: printerOf(second, hasTenants),
+    selector: once(() => selectorOf([...first, ...second], hasTenants)),
   });
-  const plain = once(() => partsWith(one.members, other.members));
-  const whole = once(() => partsWith(one.tenantMembers, other.tenantMembers));
-  const made = () => (showsTenants() ? whole() : plain());
+  const plain = once(() => partsWith(one.members, other.members, false));
+  const whole = once(() => partsWith(one.tenantMembers, other.tenantMembers, true));
+  const made = (hasTenants: boolean) => (hasTenants ? whole() : plain());
   const printedSchema = () => printedSchemaOf([...one.tenantMembers, ...other.tenantMembers], { title });
   return {
     get members() {
       return members();
     },
-    print(value) {
-      const print = made();
-      return print.other(ofOther(value) as Fields, print.one(ofOne(value) as Fields, {})) as never;
+    print(value, hasTenants) {
+      const print = made(hasTenants);
+      return print.other(ofOther(value, hasTenants) as Fields, print.one(ofOne(value) as Fields, {})) as never;
     },
     printedSchema: once(() => printedSchema() as JsonSchema<PrintedRecord<A> & PrintedRecord<B>>),
-    selector: () => made().selector(),
+    selector: (hasTenants) => made(hasTenants).selector(),
   };
 };
 
@@ -149,13 +154,17 @@ function inOrder(members: readonly Member[], { last = [] }: Documented = {}): re
 function printedSchemaOf(members: readonly Member[], documented: Documented = {}): JsonSchema {
   const { title } = documented;
   const shown = inOrder(members, documented).filter(({ type }) => type.printedSchema() !== schema.nothing);
-  const isOmitted = ({ type }: Member): boolean => type.needsTenants === true || type.print(type.zero) === undefined;
+  const isOmitted = ({ type }: Member): boolean =>
+    type.needsTenants === true || type.print(type.zero, false) === undefined;
   const schemas = (some: readonly Member[]) => schemasOf(some, (type) => type.printedSchema());
   const whole = schema.object(schemas(shown.filter((one) => !isOmitted(one))), schemas(shown.filter(isOmitted)));
   return title === undefined ? whole : schema.titled(title, whole);
 }
 
-const selectorOf = (members: readonly Member[]): Selector => ({ kind: 'struct', members: selectorsIn(members) });
+const selectorOf = (members: readonly Member[], hasTenants: boolean): Selector => ({
+  kind: 'struct',
+  members: selectorsIn(members, hasTenants),
+});
 
 /** Descriptions are made when they are needed, and kept. */
 function once<T extends object>(make: () => T): () => T {
@@ -163,17 +172,17 @@ function once<T extends object>(make: () => T): () => T {
   return () => (made ??= make());
 }
 
-const selectorsIn = (members: readonly Member[]): Selectors =>
+const selectorsIn = (members: readonly Member[], hasTenants: boolean): Selectors =>
   Object.fromEntries(
     members.flatMap(({ name, type }) => {
-      const selector = type.selector();
+      const selector = type.selector(hasTenants);
       return selector ? [[name, selector]] : [];
     }),
   );
 
 /** What filters can select in records of a type. */
-export function selectorsOf({ selector }: PrintedType<never>): Selectors {
-  const of = selector();
+export function selectorsOf({ selector }: PrintedType<never>, hasTenants: boolean): Selectors {
+  const of = selector(hasTenants);
   return of?.kind === 'struct' ? of.members : {};
 }
 

@@ -14,7 +14,7 @@ export interface Type<T, Given = unknown, Printed = Given> extends PrintedType<T
   readonly zero: T;
   read(given: unknown, reading: Reading): T;
   readonly schema: () => JsonSchema<Given>;
-  /** As a member of a record, it exists only while tenants are shown. */
+  /** As a member of a record, it exists only with tenants. */
   readonly needsTenants?: boolean;
   /** As a member of a record, it is printed from this field instead of its own. */
   readonly printedFrom?: string;
@@ -26,11 +26,11 @@ export interface Type<T, Given = unknown, Printed = Given> extends PrintedType<T
 
 /** What is only in answers. */
 export interface PrintedType<T, Printed = unknown> {
-  /** Its JSON; undefined leaves the member out. */
-  print(value: T): unknown;
+  /** Its JSON; undefined leaves the member out. With tenants, names are local and records say their tenant. */
+  print(value: T, hasTenants: boolean): unknown;
   readonly printedSchema: () => JsonSchema<Printed>;
   /** Undefined: filters cannot select it. */
-  readonly selector: () => Selector | undefined;
+  readonly selector: (hasTenants: boolean) => Selector | undefined;
 }
 
 export type ValueOf<T> = T extends Type<infer Value> ? Value : never;

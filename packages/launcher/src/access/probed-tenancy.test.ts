@@ -14,7 +14,7 @@ test('the switch is on as soon as the catalog accepts a namespace, and is then n
   tenancy.follow(listener);
   await tenancy.start();
   await clock.elapse(10_000);
-  expect([tenancy.isEnabled, listDatacenters.mock.calls.length]).toEqual([false, 2]);
+  expect([tenancy.hasTenants, listDatacenters.mock.calls.length]).toEqual([false, 2]);
   await clock.elapse(100_000);
-  expect([tenancy.isEnabled, listDatacenters.mock.calls.length, listener.mock.calls.length]).toEqual([true, 3, 1]);
+  expect([tenancy.hasTenants, listDatacenters.mock.calls.length, listener.mock.calls.length]).toEqual([true, 3, 1]);
 });

@@ -1,5 +1,6 @@
 import { sleep, type Clock, type Startable } from '@tribune/platform';
 import { ApiError, type PublicClient } from '@tribune/protocol';
+import type { Tenancy } from '@tribune/tenancy';
 
 const INTERVAL_MS = 30_000;
 const RETRY_MS = 1_000;
@@ -7,8 +8,8 @@ const RETRY_MS = 1_000;
 const ANY_TENANT = { partition: 'default', namespace: 'probe' };
 
 /** The switch for tenants in a process that knows only the public API, such as the program `dns-gateway`. */
-export class ProbedTenancy implements Startable {
-  isEnabled = false;
+export class ProbedTenancy implements Tenancy, Startable {
+  hasTenants = false;
   private running = new AbortController();
   private readonly listeners = new Set<() => void>();
 
@@ -38,7 +39,7 @@ export class ProbedTenancy implements Startable {
         await this.api()
           .catalogFor(() => '', undefined, ANY_TENANT)
           .listDatacenters();
-        this.isEnabled = true;
+        this.hasTenants = true;
         return this.listeners.forEach((listener) => listener());
       } catch (error) {
         const isOff = error instanceof ApiError && error.code === 'FAILED_PRECONDITION';

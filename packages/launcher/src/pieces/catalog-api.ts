@@ -11,6 +11,7 @@ import {
   type GrpcServer,
   type MembershipApi,
 } from '@tribune/protocol';
+import type { Tenancy } from '@tribune/tenancy';
 import { dnsTokenOf } from '../composition/agent-token-store';
 import { auditFiles } from '../host/audit-files';
 import type { CompositionInput } from '../composition/composition';
@@ -39,7 +40,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   const { state, membership } = needs;
   const { data, clients } = state;
   const datacenters = config.pieces.all.includes('raft-core')
-    ? datacentersOf(input, membership, clients.gateways)
+    ? datacentersOf(input, membership, clients.gateways, data.tenancy)
     : undefined;
   const remote = clients.remote ?? datacenters;
   const peers = once(() => new Peers(data.view, ports));
@@ -57,7 +58,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     // The program `raft-core` passes proxies on, too.
     const discovery = config.pieces.program && clients.discovery;
     grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept));
-    servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', discovery });
+    servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', discovery, tenancy: data.tenancy });
   };
   const grpc = new InlineComponent(
     'public-grpc',
@@ -164,6 +165,7 @@ function datacentersOf(
   { config, ports, security }: CompositionInput,
   membership: MembershipApi,
   gateways: GatewayRoutes | undefined,
+  tenancy: Tenancy | undefined,
 ): Datacenters {
   const { domain } = dnsOptionsOf(config);
   const own = { datacenter: config.datacenter, domain, security: security.internalRpc };
@@ -172,7 +174,7 @@ function datacentersOf(
     logger: ports.logger.child('wan'),
     membership,
     gateways,
-    consul: consulTunnel,
+    consul: (options) => consulTunnel({ ...options, tenancy }),
   });
 }
 

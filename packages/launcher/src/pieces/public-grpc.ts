@@ -34,7 +34,12 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const serve = (one: GrpcServer, address: ListenAddress): void => {
-    servePublicGrpc(one, api, { nodeName, callers: 'applications', discovery: discovery && { ...discovery, streams } });
+    servePublicGrpc(one, api, {
+      nodeName,
+      callers: 'applications',
+      discovery: discovery && { ...discovery, streams },
+      tenancy: state.data.tenancy,
+    });
     if (config.mode === 'server') {
       const isForPeers = true;
       const tunnel = tunnelService((connection) => running().acceptPeer(connection));

@@ -9,7 +9,7 @@ import {
   type StateApi,
 } from '@tribune/protocol';
 import { LeafCertificates, leafMetrics } from '@tribune/replica';
-import type { View } from '@tribune/state-store';
+import { hasTenants, type View } from '@tribune/state-store';
 import {
   dataplaneService,
   discoveryService,
@@ -66,7 +66,8 @@ export function addProxyServices(
     authority: new SigningQueue(collaborators.authority, clock),
   });
   leafMetrics(collaborators.metrics, 'proxies', leaves);
-  const xdsOptions = { ...options, compileFilter: instanceFilter };
+  const compileFilter = (expression: string) => instanceFilter(expression, hasTenants(view.tables));
+  const xdsOptions = { ...options, compileFilter };
   const xds = {
     ...collaborators,
     logger: collaborators.logger.child('xds'),

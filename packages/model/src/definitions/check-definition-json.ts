@@ -14,8 +14,9 @@ import {
 export function checkDefinitionFromJson(
   value: JsonValue,
   source: DefinitionSource = 'http',
+  hasTenants = false,
 ): DecodedDefinition<CheckDefinition> {
-  const reading = new JsonReading(true, source === 'file');
+  const reading = new JsonReading(true, source === 'file', hasTenants);
   const { partition, namespace, ...given } = checkDefinitionRecord[source].read(value, reading);
   const definition = withKnownStatus(given, source);
   const problems = [...decodeProblems(reading), ...standaloneProblems(definition, source)];

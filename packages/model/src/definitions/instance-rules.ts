@@ -1,4 +1,3 @@
-import { showsTenants } from '@tribune/http-api';
 import { tenantNameProblem } from '@tribune/tenancy';
 import type { JsonObject, JsonValue, Locality, ServiceInstance, ServicePort, Unindexed, Weights } from '../catalog';
 
@@ -24,10 +23,10 @@ export function weightsProblem({ passing, warning }: Weights): string | undefine
  * Consul. The HTTP API, public gRPC and configuration files all come here. `port` is the one that was given, without the
  * default of `ports`.
  */
-export function instanceProblems(instance: InstanceDraft): string[] {
+export function instanceProblems(instance: InstanceDraft, hasTenants: boolean): string[] {
   return [
     ...localityProblems(instance.locality),
-    ...(instance.kind === 'connect-proxy' ? proxyProblems(instance) : []),
+    ...(instance.kind === 'connect-proxy' ? proxyProblems(instance, hasTenants) : []),
     ...(GATEWAY_KINDS.includes(instance.kind) ? gatewayProblems(instance) : []),
     ...nativeProblems(instance),
     ...portsProblems(instance),
@@ -64,7 +63,7 @@ function namedPortsProblem(ports: readonly ServicePort[]): string | undefined {
   return hasDefault ? undefined : 'One of the Ports must be marked as Default';
 }
 
-function proxyProblems(instance: InstanceDraft): string[] {
+function proxyProblems(instance: InstanceDraft, hasTenants: boolean): string[] {
   const { proxy, kind } = instance;
   const destination = text(proxy?.DestinationServiceName);
   const rules: [broken: boolean, text: string][] = [
@@ -74,14 +73,14 @@ function proxyProblems(instance: InstanceDraft): string[] {
     [destination === '*', 'Proxy.DestinationServiceName must not be a wildcard for Connect proxy services'],
     [instance.connectNative, 'A Proxy cannot also be Connect Native, only typical services'],
   ];
-  return [...broken(rules), ...upstreamsProblems(objects(proxy?.Upstreams)), ...exposeProblems(proxy)];
+  return [...broken(rules), ...upstreamsProblems(objects(proxy?.Upstreams), hasTenants), ...exposeProblems(proxy)];
 }
 
-function upstreamsProblems(upstreams: readonly JsonObject[]): string[] {
+function upstreamsProblems(upstreams: readonly JsonObject[], hasTenants: boolean): string[] {
   const targets = new Set<string>();
   const listeners = new Set<string>();
   return upstreams.flatMap((upstream) => {
-    const problem = upstreamProblem(upstream);
+    const problem = upstreamProblem(upstream, hasTenants);
     if (problem !== undefined) return [problem];
     const target = targetOf(upstream);
     if (targets.has(target)) return [`upstreams cannot contain duplicates of ${target}`];
@@ -96,7 +95,7 @@ function upstreamsProblems(upstreams: readonly JsonObject[]): string[] {
   });
 }
 
-function upstreamProblem(upstream: JsonObject): string | undefined {
+function upstreamProblem(upstream: JsonObject, hasTenants: boolean): string | undefined {
   const type = text(upstream.DestinationType);
   const name = text(upstream.DestinationName);
   const hasPort = number(upstream.LocalBindPort) !== 0;
@@ -106,7 +105,7 @@ function upstreamProblem(upstream: JsonObject): string | undefined {
   }
   if (name === '') return 'upstream destination name cannot be empty';
   if (name === '*') return 'upstream destination name cannot be a wildcard';
-  const wrongTenant = tenantProblem(upstream);
+  const wrongTenant = hasTenants ? tenantProblem(upstream) : undefined;
   if (wrongTenant !== undefined) return wrongTenant;
   if (text(upstream.DestinationPeer) !== '' && text(upstream.Datacenter) !== '') {
     return 'upstream cannot specify both destination peer and datacenter';
@@ -119,9 +118,7 @@ function upstreamProblem(upstream: JsonObject): string | undefined {
 
 /** Without tenants these members have no effect, and Consul accepts any text in them. */
 function tenantProblem({ DestinationNamespace, DestinationPartition }: JsonObject): string | undefined {
-  const parts = showsTenants()
-    ? Object.entries({ namespace: text(DestinationNamespace), partition: text(DestinationPartition) })
-    : [];
+  const parts = Object.entries({ namespace: text(DestinationNamespace), partition: text(DestinationPartition) });
   for (const [part, name] of parts) {
     const problem = name && tenantNameProblem(name);
     if (problem) return `upstream destination ${part} ${problem}`;

@@ -23,7 +23,7 @@ export function leaseRegistrationSchema(): JsonSchema {
 }
 
 /** Reads a registration, with the errors of Consul for those of an agent's services. */
-export function leaseRegistrationFromJson(value: JsonValue): DecodedDefinition<LeaseRegistration> {
+export function leaseRegistrationFromJson(value: JsonValue, hasTenants = false): DecodedDefinition<LeaseRegistration> {
   const members = isObject(value) ? Object.entries(value) : [];
   const unknown = members.find(([name]) => !KNOWN.has(name.toLowerCase()));
   const own: Record<string, JsonValue> = {};
@@ -32,7 +32,11 @@ export function leaseRegistrationFromJson(value: JsonValue): DecodedDefinition<L
     const known = KNOWN.get(name.toLowerCase()) ?? name;
     (OWN.includes(known) ? own : ofService)[known] = one;
   }
-  const { definition, problems, tenant } = serviceDefinitionFromJson(isObject(value) ? ofService : value);
+  const { definition, problems, tenant } = serviceDefinitionFromJson(
+    isObject(value) ? ofService : value,
+    'http',
+    hasTenants,
+  );
   const { service, checks } = definition;
   const lease = own.Lease ?? '';
   return {

@@ -21,8 +21,9 @@ type GivenService = ValueOf<typeof serviceDefinitionRecord.http> &
 export function serviceDefinitionFromJson(
   value: JsonValue,
   source: DefinitionSource = 'http',
+  hasTenants = false,
 ): DecodedDefinition<ServiceDefinition> {
-  const reading = new JsonReading(true, source === 'file');
+  const reading = new JsonReading(true, source === 'file', hasTenants);
   const given: GivenService = serviceDefinitionRecord[source].read(value, reading);
   const definition = definitionOf(given, source);
   return {
@@ -31,7 +32,7 @@ export function serviceDefinitionFromJson(
       ...decodeProblems(reading),
       ...sidecarTenantProblems(given),
       ...roleProblems(given.ai as JsonValue),
-      ...serviceProblems(definition),
+      ...serviceProblems(definition, hasTenants),
     ],
     tenant: namedTenant(...TENANT_PARTS.map((part) => given[part] || sidecarIn(given)?.[part])),
   };

@@ -7,7 +7,7 @@ import { serviceMetadataProblem } from './metadata-rules';
 const BAD_STATUS = "Status for checks must 'passing', 'warning', 'critical'";
 
 /** The rules of Consul's registration handler, in its order, so that the first problem is the same. */
-export function serviceProblems(definition: ServiceDefinition): DefinitionProblem[] {
+export function serviceProblems(definition: ServiceDefinition, hasTenants: boolean): DefinitionProblem[] {
   const { service, sidecar } = definition;
   const problems: DefinitionProblem[] = [];
   const refuse = (field: string, text: string | undefined): void => {
@@ -17,14 +17,14 @@ export function serviceProblems(definition: ServiceDefinition): DefinitionProble
   refuse('Address', isAnyAddress(service.address) ? 'Invalid service address' : undefined);
   refuse('Weights', prefixed('Invalid Weights: ', weightsProblem(service.weights)));
   refuse('Meta', prefixed('Invalid Service Meta: ', serviceMetadataProblem(service)));
-  refuse('Kind', prefixed('Validation failed: ', multiError(nodeServiceProblems(definition))));
+  refuse('Kind', prefixed('Validation failed: ', multiError(nodeServiceProblems(definition, hasTenants))));
   problems.push(...checksProblems(definition, '', 'Invalid check: '));
   if (!sidecar) return problems;
   return [...problems, ...checksProblems(sidecar, 'Connect.SidecarService.', 'Invalid check in sidecar_service: ')];
 }
 
-function nodeServiceProblems({ service, sidecar }: ServiceDefinition): string[] {
-  const found = instanceProblems(service);
+function nodeServiceProblems({ service, sidecar }: ServiceDefinition, hasTenants: boolean): string[] {
+  const found = instanceProblems(service, hasTenants);
   if (sidecar && service.kind.endsWith('-gateway'))
     found.push(`A ${service.kind} cannot have a sidecar service defined`);
   if (sidecar?.service.id) found.push('A SidecarService cannot specify an ID as this is managed by the agent');

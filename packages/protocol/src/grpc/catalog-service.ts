@@ -1,3 +1,4 @@
+import { shownName, type Tenancy } from '@tribune/tenancy';
 import type { CatalogApi, InDatacenter, WatchOptions } from '../api/catalog';
 import type { CheckServiceNode, Node } from '@tribune/model';
 import { apiUnary } from './api-unary';
@@ -6,7 +7,7 @@ import * as wire from './catalog-wire';
 import type { CatalogProto, Implementation, Received } from './messages';
 import { serveWatch } from './watch-stream';
 import { listPartToWire, partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
-import { instanceKeyToWire, shownName } from './tenant-wire';
+import { instanceKeyToWire } from './tenant-wire';
 
 const watchOptions = ({
   datacenter,
@@ -19,7 +20,9 @@ const watchOptions = ({
 /** `catalog.v1` over gRPC: converts requests, calls the {@link CatalogApi} of the caller's token, converts results. */
 export function catalogService(
   apiFor: (token: string, sender?: CallSender) => CatalogApi,
+  tenancy: Tenancy = { hasTenants: false },
 ): Implementation<CatalogProto['Catalog']> {
+  const shown = (name: string): string => shownName(name, tenancy.hasTenants);
   return {
     register: apiUnary(async (request, token, sender) =>
       apiFor(token, withTenantOf(request, sender)).register(wire.registrationFromWire(request)),
@@ -29,7 +32,7 @@ export function catalogService(
     ),
     listServices: apiUnary(async (request, token, sender) => {
       const { revision, value } = await apiFor(token, sender).listServices(wire.listOptionsFromWire(request));
-      return { revision, services: value.map(({ service, tags }) => ({ service: shownName(service), tags })) };
+      return { revision, services: value.map(({ service, tags }) => ({ service: shown(service), tags })) };
     }),
     listNodes: apiUnary(async (request, token, sender) => {
       const { revision, value } = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
@@ -63,7 +66,7 @@ export function catalogService(
         call,
         (request, signal, token, sender) => apiFor(token, sender).watchServices(watchOptions(request), signal),
         (name: string) => name.length + 8,
-        (part) => listPartToWire(withRemovals(part, shownName), shownName),
+        (part) => listPartToWire(withRemovals(part, shown), shown),
       ),
     watchNodes: (call) =>
       void serveWatch(
@@ -71,7 +74,7 @@ export function catalogService(
         ({ node, ...request }, signal, token, sender) =>
           apiFor(token, sender).watchNodes({ ...watchOptions(request), ...(node === '' ? {} : { node }) }, signal),
         nodeBytes,
-        (part) => listPartToWire(withRemovals(part, shownName), wire.listedNodeToWire),
+        (part) => listPartToWire(withRemovals(part, shown), wire.listedNodeToWire),
       ),
   };
 }

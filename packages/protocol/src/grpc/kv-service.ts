@@ -1,3 +1,4 @@
+import { shownName, type Tenancy } from '@tribune/tenancy';
 import type { KvApi } from '../api/kv';
 import type { KvEntry } from '@tribune/model';
 import { apiUnary } from './api-unary';
@@ -7,25 +8,31 @@ import type { Implementation, KvProto, Received, Sent } from './messages';
 import { serveWatch } from './watch-stream';
 import { partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
 import { consistencyFromWire, safeFromWire } from './wire-fields';
-import { shownName } from './tenant-wire';
 
 /** `kv.v1` over gRPC: converts requests, calls the {@link KvApi} of the caller's token, converts results. */
-export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi): Implementation<KvProto['KV']> {
+export function kvService(
+  apiFor: (token: string, sender?: CallSender) => KvApi,
+  tenancy: Tenancy = { hasTenants: false },
+): Implementation<KvProto['KV']> {
+  const entryToWire = (entry: KvEntry): Sent<KvProto['Entry']> => wire.entryToWire(entry, tenancy.hasTenants);
   return {
     get: apiUnary(async ({ key, consistency, revision: wanted }, token, sender) => {
       const past = safeFromWire(wanted, 'revision');
       const options = { consistency: consistencyFromWire(consistency), ...(past > 0 && { revision: past }) };
       const { revision, value } = await apiFor(token, sender).get(key, options);
-      return { revision, entry: value ? wire.entryToWire(value) : null };
+      return { revision, entry: value ? entryToWire(value) : null };
     }),
     history: apiUnary(async (request, token, sender) =>
-      wire.historyToWire(await apiFor(token, sender).history(wire.historyRequestFromWire(request))),
+      wire.historyToWire(await apiFor(token, sender).history(wire.historyRequestFromWire(request)), tenancy.hasTenants),
     ),
     put: apiUnary(async (request, token, sender) => apiFor(token, sender).put(wire.putFromWire(request))),
     delete: apiUnary(async (request, token, sender) => apiFor(token, sender).delete(wire.deleteFromWire(request))),
-    list: apiUnary((request, token, sender) => list(apiFor(token, sender), request)),
+    list: apiUnary((request, token, sender) => list(apiFor(token, sender), request, tenancy)),
     txn: apiUnary(async ({ ops, message }, token, sender) =>
-      wire.txnOutcomeToWire(await apiFor(token, sender).txn(ops.map(wire.txnOpFromWire), { message })),
+      wire.txnOutcomeToWire(
+        await apiFor(token, sender).txn(ops.map(wire.txnOpFromWire), { message }),
+        tenancy.hasTenants,
+      ),
     ),
     watch: (call) =>
       void serveWatch(
@@ -33,7 +40,12 @@ export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi)
         (request, signal, token, sender) =>
           apiFor(token, sender).watch(request.prefix, watchOptionsFromWire(request), signal),
         (entry: KvEntry) => entry.value.length + entry.key.length * 3 + 80,
-        (part) => partToWire(withRemovals(part, shownName), 'entries', wire.entryToWire),
+        (part) =>
+          partToWire(
+            withRemovals(part, (key) => shownName(key, tenancy.hasTenants)),
+            'entries',
+            entryToWire,
+          ),
       ),
   };
 }
@@ -41,12 +53,13 @@ export function kvService(apiFor: (token: string, sender?: CallSender) => KvApi)
 async function list(
   api: KvApi,
   { prefix, keysOnly, separator, consistency }: Received<KvProto['ListRequest']>,
+  tenancy: Tenancy,
 ): Promise<Sent<KvProto['ListResponse']>> {
   const query = { prefix, consistency: consistencyFromWire(consistency) };
   if (keysOnly || separator !== '') {
     const { revision, value } = await api.listKeys({ ...query, separator });
-    return { revision, entries: [], keys: value.map(shownName) };
+    return { revision, entries: [], keys: value.map((key) => shownName(key, tenancy.hasTenants)) };
   }
   const { revision, value } = await api.list(query);
-  return { revision, entries: value.map(wire.entryToWire), keys: [] };
+  return { revision, entries: value.map((entry) => wire.entryToWire(entry, tenancy.hasTenants)), keys: [] };
 }

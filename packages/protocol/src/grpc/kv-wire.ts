@@ -10,10 +10,9 @@ import type {
   KvVersion,
 } from '../api/kv';
 import type { KvEntry } from '@tribune/model';
-import { withLocalNames } from '@tribune/tenancy';
+import { shownName, withLocalNames } from '@tribune/tenancy';
 import type { KvProto, Received, Sent } from './messages';
 import { bigFromWire, bigToWire, safeFromWire } from './wire-fields';
-import { shownName } from './tenant-wire';
 
 const VERBS = {
   SET: 'set',
@@ -33,8 +32,8 @@ const VERBS = {
 const WIRE_VERBS = new Map(Object.entries(VERBS).map(([wire, verb]) => [verb, wire as keyof typeof VERBS]));
 const NO_BYTES = new Uint8Array(0);
 
-export const entryToWire = (entry: KvEntry): Sent<KvProto['Entry']> => ({
-  key: shownName(entry.key),
+export const entryToWire = (entry: KvEntry, hasTenants: boolean): Sent<KvProto['Entry']> => ({
+  key: shownName(entry.key, hasTenants),
   value: entry.value,
   flags: String(entry.flags),
   lockIndex: String(entry.lockIndex),
@@ -72,12 +71,15 @@ export function historyRequestFromWire({
   return { key, ...(before > 0 && { before }), ...(limit > 0 && { limit }) };
 }
 
-export const historyToWire = ({ versions, next = 0 }: KvHistory): Sent<KvProto['HistoryResponse']> => ({
+export const historyToWire = (
+  { versions, next = 0 }: KvHistory,
+  hasTenants: boolean,
+): Sent<KvProto['HistoryResponse']> => ({
   versions: versions.map(({ revision, timeMs, entry, ...version }) => ({
     ...version,
     revision: String(revision),
     timeMs: String(timeMs),
-    entry: entry ? entryToWire(entry) : null,
+    entry: entry ? entryToWire(entry, hasTenants) : null,
   })),
   next: String(next),
 });
@@ -178,9 +180,15 @@ export function txnOpFromWire(wire: Received<KvProto['TxnOp']>, position: number
   }
 }
 
-export function txnOutcomeToWire(outcome: KvTxnOutcome): Sent<KvProto['TxnResponse']> {
+export function txnOutcomeToWire(outcome: KvTxnOutcome, hasTenants: boolean): Sent<KvProto['TxnResponse']> {
   const revision = String(outcome.revision);
-  if (outcome.committed) return { revision, committed: true, results: outcome.results.map(entryToWire), errors: [] };
+  if (outcome.committed)
+    return {
+      revision,
+      committed: true,
+      results: outcome.results.map((entry) => entryToWire(entry, hasTenants)),
+      errors: [],
+    };
   return {
     revision,
     committed: false,

@@ -1,4 +1,3 @@
-import { showsTenants } from '@tribune/http-api';
 import { checkIn, instanceIn, type CheckServiceNode, type HealthCheck, type Node } from '@tribune/model';
 import { DEFAULT_NAME, inPartition, isQualified, localName, qualify, tenant, tenantOf } from '@tribune/tenancy';
 import type { InstanceKey } from '../api/catalog';
@@ -9,9 +8,6 @@ import type { CatalogProto, Received, Sent } from './messages';
 type WireNode = Sent<CatalogProto['Node']>;
 type WireInstance = Sent<CatalogProto['Instance']>;
 type CheckNames = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceName'>;
-
-/** Returns a key or a name as it is sent. While tenants are off, an application's own name can look like a stored one. */
-export const shownName = (name: string): string => (showsTenants() ? localName(name) : name);
 
 const shownPart = (name: string): string => (name === DEFAULT_NAME ? '' : name);
 

@@ -1,4 +1,3 @@
-import { showsTenants } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
 import { encodeCommand, StateMachine } from '@tribune/state-store';
 import { SimClock } from '@tribune/testkit';
@@ -21,13 +20,13 @@ async function start(isRemembered, more = {}) {
 test('it follows the view and is remembered, without asking the leader', async () => {
   const world = await start(false);
   const seen = [];
-  tenancy.follow(() => seen.push([tenancy.isEnabled, showsTenants(), world.isRemembered]));
+  tenancy.follow(() => seen.push([tenancy.hasTenants, world.isRemembered]));
   world.apply('entry-set');
   world.apply('entry-delete');
   await world.clock.elapse(10_000);
   expect(seen).toEqual([
-    [true, true, true],
-    [false, false, false],
+    [true, true],
+    [false, false],
   ]);
   expect(world.fences).toBe(0);
 });
@@ -37,19 +36,19 @@ test('after a restart it stays on until a current view says otherwise', async ()
   await world.clock.elapse(10_000);
   world.fence = { kind: 'confirmed', revision: 5 };
   await world.clock.elapse(1_000);
-  expect(tenancy.isEnabled).toBe(true);
+  expect(tenancy.hasTenants).toBe(true);
   world.machine.skipTo(5);
   await world.clock.elapse(0);
-  expect([tenancy.isEnabled, world.isRemembered]).toEqual([false, false]);
+  expect([tenancy.hasTenants, world.isRemembered]).toEqual([false, false]);
 });
 
 test('a confirmation waits for the view, but not for ever', async () => {
   const world = await start(false);
   world.fence = { kind: 'confirmed', revision: 1 };
   const results = [];
-  void tenancy.confirm().then(() => results.push(tenancy.isEnabled));
+  void tenancy.confirm().then(() => results.push(tenancy.hasTenants));
   await world.clock.elapse(2_000);
-  void tenancy.confirm().then(() => results.push(tenancy.isEnabled));
+  void tenancy.confirm().then(() => results.push(tenancy.hasTenants));
   await world.clock.elapse(100);
   world.apply('entry-set');
   await world.clock.elapse(0);
@@ -59,7 +58,7 @@ test('a confirmation waits for the view, but not for ever', async () => {
 test('a confirmation waits for the leader to turn on a switch that the configuration asks for', async () => {
   const world = await start(false, { isExpected: true });
   world.fence = { kind: 'confirmed', revision: 0 };
-  const confirmed = tenancy.confirm().then(() => tenancy.isEnabled);
+  const confirmed = tenancy.confirm().then(() => tenancy.hasTenants);
   await world.clock.elapse(500);
   world.apply('entry-set');
   expect(await confirmed).toBe(true);
@@ -67,5 +66,5 @@ test('a confirmation waits for the leader to turn on a switch that the configura
 
 test('it is always on in a partition', async () => {
   await start(false, { isAlwaysOn: true });
-  expect(tenancy.isEnabled).toBe(true);
+  expect(tenancy.hasTenants).toBe(true);
 });

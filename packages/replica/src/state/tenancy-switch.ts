@@ -1,13 +1,13 @@
-import { showTenants } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
 import { sleep, type Clock, type Startable } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { hasTenants, isTenancySwitch, type View } from '@tribune/state-store';
+import type { Tenancy } from '@tribune/tenancy';
 
 /** Keeps the switch across restarts, for an agent that starts while no server answers. */
 export interface SwitchMemory {
   read(): boolean;
-  write(isEnabled: boolean): void;
+  write(isOn: boolean): void;
 }
 
 export interface TenancySwitchCollaborators {
@@ -27,14 +27,13 @@ const RETRY_MS = 250;
 /** A request waits at most this long for the servers to confirm that the switch is off. */
 const CONFIRM_MS = 2_000;
 
-/** The switch for namespaces and admin partitions, as this process knows it. Records are printed with their tenants while it is on. */
-export class TenancySwitch implements Startable {
-  isEnabled = false;
+/** The switch for namespaces and admin partitions, as this agent knows it. Each request takes its position from here. */
+export class TenancySwitch implements Tenancy, Startable {
+  hasTenants = false;
   /** Whether the view has received the switch since the start. */
   isKnown = false;
   /** The switch was on before the start, and the view may be too old to show that. */
   private isRemembered = false;
-  private hide: (() => void) | undefined;
   private unfollow: (() => void) | undefined;
   private running = new AbortController();
   private readonly listeners = new Set<() => void>();
@@ -54,18 +53,16 @@ export class TenancySwitch implements Startable {
   async stop(): Promise<void> {
     this.running.abort();
     this.unfollow?.();
-    this.hide?.();
-    this.hide = undefined;
-    this.isEnabled = this.isKnown = false;
+    this.hasTenants = this.isKnown = false;
   }
 
-  /** Calls the listener after each change of {@link isEnabled}, until the returned function is called. */
+  /** Calls the listener after each change of {@link hasTenants}, until the returned function is called. */
   follow(listener: () => void): () => void {
     this.listeners.add(listener);
     return () => void this.listeners.delete(listener);
   }
 
-  /** Waits until {@link isEnabled} reflects every acknowledged write, or gives up if no leader answers in time. Never rejects. */
+  /** Waits until {@link hasTenants} reflects every acknowledged write, or gives up if no leader answers in time. Never rejects. */
   async confirm(): Promise<void> {
     const waiting = new AbortController();
     const { clock, isExpected } = this.collaborators;
@@ -76,7 +73,7 @@ export class TenancySwitch implements Startable {
 
   private enabled(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
-      if (this.isEnabled) resolve();
+      if (this.hasTenants) resolve();
       else signal.addEventListener('abort', this.follow(resolve));
     });
   }
@@ -124,12 +121,10 @@ export class TenancySwitch implements Startable {
     const { view, memory, isAlwaysOn = false } = this.collaborators;
     const isStored = hasTenants(view.tables);
     if (isStored) this.isRemembered = false;
-    const isEnabled = isStored || this.isRemembered || isAlwaysOn;
-    if (isEnabled === this.isEnabled) return;
-    this.isEnabled = isEnabled;
-    this.hide?.();
-    this.hide = isEnabled ? showTenants() : undefined;
-    memory?.write(isEnabled);
+    const isOn = isStored || this.isRemembered || isAlwaysOn;
+    if (isOn === this.hasTenants) return;
+    this.hasTenants = isOn;
+    memory?.write(isOn);
     for (const listener of this.listeners) listener();
   }
 }

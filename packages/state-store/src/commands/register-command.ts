@@ -24,7 +24,11 @@ export type GivenCheck = ValueOf<typeof txnCheck>;
 export type Registration = ValueOf<typeof registerRequest>;
 
 /** The registration as a command, or Consul's error text if it is invalid. */
-export function registerCommand(request: Registration, datacenter: string): RegisterCommand | string {
+export function registerCommand(
+  request: Registration,
+  datacenter: string,
+  hasTenants: boolean,
+): RegisterCommand | string {
   const checks = [...(request.checks ?? []), request.check].filter((one) => one !== null);
   const service = request.service && instanceOf(request.service);
   const problem =
@@ -33,7 +37,7 @@ export function registerCommand(request: Registration, datacenter: string): Regi
     (request.address === '' && !request.skipNodeUpdate
       ? 'Must provide address if SkipNodeUpdate is not set'
       : undefined) ??
-    (service ? instanceProblem(service) : undefined);
+    (service ? instanceProblem(service, hasTenants) : undefined);
   if (problem !== undefined) return problem;
   return {
     type: 'register',
@@ -55,8 +59,8 @@ export function nodeProblem(node: string, id: string): string | undefined {
 }
 
 /** Consul's error text for an invalid instance; undefined if it is valid. */
-export function instanceProblem(instance: InstanceDraft): string | undefined {
-  const problem = multiError(instanceProblems(instance));
+export function instanceProblem(instance: InstanceDraft, hasTenants: boolean): string | undefined {
+  const problem = multiError(instanceProblems(instance, hasTenants));
   if (problem !== undefined) return problem;
   if (instance.service === '') {
     return instance.id === ''

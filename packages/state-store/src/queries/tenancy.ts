@@ -7,7 +7,7 @@ import {
   type Namespace,
   type Partition,
 } from '@tribune/model';
-import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, type Tenancy, type Tenant } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 
@@ -15,6 +15,13 @@ type Entries = Pick<ReadTables, 'entries'>;
 
 /** Whether namespaces and admin partitions are on. While they are off, no name is qualified. */
 export const hasTenants = ({ entries }: Entries): boolean => entries.get(TENANCY.kind, TENANCY.name) !== undefined;
+
+/** Returns the switch as it is in a view at each moment. */
+export const tenancyOf = (view: { readonly tables: Entries }): Tenancy => ({
+  get hasTenants() {
+    return hasTenants(view.tables);
+  },
+});
 
 export const isTenancySwitch = (delta: Delta): boolean => delta.table === 'entries' && delta.row.kind === TENANCY.kind;
 

@@ -31,8 +31,8 @@ export class BootstrapController {
     const given =
       body.length === 0
         ? bootstrapRequest.zero
-        : decodeBytes(body, bootstrapRequest, true, 'Request decoding failed: ');
-    const token = await this.service.bootstrap(given.BootstrapSecret, call.caller);
+        : decodeBytes(call, body, bootstrapRequest, true, 'Request decoding failed: ');
+    const token = await this.service.bootstrap(given.BootstrapSecret, call.caller, call.hasTenants);
     return json({ ID: (token as { readonly SecretID: string }).SecretID, ...token });
   }
 }

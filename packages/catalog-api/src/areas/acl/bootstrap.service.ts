@@ -41,7 +41,7 @@ export class BootstrapService {
   }
 
   /** Returns the JSON of the token. `secret` is '' for a random one. */
-  async bootstrap(secret: string, caller: Caller): Promise<object> {
+  async bootstrap(secret: string, caller: Caller, hasTenants: boolean): Promise<object> {
     if (secret !== '' && !isUuid(secret)) throw serverError('BootstrapSecret: not a valid UUID');
     const { index, server } = await this.read((tables) => {
       if (secret !== '' && tokenWithSecret(tables, secret))
@@ -60,7 +60,7 @@ export class BootstrapService {
     );
     await this.writes.ask(creation(entry), by);
     this.logger.info('the first access token was created', { accessor });
-    return this.read((tables) => tokenJson(tables, tables.entries.get(entry.kind, entry.name)!, true));
+    return this.read((tables) => tokenJson(tables, tables.entries.get(entry.kind, entry.name)!, true, hasTenants));
   }
 
   private async read<T>(query: (tables: ReadTables) => T): Promise<T> {

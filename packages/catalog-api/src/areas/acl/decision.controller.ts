@@ -46,7 +46,7 @@ export class DecisionController {
   async authorize(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const requests = decodeBytes(body, authorizationRequests, true, 'Failed to decode request body: ') ?? [];
+    const requests = decodeBytes(call, body, authorizationRequests, true, 'Failed to decode request body: ') ?? [];
     if (requests.length > REQUESTS_MAX)
       throw badRequest(`Refusing to process more than ${REQUESTS_MAX} authorizations at once`);
     if (requests.length === 0) return json([]);

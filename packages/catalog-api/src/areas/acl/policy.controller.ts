@@ -44,7 +44,7 @@ export class PolicyController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         const { rows, ...found } = listed(call, KIND, tables, grant);
-        const value = byName(rows, (row) => policyOf(row).Name).map(policySummaryJson);
+        const value = byName(rows, (row) => policyOf(row).Name).map((row) => policySummaryJson(row, call.hasTenants));
         return { ...found, watch: WATCH, content: { kind: 'json', value } };
       },
     });
@@ -98,7 +98,7 @@ export class PolicyController {
         const { index, watch } = entries(tables, KIND);
         const row = find(tables);
         if (!row) throw notFound(missing(call, 'policy'));
-        return { index, watch, content: { kind: 'json', value: shownPolicyJson(row) } };
+        return { index, watch, content: { kind: 'json', value: shownPolicyJson(row, call.hasTenants) } };
       },
     });
   }
@@ -106,7 +106,7 @@ export class PolicyController {
   private async given(call: Call): Promise<typeof givenPolicy.zero> {
     this.reads.requireEnabled();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    return decodeBytes(body, givenPolicy, true, 'Policy decoding failed: ');
+    return decodeBytes(call, body, givenPolicy, true, 'Policy decoding failed: ');
   }
 
   private async store(call: Call, given: typeof givenPolicy.zero): Promise<Reply> {
@@ -119,7 +119,7 @@ export class PolicyController {
         tenant,
         plan,
         related: [KIND],
-        toJson: (_, row) => shownPolicyJson(row),
+        toJson: (_, row) => shownPolicyJson(row, call.hasTenants),
       }),
     );
   }

@@ -38,7 +38,7 @@ export class RoleController {
         if (policy !== '') checkId(policy);
         const { rows: all, ...found } = listed(call, KIND, tables, grant);
         const rows = policy === '' ? all : all.filter((row) => hasPolicy(row, policy));
-        const roles = byName(rows, (row) => roleOf(row).Name).map((row) => roleJson(tables, row));
+        const roles = byName(rows, (row) => roleOf(row).Name).map((row) => roleJson(tables, row, call.hasTenants));
         return { ...found, watch: WATCH, content: { kind: 'json', value: roles } };
       },
     });
@@ -63,13 +63,21 @@ export class RoleController {
   async store(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(body, givenRole, true, 'Role decoding failed: ');
+    const given = decodeBytes(call, body, givenRole, true, 'Role decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('Role ID in URL and payload do not match');
     const newId = this.random.uuid();
     const tenant = ownerIn(call, given);
     const plan = (tables: ReadTables) => roleEntry(changedRole(tables, { ...given, ID: call.tail }, newId, tenant));
     const related = [KIND, ACL_KINDS.policy];
-    return json(await this.writes.store(call.caller, { kind: KIND, tenant, plan, related, toJson: roleJson }));
+    return json(
+      await this.writes.store(call.caller, {
+        kind: KIND,
+        tenant,
+        plan,
+        related,
+        toJson: (tables, row) => roleJson(tables, row, call.hasTenants),
+      }),
+    );
   }
 
   @Serves('DELETE /v1/acl/role/{id}')
@@ -90,7 +98,7 @@ export class RoleController {
         const row = find(tables);
         if (!row) throw notFound(missing(call, 'role'));
         const { index } = entries(tables, KIND);
-        return { index, watch: WATCH, content: { kind: 'json', value: roleJson(tables, row) } };
+        return { index, watch: WATCH, content: { kind: 'json', value: roleJson(tables, row, call.hasTenants) } };
       },
     });
   }

@@ -47,11 +47,13 @@ export class TemplatedPolicyController {
     const template = templateNamed(name);
     if (!template) throw badRequest(`templated policy ${quoteGo(name)} does not exist`);
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const variables = decodeBytes(body, templateVariables, true, 'Failed to decode request body: ');
+    const variables = decodeBytes(call, body, templateVariables, true, 'Failed to decode request body: ');
     const problem = variablesProblem(template, variables);
     if (problem !== undefined) throw badRequest(`validation error for templated policy: ${quoteGo(name)}: ${problem}`);
     const tenant = call.hasTenants ? call.tenant : undefined;
-    return json(syntheticJson(syntheticPolicy({ TemplateName: name, TemplateVariables: variables }, tenant)!));
+    return json(
+      syntheticJson(syntheticPolicy({ TemplateName: name, TemplateVariables: variables }, tenant)!, call.hasTenants),
+    );
   }
 
   private async name(call: Call): Promise<string> {

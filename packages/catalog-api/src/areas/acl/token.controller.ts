@@ -59,7 +59,7 @@ export class TokenController {
         const isSelected = tokenFilter(call.query);
         const { rows, isFiltered } = listed(call, KIND, tables, grant);
         const toJson = (row: EntryRow) => ({
-          ...tokenJson(tables, row, seesSecret(grant, row)),
+          ...tokenJson(tables, row, seesSecret(grant, row), call.hasTenants),
           ...uses?.membersOf(tables, row),
         });
         const isListed = (row: EntryRow) =>
@@ -80,8 +80,8 @@ export class TokenController {
     const evaluate = (tables: ReadTables): Evaluated => {
       const row = tokenWithSecret(tables, token);
       if (!row) throw unknown();
-      const own = tokenJson(tables, row, true);
-      return answered(tables, isExpanded ? { ...own, ...this.expanded(tables, row, expand) } : own);
+      const own = tokenJson(tables, row, true, call.hasTenants);
+      return answered(tables, isExpanded ? { ...own, ...this.expanded(tables, row, call.hasTenants, expand) } : own);
     };
     try {
       return await this.reads.serve(call, { evaluate, access: PUBLIC, variant: secretName(token) });
@@ -102,8 +102,15 @@ export class TokenController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         const row = this.tokens.find(tables, call, accessor);
-        const token = { ...tokenJson(tables, row, seesSecret(grant, row)), ...uses?.membersOf(tables, row) };
-        return answered(tables, isExpanded ? { ...token, ...this.expanded(tables, row) } : token, uses);
+        const token = {
+          ...tokenJson(tables, row, seesSecret(grant, row), call.hasTenants),
+          ...uses?.membersOf(tables, row),
+        };
+        return answered(
+          tables,
+          isExpanded ? { ...token, ...this.expanded(tables, row, call.hasTenants) } : token,
+          uses,
+        );
       },
     });
   }
@@ -112,14 +119,14 @@ export class TokenController {
   async create(call: Call): Promise<Reply> {
     const { body, given } = await this.given(call);
     if (this.isWrittenElsewhere(given.Local)) return this.primary.answer(call, body);
-    return json(await this.tokens.create(call.caller, ownerIn(call, given), given));
+    return json(await this.tokens.create(call, ownerIn(call, given), given));
   }
 
   /** Changes a token, or makes another one with the same privileges (`<accessor>/clone`). */
   @Serves('PUT /v1/acl/token/{accessor}', 'PUT /v1/acl/token/{accessor}/clone')
   async update(call: Call): Promise<Reply> {
     const { body, given } = await this.given(call);
-    const { caller, tail } = call;
+    const { tail } = call;
     if (CLONE.test(tail)) {
       const accessor = tail.replace(CLONE, '');
       if (await this.tokens.isElsewhere(accessor)) return this.primary.answer(call, body);
@@ -130,7 +137,7 @@ export class TokenController {
     if (this.isWrittenElsewhere(given.Local)) return this.primary.answer(call, body);
     const tenant = ownerIn(call, given);
     return json(
-      await (tail === '' ? this.tokens.create(caller, tenant, given) : this.tokens.update(caller, tenant, tail, given)),
+      await (tail === '' ? this.tokens.create(call, tenant, given) : this.tokens.update(call, tenant, tail, given)),
     );
   }
 
@@ -146,7 +153,7 @@ export class TokenController {
   private async given(call: Call): Promise<{ readonly body: Buffer; readonly given: typeof givenToken.zero }> {
     this.reads.requireEnabled();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    return { body, given: decodeBytes(body, givenToken, true, 'Token decoding failed: ') };
+    return { body, given: decodeBytes(call, body, givenToken, true, 'Token decoding failed: ') };
   }
 
   /** Global tokens are written by the primary datacenter. */
@@ -155,9 +162,14 @@ export class TokenController {
     return !isLocal && !this.primary.isHere;
   }
 
-  private expanded(tables: ReadTables, row: EntryRow, expand = expandedToken): Readonly<Record<string, unknown>> {
+  private expanded(
+    tables: ReadTables,
+    row: EntryRow,
+    hasTenants: boolean,
+    expand = expandedToken,
+  ): Readonly<Record<string, unknown>> {
     return {
-      ...expand(tables, tokenOf(row)),
+      ...expand(tables, tokenOf(row), hasTenants),
       AgentACLDefaultPolicy: this.reads.access.defaultPolicy,
       AgentACLDownPolicy: this.options.downPolicy,
       ResolvedByAgent: this.options.nodeName,
@@ -169,8 +181,8 @@ const seesSecret = ({ authorizer }: Grant, row: EntryRow): boolean =>
   authorizer.allows('acl', 'write', qualify(tenantOfEntry(row), ''));
 
 /** An agent that does not know tenants would take the rules of another tenant's token for rules of the default tenant. */
-const withoutTenants: typeof expandedToken = (tables, token) => {
-  if (isDefaultTenant(ownerOf(token))) return flatExpandedToken(tables, token);
+const withoutTenants: typeof expandedToken = (tables, token, hasTenants) => {
+  if (isDefaultTenant(ownerOf(token))) return flatExpandedToken(tables, token, hasTenants);
   throw forbidden('a token of another namespace or partition needs an agent that supports tenancy (?tenants)');
 };
 

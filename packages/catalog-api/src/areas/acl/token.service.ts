@@ -32,6 +32,9 @@ const TOPICS = [{ kind: 'entries', of: KIND }] as const;
 /** What a token can be linked to. */
 const LINKED: readonly string[] = [ACL_KINDS.policy, ACL_KINDS.role];
 
+/** Who writes a token, and how it is printed for them. */
+export type Writer = Pick<Call, 'caller' | 'hasTenants'>;
+
 /** Creates, changes and deletes tokens. */
 @Injectable()
 export class TokenService {
@@ -51,21 +54,21 @@ export class TokenService {
     return !value || !tokenOf(value).Local;
   }
 
-  create(caller: Caller, tenant: Tenant, given: GivenToken): Promise<unknown> {
+  create(call: Writer, tenant: Tenant, given: GivenToken): Promise<unknown> {
     // Only ids that a client chooses can be taken.
     const related = given.AccessorID || given.SecretID ? [KIND, ...LINKED] : LINKED;
     const create = this.creation(tenant);
-    return this.store(caller, tenant, (tables) => create(tables, given), related);
+    return this.store(call, tenant, (tables) => create(tables, given), related);
   }
 
   /** For somebody whom an auth method has identified; the caller is a server. */
-  login(server: Caller, tenant: Tenant, given: GivenToken): Promise<unknown> {
+  login(server: Writer, tenant: Tenant, given: GivenToken): Promise<unknown> {
     const create = this.creation(tenant, true);
     return this.store(server, tenant, (tables) => create(tables, given));
   }
 
-  update(caller: Caller, tenant: Tenant, accessor: string, given: GivenToken): Promise<unknown> {
-    return this.store(caller, tenant, (tables) => {
+  update(call: Writer, tenant: Tenant, accessor: string, given: GivenToken): Promise<unknown> {
+    return this.store(call, tenant, (tables) => {
       checkAccessor(accessor);
       const row = ifOwnedBy(tenant, tokenWithAccessor(tables, accessor));
       if (!row || this.isExpired(row)) throw cannotFindToken(accessor);
@@ -74,10 +77,10 @@ export class TokenService {
   }
 
   /** A new token with the privileges of another one. */
-  clone({ caller, hasTenants }: Call, tenant: Tenant, accessor: string, description: string): Promise<unknown> {
+  clone(call: Writer, tenant: Tenant, accessor: string, description: string): Promise<unknown> {
     const create = this.creation(tenant);
-    return this.store(caller, tenant, (tables) => {
-      const token = tokenOf(this.find(tables, { hasTenants, tenant }, accessor));
+    return this.store(call, tenant, (tables) => {
+      const token = tokenOf(this.find(tables, { hasTenants: call.hasTenants, tenant }, accessor));
       if (token.AuthMethod) throw serverError('Cannot clone a token created from an auth method');
       return create(tables, { ...copied(token), Description: description || token.Description });
     });
@@ -110,12 +113,12 @@ export class TokenService {
   }
 
   private store(
-    caller: Caller,
+    { caller, hasTenants }: Writer,
     tenant: Tenant,
     plan: (tables: ReadTables) => PlannedEntry,
     related = LINKED,
   ): Promise<unknown> {
-    const toJson = (tables: ReadTables, row: EntryRow) => tokenJson(tables, row, true);
+    const toJson = (tables: ReadTables, row: EntryRow) => tokenJson(tables, row, true, hasTenants);
     return this.writes.store(caller, { kind: KIND, tenant, plan, related, toJson });
   }
 

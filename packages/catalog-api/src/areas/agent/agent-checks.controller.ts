@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { checkRecord, checkUpdate, selectorsOf, sortedMap } from '@tribune/http-api';
+import { checkRecord, checkUpdate, sortedMap } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
 import { isInTenant, isQualified, localName } from '@tribune/tenancy';
@@ -30,7 +30,7 @@ export class AgentChecksController {
 
   @Serves('GET /v1/agent/checks')
   async list(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), selectorsOf(checkRecord));
+    const filter = RowFilter.of(call.query.get('filter'), checkRecord, call.hasTenants);
     const tenant = localTenant(call, this.options);
     const all = await this.agent.checks();
     // A check of the namespace comes last, so it hides a check of the node that has the same ID.
@@ -39,7 +39,7 @@ export class AgentChecksController {
       ...all.filter(({ serviceId }) => serviceId !== '' && isInTenant(tenant, serviceId)),
     ];
     const { rows, headers } = await this.access.visibleChecks(call.caller, own);
-    const entries = rows.map((check) => [localName(check.checkId), checkEntryJson(check)] as const);
+    const entries = rows.map((check) => [localName(check.checkId), checkEntryJson(check, call.hasTenants)] as const);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);

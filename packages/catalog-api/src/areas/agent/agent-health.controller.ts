@@ -41,7 +41,12 @@ export class AgentHealthController {
     await call.caller.grant();
     if (!service) return unknownId(call, call.tail);
     await call.caller.require('service', 'read', service.service.service);
-    const { status, entry } = aggregate(service, await this.checksFor([service]), this.options.datacenter);
+    const { status, entry } = aggregate(
+      service,
+      await this.checksFor([service]),
+      this.options.datacenter,
+      call.hasTenants,
+    );
     return answer(call, status, entry);
   }
 
@@ -53,7 +58,7 @@ export class AgentHealthController {
     const services = await this.services.all(({ service }) => service === name);
     if (services.length === 0) return unknownName(call, call.tail);
     const checks = await this.checksFor(services);
-    const results = services.map((service) => aggregate(service, checks, this.options.datacenter));
+    const results = services.map((service) => aggregate(service, checks, this.options.datacenter, call.hasTenants));
     const worst = RANK[Math.max(...results.map(({ status }) => RANK.indexOf(status)))]!;
     return answer(
       call,
@@ -72,11 +77,15 @@ function aggregate(
   { service }: LocalService,
   all: readonly HealthCheck[],
   datacenter: string,
+  hasTenants: boolean,
 ): { readonly status: Aggregate; readonly entry: object } {
   const checks = all.filter(({ serviceId }) => serviceId === '' || serviceId === service.id);
   const status = checks.some(isMaintenance) ? 'maintenance' : aggregatedStatus(checks);
-  const rows = checks.length === 0 ? [] : checks.map(aggregatedCheckJson);
-  return { status, entry: { AggregatedStatus: status, Service: serviceEntryJson(service, datacenter), Checks: rows } };
+  const rows = checks.length === 0 ? [] : checks.map((check) => aggregatedCheckJson(check, hasTenants));
+  return {
+    status,
+    entry: { AggregatedStatus: status, Service: serviceEntryJson(service, datacenter, hasTenants), Checks: rows },
+  };
 }
 
 function answer(call: Call, status: Aggregate, value: unknown): Reply {

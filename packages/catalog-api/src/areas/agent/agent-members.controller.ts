@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { memberRecord, quoteGo, selectorsOf } from '@tribune/http-api';
+import { memberRecord, quoteGo } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { nodeOfMember, partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
 import type { MembershipApi, Pool } from '@tribune/protocol';
@@ -29,10 +29,10 @@ export class AgentMembersController {
 
   @Serves('GET /v1/agent/members')
   async members(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), selectorsOf(memberRecord));
+    const filter = RowFilter.of(call.query.get('filter'), memberRecord, call.hasTenants);
     const all = await this.findIn(this.namedPartition(call), poolOf(call), call.query.get('segment'));
     const { rows, headers } = await visible(call.caller, all, (member) => ['node', nodeOfMember(member)]);
-    const members = rows.map((member) => memberRecord.print(member));
+    const members = rows.map((member) => memberRecord.print(member, call.hasTenants));
     const run = new QueryRun(this.resources, () => !call.isOver);
     const filterForm = (member: (typeof members)[number]): object => ({ ...member, Addr: member.Addr.split('.') });
     return json(filter ? await filter.select(members, filterForm, run) : members, headers);

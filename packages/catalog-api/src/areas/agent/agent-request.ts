@@ -23,7 +23,9 @@ const PREFIX = 'Request decode failed: ';
 
 /** The definition has stored names. */
 export async function readServiceDefinition(call: Call, agent: CatalogApiOptions): Promise<ServiceDefinition> {
-  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, serviceDefinitionFromJson);
+  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, (value) =>
+    serviceDefinitionFromJson(value, 'http', call.hasTenants),
+  );
   if (!call.hasTenants) return definition;
   refuseMarkedNames(...recordsOf(definition));
   return serviceDefinitionIn(localTenant(call, agent, tenant), definition);
@@ -31,7 +33,9 @@ export async function readServiceDefinition(call: Call, agent: CatalogApiOptions
 
 /** The definition has stored names. */
 export async function readCheckDefinition(call: Call, agent: CatalogApiOptions): Promise<CheckDefinition> {
-  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, checkDefinitionFromJson);
+  const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, (value) =>
+    checkDefinitionFromJson(value, 'http', call.hasTenants),
+  );
   if (!call.hasTenants) return definition;
   refuseMarkedNames(definition);
   return checkDefinitionIn(localTenant(call, agent, tenant), definition);

@@ -42,7 +42,7 @@ export class AgentSelfService {
         Adjustment: coordinate.adjustment,
         Height: coordinate.height,
       },
-      Member: memberRecord.print(member),
+      Member: memberRecord.print(member, hasTenants),
       Stats: stats,
       Meta: sortedMap(node.meta),
       xDS: xdsJson(this.options.grpcPorts),

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { instanceRecord, selectorsOf, sortedMap } from '@tribune/http-api';
+import { instanceRecord, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
 import { isInTenant, localName } from '@tribune/tenancy';
@@ -32,12 +32,13 @@ export class AgentServicesController {
 
   @Serves('GET /v1/agent/services')
   async list(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), selectorsOf(instanceRecord));
+    const filter = RowFilter.of(call.query.get('filter'), instanceRecord, call.hasTenants);
     const tenant = localTenant(call, this.options);
     const own = (await this.services.listed()).filter(({ service }) => isInTenant(tenant, service.id));
     const { rows, headers } = await visible(call.caller, own, ({ service }) => ['service', service.service]);
     const entries = rows.map(
-      ({ service }) => [localName(service.id), serviceEntryJson(service, this.options.datacenter)] as const,
+      ({ service }) =>
+        [localName(service.id), serviceEntryJson(service, this.options.datacenter, call.hasTenants)] as const,
     );
     const run = new QueryRun(this.resources, () => !call.isOver);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
@@ -55,7 +56,7 @@ export class AgentServicesController {
       if (found) await call.caller.require('service', 'read', found.service.service);
       else await call.caller.grant();
       const hash = found ? contentHash(found.service) : 'gone';
-      return { hash, entry: found && serviceEntryJson(found.service, datacenter, hash) };
+      return { hash, entry: found && serviceEntryJson(found.service, datacenter, call.hasTenants, hash) };
     });
     if (!entry) throw notFound(`unknown service ID: ${call.tail}`);
     return json(entry, ['X-Consul-Contenthash', hash]);

@@ -6,14 +6,18 @@ import { EMPTY_DEFINITION } from '@tribune/model/watched-value';
 const UNKNOWN = { definition: {}, createIndex: 0, modifyIndex: 0 };
 
 /** One entry of `/v1/agent/checks`. */
-export const checkEntryJson = (check: HealthCheck): object => checkRecord.print({ ...check, ...UNKNOWN });
+export const checkEntryJson = (check: HealthCheck, hasTenants: boolean): object =>
+  checkRecord.print({ ...check, ...UNKNOWN }, hasTenants);
 
 /** The same check inside `/v1/agent/health/service/…`, where Consul uses its client library's type with zero values. */
-export const aggregatedCheckJson = (check: HealthCheck): object =>
-  aggregatedCheckRecord.print({
-    ...check,
-    ...UNKNOWN,
-    serviceTags: check.serviceTags?.length ? check.serviceTags : null,
-    type: '',
-    definition: EMPTY_DEFINITION,
-  });
+export const aggregatedCheckJson = (check: HealthCheck, hasTenants: boolean): object =>
+  aggregatedCheckRecord.print(
+    {
+      ...check,
+      ...UNKNOWN,
+      serviceTags: check.serviceTags?.length ? check.serviceTags : null,
+      type: '',
+      definition: EMPTY_DEFINITION,
+    },
+    hasTenants,
+  );

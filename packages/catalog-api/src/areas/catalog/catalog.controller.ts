@@ -1,13 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { type RemoteCatalogs, RemoteWrites } from '@tribune/federation';
-import {
-  deregisterRequest,
-  instanceRecord,
-  nodeRecord,
-  registerRequest,
-  selectorsOf,
-  serviceNodeRecord,
-} from '@tribune/http-api';
+import { deregisterRequest, instanceRecord, nodeRecord, registerRequest, serviceNodeRecord } from '@tribune/http-api';
 import { registerCommand } from '@tribune/state-store';
 import { serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
@@ -38,10 +31,10 @@ export class CatalogController {
   @Serves('PUT /v1/catalog/register')
   async register(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const request = decodeBytes(body, registerRequest, true, undefined, explained);
+    const request = decodeBytes(call, body, registerRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
-    const command = registerCommand(request, this.options.datacenter);
+    const command = registerCommand(request, this.options.datacenter, call.hasTenants);
     if (typeof command === 'string') throw serverError(command);
     return json(await this.catalog.register(qualifiedRegistration(call, request, command), call.caller));
   }
@@ -49,7 +42,7 @@ export class CatalogController {
   @Serves('PUT /v1/catalog/deregister')
   async deregister(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const request = decodeBytes(body, deregisterRequest, true, undefined, explained);
+    const request = decodeBytes(call, body, deregisterRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
     const { node, serviceId, checkId } = request;
@@ -70,14 +63,14 @@ export class CatalogController {
   @Serves('GET /v1/catalog/nodes')
   nodes(call: Call): Answering | Promise<Answering> {
     const nodeMeta = nodeMetaOf(call);
-    const selection = rowSelectionOf(call, selectorsOf(nodeRecord), this.options);
+    const selection = rowSelectionOf(call, nodeRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.catalog.nodes(tables, nodeMeta, selection()));
   }
 
   @Serves('GET /v1/catalog/services')
   services(call: Call): Answering | Promise<Answering> {
     const nodeMeta = nodeMetaOf(call);
-    const selection = rowSelectionOf(call, selectorsOf(serviceNodeRecord), this.options);
+    const selection = rowSelectionOf(call, serviceNodeRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.catalog.services(tables, nodeMeta, selection()));
   }
 
@@ -94,7 +87,7 @@ export class CatalogController {
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect };
-    const selection = rowSelectionOf(call, selectorsOf(serviceNodeRecord), this.options);
+    const selection = rowSelectionOf(call, serviceNodeRecord, this.options);
     const topics = topicsOfService(call, name, connect);
     return serveDiscovery(
       this.reads,
@@ -107,14 +100,14 @@ export class CatalogController {
   @Serves('GET /v1/catalog/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
     const name = call.qualifyNode(call.requiredTail('Missing node name'));
-    const selection = rowSelectionOf(call, selectorsOf(instanceRecord), this.options);
+    const selection = rowSelectionOf(call, instanceRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.catalog.node(tables, name, selection()));
   }
 
   @Serves('GET /v1/catalog/node-services/{node}')
   nodeServices(call: Call): Answering | Promise<Answering> {
     const name = call.qualifyNode(call.requiredTail('Missing node name'));
-    const selection = rowSelectionOf(call, selectorsOf(instanceRecord), this.options);
+    const selection = rowSelectionOf(call, instanceRecord, this.options);
     return serveDiscovery(
       this.reads,
       call,
@@ -132,7 +125,7 @@ export class CatalogController {
       family: 'discovery',
       cacheable: true,
       crossesTenants: true,
-      evaluate: (tables, grant) => gatewayServicesOf(tables, gateway, grant),
+      evaluate: (tables, grant) => gatewayServicesOf(tables, gateway, grant, call.hasTenants),
     });
   }
 }

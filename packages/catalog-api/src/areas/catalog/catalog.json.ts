@@ -1,31 +1,26 @@
-import { checkRecord, instanceRecord, localText, nodeRecord, serviceNodeRecord, sortedMap } from '@tribune/http-api';
+import { checkRecord, instanceRecord, nodeRecord, serviceNodeRecord, sortedMap } from '@tribune/http-api';
 import type { HealthCheck, Node } from '@tribune/model';
 import type { NodeServices, ServiceNode } from '@tribune/state-store';
+import { shownName } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 
 /** `/v1/catalog/node/`: services by id. */
-export function nodeServicesJson({ node, services }: NodeServices): unknown {
+export function nodeServicesJson({ node, services }: NodeServices, hasTenants: boolean): unknown {
   const byId = Object.fromEntries(
-    services.map((service) => [localText.print(service.id) as string, instanceRecord.print(service)]),
+    services.map((service) => [shownName(service.id, hasTenants), instanceRecord.print(service, hasTenants)]),
   );
-  return { Node: nodeRecord.print(node), Services: sortedMap(byId) };
+  return { Node: nodeRecord.print(node, hasTenants), Services: sortedMap(byId) };
 }
 
 /** `/v1/catalog/node-services/`: services as a list; `null` when there are none. */
-export function nodeServiceListJson({ node, services }: NodeServices): unknown {
-  const list = services.map((service) => instanceRecord.print(service));
-  return { Node: nodeRecord.print(node), Services: list.length === 0 ? null : list };
+export function nodeServiceListJson({ node, services }: NodeServices, hasTenants: boolean): unknown {
+  const list = services.map((service) => instanceRecord.print(service, hasTenants));
+  return { Node: nodeRecord.print(node, hasTenants), Services: list.length === 0 ? null : list };
 }
 
-export const nodeRows = new RowMemo<Node>(
-  (node) => nodeRecord.print(node),
-  (node) => [node],
-);
-export const serviceNodeRows = new RowMemo<ServiceNode>(
-  (row) => serviceNodeRecord.print(row),
-  ({ service, node }) => [service, node],
-);
-export const checkRows = new RowMemo<HealthCheck>(
-  (check) => checkRecord.print(check),
-  (check) => [check],
-);
+export const nodeRows = new RowMemo<Node>(nodeRecord.print, (node) => [node]);
+export const serviceNodeRows = new RowMemo<ServiceNode>(serviceNodeRecord.print, ({ service, node }) => [
+  service,
+  node,
+]);
+export const checkRows = new RowMemo<HealthCheck>(checkRecord.print, (check) => [check]);

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { instanceRecord, showsTenants, sortedMap } from '@tribune/http-api';
+import { instanceRecord, sortedMap } from '@tribune/http-api';
 import { localityOf, type Node } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import { Fence, Writes, type Requester } from '@tribune/replica';
@@ -41,10 +41,10 @@ export class CatalogService {
   }
 
   /** Names with their tags; tags as a sorted list. */
-  services(tables: ReadTables, nodeMeta: Meta | undefined, { filter }: RowSelection): Evaluated {
-    if (filter) return filteredServices(tables, nodeMeta, filter);
+  services(tables: ReadTables, nodeMeta: Meta | undefined, { filter, hasTenants }: RowSelection): Evaluated {
+    if (filter) return filteredServices(tables, nodeMeta, filter, hasTenants);
     const { index, watch, value } = listServices(tables, { nodeMeta });
-    return { index, watch, content: serviceNames(value) };
+    return { index, watch, content: serviceNames(value, hasTenants) };
   }
 
   instances(tables: ReadTables, service: string, chosen: InstanceFilter, selection: RowSelection): Evaluated {
@@ -57,16 +57,20 @@ export class CatalogService {
     };
   }
 
-  node(tables: ReadTables, name: string, { filter }: RowSelection): Evaluated {
+  node(tables: ReadTables, name: string, selection: RowSelection): Evaluated {
     const { index, watch, value } = nodeServices(tables, name);
-    return { index, watch, content: value ? onNode(value, filter, nodeServicesJson) : { kind: 'json', value: null } };
+    return {
+      index,
+      watch,
+      content: value ? onNode(value, selection, nodeServicesJson) : { kind: 'json', value: null },
+    };
   }
 
-  nodeServices(tables: ReadTables, name: string, { filter, isMerged }: RowSelection): Evaluated {
+  nodeServices(tables: ReadTables, name: string, selection: RowSelection): Evaluated {
     const found = nodeServices(tables, name);
-    const { index, watch, value } = isMerged ? mergeOnNode(tables, found) : found;
+    const { index, watch, value } = selection.isMerged ? mergeOnNode(tables, found) : found;
     const nothing = { kind: 'json', value: { Node: null, Services: null } } as const;
-    return { index, watch, content: value ? onNode(value, filter, nodeServiceListJson) : nothing };
+    return { index, watch, content: value ? onNode(value, selection, nodeServiceListJson) : nothing };
   }
 
   async register(command: RegisterCommand, by: Requester): Promise<boolean> {
@@ -92,16 +96,21 @@ const INSTANCE_FORM: RowForm<ServiceNode> = {
   placeOf: localityOf,
 };
 
-const serviceNames = (tags: ReadonlyMap<string, readonly string[]>): Content => ({
+const serviceNames = (tags: ReadonlyMap<string, readonly string[]>, hasTenants: boolean): Content => ({
   kind: 'json',
-  value: sortedMap(Object.fromEntries(showsTenants() ? [...tags].map(([name, own]) => [localName(name), own]) : tags)),
+  value: sortedMap(Object.fromEntries(hasTenants ? [...tags].map(([name, own]) => [localName(name), own]) : tags)),
 });
 
 /** The filter looks at instances: a service is listed when the filter matches one of them, with the tags of the matching ones. */
-function filteredServices(tables: ReadTables, nodeMeta: Meta | undefined, filter: RowFilter): Evaluated {
+function filteredServices(
+  tables: ReadTables,
+  nodeMeta: Meta | undefined,
+  filter: RowFilter,
+  hasTenants: boolean,
+): Evaluated {
   const { index, watch, value } = listInstances(tables, { nodeMeta });
   const contentOf = (matching: readonly ServiceNode[]): Content =>
-    serviceNames(tagsByService(matching.map(({ service }) => service)));
+    serviceNames(tagsByService(matching.map(({ service }) => service)), hasTenants);
   const make = (run: QueryRun) => chain(filter.select(value, serviceNodeRows.toJson, run), contentOf);
   return { index, watch, content: { kind: 'deferred', make } };
 }
@@ -109,20 +118,16 @@ function filteredServices(tables: ReadTables, nodeMeta: Meta | undefined, filter
 /** A node with those of its services that match the filter. */
 function onNode(
   { node, services }: NodeServices,
-  filter: RowFilter | undefined,
-  toJson: (found: NodeServices) => unknown,
+  { filter, hasTenants }: RowSelection,
+  toJson: (found: NodeServices, hasTenants: boolean) => unknown,
 ): Content {
   const contentOf = (matching: NodeServices['services']): Content => ({
     kind: 'json',
-    value: toJson({ node, services: matching }),
+    value: toJson({ node, services: matching }, hasTenants),
   });
   if (!filter) return contentOf(services);
   return {
     kind: 'deferred',
-    make: (run) =>
-      chain(
-        filter.select(services, (row) => instanceRecord.print(row), run),
-        contentOf,
-      ),
+    make: (run) => chain(filter.select(services, instanceRecord.print, run), contentOf),
   };
 }

@@ -1,5 +1,5 @@
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
-import type { Selectors } from '@tribune/http-api';
+import type { PrintedType } from '@tribune/http-api';
 import { parseLocality, type Locality } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { Meta } from '@tribune/state-store';
@@ -12,16 +12,17 @@ import type { RowSelection } from './row-selection';
 /** The filter is compiled on first use, so that errors in other parameters are reported first, as Consul does. */
 export function rowSelectionOf(
   call: Call,
-  fields: Selectors,
+  type: PrintedType<never>,
   agent: Pick<CatalogApiOptions, 'nodeName' | 'locality'>,
 ): () => RowSelection {
+  const { hasTenants } = call;
   const text = call.query.get('filter');
   const from = call.query.get('near');
   const near = from && call.qualifyNode(from === '_agent' ? agent.nodeName : from);
   const locality = localityIn(call, agent);
   let selection: RowSelection | undefined;
   const isMerged = isMergeAsked(call);
-  return () => (selection ??= { filter: RowFilter.of(text, fields), near, locality, isMerged });
+  return () => (selection ??= { filter: RowFilter.of(text, type, hasTenants), near, locality, isMerged, hasTenants });
 }
 
 function localityIn({ query }: Call, agent: Pick<CatalogApiOptions, 'locality'>): Locality | null {

@@ -1,13 +1,14 @@
 import { distanceBetween, levelsOf, type Locality } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
+import type { Tenancy } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import type { RowMemo } from '../../http/answers/row-memo';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
 import { sortNear } from './near';
 
 /** Filter and sort order of a list query. */
-export interface RowSelection {
+export interface RowSelection extends Tenancy {
   readonly filter: RowFilter | undefined;
   /** `?near=`: name of the node from which distances are measured; '' for no sorting. */
   readonly near: string;
@@ -28,13 +29,13 @@ export interface RowForm<T> {
 export function selectRows<T>(
   tables: ReadTables,
   rows: readonly T[],
-  { filter, near, locality }: RowSelection,
+  { filter, near, locality, hasTenants }: RowSelection,
   { json, nodeOf, placeOf }: RowForm<T>,
 ): Content {
   const list = (selected: readonly T[]): Content => ({
     kind: 'list',
     rows: placeOf ? nearestFirst(selected, locality, placeOf) : selected,
-    encode: json.encode,
+    encode: json.encoder(hasTenants),
   });
   if (!filter && near === '') return list(rows);
   return {

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { kindNamed, scopeProblem, serviceDefaults, type Kind } from '@tribune/config-entry';
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
 import { passedBy } from '@tribune/forwarding';
-import { asksForPast, asksForRestore, selectorsOf } from '@tribune/http-api';
+import { asksForPast, asksForRestore } from '@tribune/http-api';
 import { Query } from '@tribune/platform/http';
 import { badRequest, HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { FILTERED } from '../../http/answers/read-access';
@@ -67,14 +67,15 @@ export class ConfigEntryController {
         topics: ENTRY_TOPICS,
         access: FILTERED,
         family: 'session',
-        evaluate: (tables, grant) => this.entries.get(tables, kind, name, grant),
+        evaluate: (tables, grant) => this.entries.get(tables, kind, name, grant, call.hasTenants),
       });
     const filter = filterOf(call, kind);
     return this.reads.serve(call, {
       topics: ENTRY_TOPICS,
       access: FILTERED,
       family: 'session',
-      evaluate: (tables, grant) => this.entries.list(tables, { kind, tenant: call.tenant }, filter, grant),
+      evaluate: (tables, grant) =>
+        this.entries.list(tables, { kind, tenant: call.tenant }, filter, grant, call.hasTenants),
     });
   }
 
@@ -121,9 +122,9 @@ function conditionOf({ query }: Call): ConfigEntryCondition {
   return cas === '' ? {} : { cas: parseUint64(cas) };
 }
 
-function filterOf({ query }: Call, kind: string): RowFilter | undefined {
+function filterOf({ query, hasTenants }: Call, kind: string): RowFilter | undefined {
   const text = query.get('filter');
   if (text !== '' && kind !== 'service-defaults')
     throw serverError(`filtering not supported for config entry kind=${kind}`);
-  return RowFilter.of(text, selectorsOf(serviceDefaults.type));
+  return RowFilter.of(text, serviceDefaults.type, hasTenants);
 }

@@ -2,12 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { canReadEntry, enforceEntryRead, type Grant } from '@tribune/acl';
 import { isListedIn, KIND_NAMES, kindNamed, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_WATCHES, entryJson, type StoredEntries } from '@tribune/config-entry/stored-entries';
-import { showsTenants } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
-import { entries, hasTenants, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { localName, type Tenant } from '@tribune/tenancy';
+import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { shownName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { RowMemo } from '../../http/answers/row-memo';
 import { filterProblem } from '../../http/queries/filter/filter';
@@ -19,7 +18,7 @@ export interface ConfigEntryCondition {
   readonly cas?: bigint;
 }
 
-const entryRows = new RowMemo<EntryRow>(entryJson, (row) => [row, showsTenants()]);
+const entryRows = new RowMemo<EntryRow>(entryJson, (row) => [row]);
 
 /** The entries of one kind, or of all if it is empty. The tenant's namespace can be `*`. */
 export interface EntryList {
@@ -31,10 +30,17 @@ export interface EntryList {
 export class ConfigEntryService {
   constructor(private readonly changes: EntryChanges) {}
 
-  list(tables: ReadTables, { kind, tenant }: EntryList, filter: RowFilter | undefined, grant: Grant): Evaluated {
-    const all = (kind === '' ? KIND_NAMES : [kind]).flatMap((one) => listed(tables, { kind: one, tenant }));
+  list(
+    tables: ReadTables,
+    { kind, tenant }: EntryList,
+    filter: RowFilter | undefined,
+    grant: Grant,
+    hasTenants: boolean,
+  ): Evaluated {
+    const all = (kind === '' ? KIND_NAMES : [kind]).flatMap((one) => listed(tables, { kind: one, tenant }, hasTenants));
     const rows = all.filter((row) => canReadEntry(grant.authorizer, row));
-    const toList = (kept: readonly EntryRow[]) => ({ kind: 'list', rows: kept, encode: entryRows.encode }) as const;
+    const toList = (kept: readonly EntryRow[]) =>
+      ({ kind: 'list', rows: kept, encode: entryRows.encoder(hasTenants) }) as const;
     return {
       index: entriesIndex(tables),
       watch: ENTRY_WATCHES,
@@ -45,7 +51,7 @@ export class ConfigEntryService {
     };
   }
 
-  get(tables: ReadTables, kind: string, name: string, grant: Grant): Evaluated {
+  get(tables: ReadTables, kind: string, name: string, grant: Grant, hasTenants: boolean): Evaluated {
     enforceEntryRead(grant, { kind, name });
     const row = tables.entries.named(kind, name);
     if (row) enforceEntryRead(grant, row);
@@ -53,10 +59,10 @@ export class ConfigEntryService {
       index: entriesIndex(tables),
       watch: [`entries/${kind}`],
       content: row
-        ? { kind: 'json', value: entryJson(row) }
+        ? { kind: 'json', value: entryJson(row, hasTenants) }
         : {
             kind: 'notFound',
-            sentence: entryNotFound({ kind, name }),
+            sentence: entryNotFound({ kind, name }, hasTenants),
           },
     };
   }
@@ -109,9 +115,9 @@ export class ConfigEntryService {
   }
 }
 
-function listed(tables: ReadTables, { kind, tenant }: EntryList): readonly EntryRow[] {
+function listed(tables: ReadTables, { kind, tenant }: EntryList, hasTenants: boolean): readonly EntryRow[] {
   const rows = entries(tables, kind).value;
-  return hasTenants(tables) ? rows.filter(({ name }) => isListedIn(requireKind(kind), tenant, name)) : rows;
+  return hasTenants ? rows.filter(({ name }) => isListedIn(requireKind(kind), tenant, name)) : rows;
 }
 
 function refuseManaged({ refusal }: Kind): void {
@@ -131,8 +137,10 @@ export function requireKind(name: string): Kind {
   return kind;
 }
 
-export const entryNotFound = ({ kind, name }: { readonly kind: string; readonly name: string }): string =>
-  `Config entry not found for ${JSON.stringify(kind)} / ${JSON.stringify(showsTenants() ? localName(name) : name)}`;
+export const entryNotFound = (
+  { kind, name }: { readonly kind: string; readonly name: string },
+  hasTenants: boolean,
+): string => `Config entry not found for ${JSON.stringify(kind)} / ${JSON.stringify(shownName(name, hasTenants))}`;
 
 /** Consul's prefix for all problems of the text itself. Rules that it breaks are errors of the server. */
 const DECODING = 'Request decoding failed: ';

@@ -54,13 +54,14 @@ export class DiscoveryChainController {
       family: 'discovery',
       cacheable: true,
       variant: JSON.stringify(overrides),
-      evaluate: (tables) => this.evaluate(tables, { service, datacenter, overrides }),
+      evaluate: (tables) => this.evaluate(tables, { service, datacenter, overrides }, call.hasTenants),
     });
   }
 
   private evaluate(
     tables: ReadTables,
     request: { readonly service: string; readonly datacenter: string; readonly overrides: ChainOverrides },
+    hasTenants: boolean,
   ): Evaluated {
     if (!this.options.connect) throw connectDisabled();
     const root = activeRoot(entries(tables, CERTIFICATE_ROOT).value);
@@ -74,7 +75,7 @@ export class DiscoveryChainController {
         chosen: chosenAddresses(tables, request.service),
         ports: portAddresses(tables, request.service),
       };
-      const value = { Chain: chainJson(compiled, virtual) };
+      const value = { Chain: chainJson(compiled, virtual, hasTenants) };
       const watch = [...ENTRY_WATCHES, `entries/${VIRTUAL_ADDRESS}`, `entries/${CHOSEN_ADDRESSES}`] as const;
       return { index: entriesIndex(tables), watch, content: { kind: 'json', value } };
     } catch (error) {

@@ -1,10 +1,9 @@
 import { Controller } from '@nestjs/common';
 import { exportedServices, importedServices, resolvedExports, serviceIntentions } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
-import { showsTenants } from '@tribune/http-api';
 import { movedTo, partitionOfName } from '@tribune/model';
 import { frozenTables, type ReadTables } from '@tribune/state-store';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { shownName, tenantOf } from '@tribune/tenancy';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -26,7 +25,7 @@ export class ExportedServicesController {
     return this.serve(call, async (tables, run) => {
       const names = (await meshServicesIn(run, tables)).map(({ name }) => name);
       const exported = resolvedExports(new StoredEntries(tables), call.tenant.partition, names);
-      return exported.map(({ Service, Consumers }) => ({ ...serviceJson(Service), Consumers }));
+      return exported.map(({ Service, Consumers }) => ({ ...serviceJson(Service, call.hasTenants), Consumers }));
     });
   }
 
@@ -39,9 +38,9 @@ export class ExportedServicesController {
       const ofPeers = importedServices(intentions.filter(({ Name }) => partitionOfName(Name) === partition));
       const ofPartitions = call.hasTenants ? await exportedHere(partition, tables, run) : [];
       return [
-        ...ofPeers.map(({ Service, SourcePeer }) => ({ ...serviceJson(Service), SourcePeer })),
+        ...ofPeers.map(({ Service, SourcePeer }) => ({ ...serviceJson(Service, call.hasTenants), SourcePeer })),
         ...ofPartitions.map((name) => ({
-          ...serviceJson(movedTo(partition, name)),
+          ...serviceJson(movedTo(partition, name), call.hasTenants),
           SourcePartition: partitionOfName(name),
         })),
       ];
@@ -82,7 +81,7 @@ async function exportedHere(partition: string, tables: ReadTables, run: QueryRun
     .map(({ Service }) => Service);
 }
 
-const serviceJson = (name: string): object => ({
-  Service: showsTenants() ? localName(name) : name,
-  ...tenantJson(tenantOf(name)),
+const serviceJson = (name: string, hasTenants: boolean): object => ({
+  Service: shownName(name, hasTenants),
+  ...tenantJson(tenantOf(name), hasTenants),
 });

@@ -42,7 +42,12 @@ export async function gatewayLinks(
   return links.flat();
 }
 
-export function gatewayServicesOf(tables: ReadTables, gateway: string, { authorizer }: Grant): Evaluated {
+export function gatewayServicesOf(
+  tables: ReadTables,
+  gateway: string,
+  { authorizer }: Grant,
+  hasTenants: boolean,
+): Evaluated {
   let hasHidden = false;
   return {
     isFiltered: () => hasHidden,
@@ -56,7 +61,7 @@ export function gatewayServicesOf(tables: ReadTables, gateway: string, { authori
         const links = await gatewayLinks(frozenTables(all), run, gateway);
         const visible = links.filter(({ Service }) => authorizer.allows('service', 'read', Service.Name));
         hasHidden = visible.length < links.length;
-        return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one)) };
+        return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one, hasTenants)) };
       },
     },
   };

@@ -18,7 +18,7 @@ import {
   externalIn,
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
-import { intentionRecord, intentionRequest, quoteGo, selectorsOf } from '@tribune/http-api';
+import { intentionRecord, intentionRequest, quoteGo } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
@@ -55,7 +55,7 @@ export class IntentionController {
   @Serves('GET /v1/connect/intentions')
   list(call: Call): Answering | Promise<Answering> {
     readOptions(call, 0);
-    const filter = RowFilter.of(call.query.get('filter'), selectorsOf(intentionRecord));
+    const filter = RowFilter.of(call.query.get('filter'), intentionRecord, call.hasTenants);
     const evaluate = (entries: StoredEntries, grant: Grant): Answered => {
       const isListed = (name: string): boolean => !call.hasTenants || isInTenant(call.tenant, name);
       const stored = listIntentions(entries.stored(serviceIntentions).filter(({ entry }) => isListed(entry.Name)));
@@ -64,7 +64,7 @@ export class IntentionController {
       const listed = (kept: readonly Intention[]): Content => ({
         kind: 'list',
         rows: kept,
-        encode: intentionRows.encode,
+        encode: intentionRows.encoder(call.hasTenants),
       });
       if (!filter) return { content: listed(all), isFiltered };
       const make = (run: QueryRun) => chain(filter.select(all, shownIntention, run), listed);
@@ -96,7 +96,7 @@ export class IntentionController {
       const found: (readonly [string, readonly unknown[] | null])[] = [];
       await run.each(names, ([given, name]) => {
         const matching = matchIntentions(all, by, name, externalIn(entries));
-        found.push([given, matching.length === 0 ? null : matching.map(intentionJson)]);
+        found.push([given, matching.length === 0 ? null : matching.map((row) => intentionJson(row, call.hasTenants))]);
       });
       return { kind: 'members', members: Object.fromEntries(found) };
     };
@@ -180,7 +180,7 @@ export class IntentionController {
 
   private async body(call: Call, prefix: string, error: typeof badRequest): Promise<Intention> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    return { ...decodeBytes(body, intentionRequest, true, prefix, error), CreatedAt: null, UpdatedAt: null };
+    return { ...decodeBytes(call, body, intentionRequest, true, prefix, error), CreatedAt: null, UpdatedAt: null };
   }
 
   private readOne(call: Call, find: (entries: StoredEntries) => Intention | undefined): Answering | Promise<Answering> {
@@ -188,7 +188,7 @@ export class IntentionController {
       const intention = find(entries);
       if (!intention) return { content: { kind: 'notFound', sentence: 'Intention not found' } };
       if (!readsIntention(grant, intention)) throw new HttpError(403, 'Permission denied');
-      return { content: { kind: 'json', value: intentionJson(intention) } };
+      return { content: { kind: 'json', value: intentionJson(intention, call.hasTenants) } };
     });
   }
 

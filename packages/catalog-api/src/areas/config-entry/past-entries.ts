@@ -34,11 +34,11 @@ export class PastEntries {
     const path = await this.history.storedPath(entry);
     if (query.has('history')) {
       const versions = await this.history.versions(path, versionQuery(query), readerOf(call));
-      return json(historyJson(versions, (row) => ({ Entry: entryJson(row) })));
+      return json(historyJson(versions, (row) => ({ Entry: entryJson(row, call.hasTenants) }), call.hasTenants));
     }
     const row = await this.history.entryAt(path, pastMoment(query, this.clock.wallMs()), readerOf(call));
-    if (!row) throw notFound(entryNotFound(entry));
-    return json(entryJson(row));
+    if (!row) throw notFound(entryNotFound(entry, call.hasTenants));
+    return json(entryJson(row, call.hasTenants));
   }
 
   /** `?restore=` and `?undo=`: false if the condition does not hold. It is written as any other version, and must fit the others. */

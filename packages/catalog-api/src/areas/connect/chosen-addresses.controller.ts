@@ -42,7 +42,10 @@ export class ChosenAddressesController {
     if (addresses.some((address) => isIP(address) === 0)) throw serverError('"<nil>" is not a valid ip address');
     const service = call.qualify(request.Service, tenant);
     const { found, unassignedFrom } = await chooseAddresses(this.writes, service, addresses, call.caller);
-    const services = unassignedFrom.map((Name) => ({ ServiceName: serviceNameRecord.print({ Name }), Peer: '' }));
+    const services = unassignedFrom.map((Name) => ({
+      ServiceName: serviceNameRecord.print({ Name }, call.hasTenants),
+      Peer: '',
+    }));
     return json({ Found: found, UnassignedFrom: services.length > 0 ? services : null });
   }
 }

@@ -22,7 +22,7 @@ export class IntermediateController {
   @Serves('PUT /v1/internal/connect/intermediate')
   async sign(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(body, intermediateRequest, true, 'Request decoding failed: ');
+    const given = decodeBytes(call, body, intermediateRequest, true, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const request = { datacenter: given.Datacenter, publicKey: given.PublicKey };
     const issued = await byAuthority(() => this.authority.signIntermediate(request, call.caller.token));

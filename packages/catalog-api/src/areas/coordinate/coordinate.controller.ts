@@ -48,7 +48,11 @@ export class CoordinateController {
     const segment = segmentOf(call);
     return this.read(call, FILTERED, (tables) => {
       const { index, watch, value } = coordinates(tables);
-      return { index, watch, content: { kind: 'json', value: value.filter(segment).map(coordinateRowJson) } };
+      return {
+        index,
+        watch,
+        content: { kind: 'json', value: value.filter(segment).map((row) => coordinateRowJson(row, call.hasTenants)) },
+      };
     });
   }
 
@@ -59,7 +63,7 @@ export class CoordinateController {
     const node = call.qualifyNode(call.tail);
     return this.read(call, needs('node', 'read', node), (tables) => {
       const { index, watch, value } = coordinates(tables, node);
-      const rows = value.filter(segment).map(coordinateRowJson);
+      const rows = value.filter(segment).map((row) => coordinateRowJson(row, call.hasTenants));
       return { index, watch, content: rows.length === 0 ? { kind: 'notFound' } : { kind: 'json', value: rows } };
     });
   }

@@ -3,11 +3,11 @@ import type { CoordinateRow } from '@tribune/state-store';
 import { localName, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 
-export function coordinateRowJson(row: CoordinateRow): Record<string, unknown> {
+export function coordinateRowJson(row: CoordinateRow, hasTenants: boolean): Record<string, unknown> {
   return {
     Node: localName(row.node),
     Segment: row.segment,
-    Partition: tenantJson(tenantOf(row.node)).Partition,
+    Partition: tenantJson(tenantOf(row.node), hasTenants).Partition,
     Coord: coordJson(row),
   };
 }

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { asksForPeer, checkRecord, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
+import { asksForPeer, checkRecord, serviceHealthRecord } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
@@ -38,7 +38,7 @@ export class HealthController {
     if (asksForPeer(call.reach, call.query)) throw badRequest('explain: not possible for services of a peer');
     if (groupOf(call) !== '') throw badRequest('explain: not possible for a sameness group');
     const chosen = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
-    const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options)();
+    const selection = rowSelectionOf(call, serviceHealthRecord, this.options)();
     return this.singleReads.answer(call, topicsOfService(call, service), (tables, grant, run) =>
       this.explanation.of(tables, grant, { service, chosen, selection }, run),
     );
@@ -55,7 +55,7 @@ export class HealthController {
     const name = call.qualify(call.requiredTail('Missing service name'));
     if (groupOf(call) !== '') throw badRequest('Ingress gateways cannot be found through a sameness group');
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
-    const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
+    const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
     const access = { ...needs('service', 'read', name), isFiltered: true };
     return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', evaluate });
@@ -64,7 +64,7 @@ export class HealthController {
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect, passingOnly: passingOnly(call) };
-    const selection = rowSelectionOf(call, selectorsOf(serviceHealthRecord), this.options);
+    const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const group = groupOf(call);
     if (group === '') {
       const evaluate = importing(call, name, (tables) => this.health.instances(tables, name, instances, selection()));
@@ -81,7 +81,7 @@ export class HealthController {
   @Serves('GET /v1/health/node/{node}')
   node(call: Call): Answering | Promise<Answering> {
     const name = call.qualifyNode(call.requiredTail('Missing node name'));
-    const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
+    const selection = rowSelectionOf(call, checkRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.onNode(tables, name, selection()), [
       { kind: 'node', node: name },
     ]);
@@ -91,7 +91,7 @@ export class HealthController {
   checks(call: Call): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const nodeMeta = nodeMetaOf(call);
-    const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
+    const selection = rowSelectionOf(call, checkRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.ofService(tables, name, nodeMeta, selection()));
   }
 
@@ -99,7 +99,7 @@ export class HealthController {
   state(call: Call): Answering | Promise<Answering> {
     const state = call.requiredTail('Missing check state');
     const nodeMeta = nodeMetaOf(call);
-    const selection = rowSelectionOf(call, selectorsOf(checkRecord), this.options);
+    const selection = rowSelectionOf(call, checkRecord, this.options);
     return serveDiscovery(this.reads, call, (tables) => this.health.inState(tables, state, nodeMeta, selection()));
   }
 }

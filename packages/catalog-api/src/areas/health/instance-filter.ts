@@ -4,7 +4,7 @@ import { compileFilter } from '../../http/queries/filter/filter';
 import { healthJson } from './health.json';
 
 /** Compiles a filter as for `/v1/health/service`, such as that of a service's subset. Throws when it is wrong. */
-export function instanceFilter(expression: string): (instance: CheckServiceNode) => boolean {
-  const matches = compileFilter(expression, selectorsOf(serviceHealthRecord));
-  return (instance) => matches(healthJson(instance));
+export function instanceFilter(expression: string, hasTenants: boolean): (instance: CheckServiceNode) => boolean {
+  const matches = compileFilter(expression, selectorsOf(serviceHealthRecord, hasTenants));
+  return (instance) => matches(healthJson(instance, hasTenants));
 }

@@ -7,13 +7,14 @@ import { entryAfter } from './row-version';
 /** What was changed, then with `print` what the row was afterwards; nothing of it if the row was deleted. */
 export const historyJson = <T extends PastTable>(
   { versions, steps, next, completeAfterMs }: RowVersions<T>,
-  print: (row: Rows[T]) => object,
+  print: (row: Rows[T], hasTenants: boolean) => object,
+  hasTenants: boolean,
 ): object => ({
   Versions: versions.map((version) => {
     const row = entryAfter(version);
-    return { ...entryJson(version, version.change as Change), ...(row && print(row)) };
+    return { ...entryJson(version, version.change as Change, hasTenants), ...(row && print(row, hasTenants)) };
   }),
-  Steps: steps.length === 0 ? undefined : steps.map((step) => entryJson(step, step.change)),
+  Steps: steps.length === 0 ? undefined : steps.map((step) => entryJson(step, step.change, hasTenants)),
   Next: next,
   CompleteSince: timeJson(completeAfterMs),
 });

@@ -8,13 +8,17 @@ import { keyStepJson } from './key-step';
 import { subjectOf } from './subject';
 
 /** The members that every change of the journal has, in all answers. Details follow them. */
-export function entryJson(entry: Omit<JournalEntry, 'change'>, change: Change): Record<string, unknown> {
+export function entryJson(
+  entry: Omit<JournalEntry, 'change'>,
+  change: Change,
+  hasTenants: boolean,
+): Record<string, unknown> {
   return {
     Revision: entry.revision,
     Time: timeJson(entry.timeMs),
     Kind: entry.kind,
-    Subject: subjectOf(change),
-    ...tenantJson(tenantOfRow(change)),
+    Subject: subjectOf(change, hasTenants),
+    ...tenantJson(tenantOfRow(change), hasTenants),
     Action: actionOf(change),
     Author: authorJson(entry.author),
     Message: entry.message,
@@ -33,8 +37,8 @@ const authorJson = ({ accessor, description, node, address }: Author): Record<st
 });
 
 /** {@link entryJson} with what tells the place of a change in the catalog, and the output of a check. */
-export const eventJson = (entry: JournalEntry, change: Change): Record<string, unknown> => ({
-  ...entryJson(entry, change),
+export const eventJson = (entry: JournalEntry, change: Change, hasTenants: boolean): Record<string, unknown> => ({
+  ...entryJson(entry, change, hasTenants),
   ...detailsOf(change),
 });
 

@@ -63,7 +63,7 @@ export class EventsController {
   private async encode({ entries, next, completeAfterMs }: JournalPage, call: Call): Promise<Encoded> {
     const run = new QueryRun(this.resources, () => !call.isOver);
     const events: object[] = [];
-    await run.each(entries, (entry) => void events.push(eventJson(entry, decodeChange(entry.change))));
+    await run.each(entries, (entry) => void events.push(eventJson(entry, decodeChange(entry.change), call.hasTenants)));
     const members = {
       Events: events,
       ...(next !== undefined && { Next: next }),

@@ -1,9 +1,9 @@
-import { quoteGo, showsTenants } from '@tribune/http-api';
+import { quoteGo } from '@tribune/http-api';
 import { entryKind, isKeyChange, PARTITION, TENANCY } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName } from '@tribune/tenancy';
+import { ANY_NAMESPACE, shownName } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 
@@ -11,9 +11,9 @@ import { noWildcard } from '../../http/request-tenant';
  * What a change is about, in the form that `?subject=` takes: `key/app/color`, `service/web`, `node/n1`, or kind and name of an
  * entry, such as `service-defaults/web`. A check belongs to its service, or to its node if it has none.
  */
-export function subjectOf(change: Change): string {
+export function subjectOf(change: Change, hasTenants: boolean): string {
   const [of, name] = subjectParts(change);
-  return `${of}/${showsTenants() ? localName(name) : name}`;
+  return `${of}/${shownName(name, hasTenants)}`;
 }
 
 function subjectParts({ table, row }: Change): readonly [of: string, name: string] {

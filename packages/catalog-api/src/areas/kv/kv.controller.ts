@@ -54,7 +54,7 @@ export class KvController {
       requireKey(key);
       return this.watchers.answer(call, key);
     }
-    const read = this.readOf(query, key);
+    const read = this.readOf(call, key);
     if (asksForPast(query)) {
       checkDatacenter(query.get('dc'), this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
@@ -97,7 +97,7 @@ export class KvController {
   private serve(call: Call, key: string, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...this.staged];
     const { access, evaluate } = read;
-    const fromKey = read.isPrefix ? undefined : formOf(call.query);
+    const fromKey = read.isPrefix ? undefined : formOf(call.query, call.hasTenants);
     const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate, fromKey });
     return chain(reply, (answering) => {
       if (answering instanceof Waiting)
@@ -106,14 +106,15 @@ export class KvController {
     });
   }
 
-  private readOf(query: Query, key: string): KeyRead {
+  private readOf({ query, hasTenants }: Call, key: string): KeyRead {
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
-      return listing(key, (tables, { authorizer }) => this.kv.keys(tables, key, separator, authorizer));
+      return listing(key, (tables, { authorizer }) => this.kv.keys(tables, key, separator, authorizer, hasTenants));
     }
-    if (query.has('recurse')) return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer));
+    if (query.has('recurse'))
+      return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer, hasTenants));
     requireKey(key);
-    const show = formOf(query);
+    const show = formOf(query, hasTenants);
     return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
   }
 
@@ -122,7 +123,8 @@ export class KvController {
   }
 }
 
-const formOf = (query: Query): typeof asEntry => (query.has('raw') ? asRaw : asEntry);
+const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>
+  query.has('raw') ? asRaw : (found) => asEntry(found, hasTenants);
 
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
 function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {

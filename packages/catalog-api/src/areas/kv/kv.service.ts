@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
-import { encodeString, showsTenants } from '@tribune/http-api';
+import { encodeString } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
 import { kvKeys, kvList, spansNamespaces, type Indexed, type KvOperation, type ReadTables } from '@tribune/state-store';
@@ -18,10 +18,10 @@ const RAW_HEADERS: readonly string[] = [
   'sandbox',
 ];
 
-export const asEntry = ({ index, watch, value }: Indexed<KvEntry | undefined>): Evaluated => ({
+export const asEntry = ({ index, watch, value }: Indexed<KvEntry | undefined>, hasTenants: boolean): Evaluated => ({
   index,
   watch,
-  content: value ? { kind: 'json', value: [kvEntryJson(value)] } : NOT_FOUND,
+  content: value ? { kind: 'json', value: [kvEntryJson(value, hasTenants)] } : NOT_FOUND,
 });
 
 export const asRaw = ({ index, watch, value }: Indexed<KvEntry | undefined>): Evaluated => ({
@@ -35,17 +35,18 @@ export const asRaw = ({ index, watch, value }: Indexed<KvEntry | undefined>): Ev
 export class KvService {
   constructor(private readonly writes: Writes) {}
 
-  list(tables: ReadTables, prefix: string, rules: Authorizer): Evaluated {
+  list(tables: ReadTables, prefix: string, rules: Authorizer, hasTenants: boolean): Evaluated {
     const { index, watch, value: all } = kvList(tables, prefix);
     const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
-    const content = value.length > 0 ? ({ kind: 'list', rows: value, encode: encodeKvEntry } as const) : NOT_FOUND;
+    const encode = (entry: KvEntry, isIndented: boolean): string => encodeKvEntry(entry, isIndented, hasTenants);
+    const content = value.length > 0 ? ({ kind: 'list', rows: value, encode } as const) : NOT_FOUND;
     return { index, watch, content };
   }
 
   /** Without any key: `[]` for the empty prefix, otherwise 404. */
-  keys(tables: ReadTables, prefix: string, separator: string, rules: Authorizer): Evaluated {
+  keys(tables: ReadTables, prefix: string, separator: string, rules: Authorizer, hasTenants: boolean): Evaluated {
     const { index, watch, value: all } = kvKeys(tables, prefix, separator);
-    const value = showsTenants() ? localKeys(all, prefix, rules) : all;
+    const value = hasTenants ? localKeys(all, prefix, rules) : all;
     if (value.length === 0 && localName(prefix) !== '') return { index, watch, content: NOT_FOUND };
     return { index, watch, content: { kind: 'list', rows: value, encode: encodeString } };
   }

@@ -35,10 +35,8 @@ export class LeaseController {
   @Serves('PUT /v1/lease/register')
   async register(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    const { definition, tenant = {} } = await readDefinition(
-      call,
-      this.options.limits.bodyBytesMax,
-      leaseRegistrationFromJson,
+    const { definition, tenant = {} } = await readDefinition(call, this.options.limits.bodyBytesMax, (value) =>
+      leaseRegistrationFromJson(value, call.hasTenants),
     );
     if (call.hasTenants) refuseMarkedNames(definition.service);
     const registration = { ...definition, service: instanceIn(call.tenantWith(tenant), definition.service) };
@@ -73,7 +71,8 @@ export class LeaseController {
       topics,
       access: FILTERED,
       family: 'discovery',
-      evaluate: (tables) => leasesOf(service === '' ? allOf(tables, node) : ofService(tables, service)),
+      evaluate: (tables) =>
+        leasesOf(service === '' ? allOf(tables, node) : ofService(tables, service), call.hasTenants),
     });
   }
 
@@ -82,9 +81,9 @@ export class LeaseController {
   }
 }
 
-function leasesOf({ index, watch, value }: Indexed<readonly ServiceInstance[]>): Evaluated {
+function leasesOf({ index, watch, value }: Indexed<readonly ServiceInstance[]>, hasTenants: boolean): Evaluated {
   const leased = value.filter(({ lease }) => lease !== undefined);
-  return { index, watch, content: { kind: 'json', value: leased.map(leaseRowJson) } };
+  return { index, watch, content: { kind: 'json', value: leased.map((row) => leaseRowJson(row, hasTenants)) } };
 }
 
 function allOf(tables: ReadTables, node: string): Indexed<readonly ServiceInstance[]> {

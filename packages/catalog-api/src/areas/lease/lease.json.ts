@@ -15,18 +15,13 @@ export const leasedInstanceJson = ({ instance, lease, ttlMs, address }: LeasedIn
 });
 
 /** Without the lease, which only its holder needs. */
-export const leaseRowJson = ({
-  id,
-  service,
-  address,
-  port,
-  lease,
-  createIndex,
-  modifyIndex,
-}: ServiceInstance): object => ({
+export const leaseRowJson = (
+  { id, service, address, port, lease, createIndex, modifyIndex }: ServiceInstance,
+  hasTenants: boolean,
+): object => ({
   ID: localName(id),
   Service: localName(service),
-  ...tenantJson(tenantOf(id)),
+  ...tenantJson(tenantOf(id), hasTenants),
   Address: address,
   Port: port,
   TTL: duration(lease!.ttlMs),

@@ -3,7 +3,7 @@ import { isLocalClient, type Random } from '@tribune/platform';
 import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
-import type { View } from '@tribune/state-store';
+import { hasTenants, type View } from '@tribune/state-store';
 import { inPartition, localName, tenantOf } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
@@ -35,7 +35,12 @@ export class Leases {
       throw invalidArgument('id', 'is empty: whose is the lease?');
     const id = service.id || `${service.service}-${random.uuid().slice(0, 8)}`;
     const address = await this.addressOf(by.origin, id);
-    const command = leaseCommand(registration, { id, lease, address }, this.options.datacenter);
+    const command = leaseCommand(
+      registration,
+      { id, lease, address },
+      this.options.datacenter,
+      hasTenants(this.view.tables),
+    );
     if (!(await writes.ask(command, by))) throw replaced(id);
     // An update that changes nothing has no effect on the lease's time.
     if (registration.lease !== undefined) return this.renew({ instance: id, lease }, by);

@@ -43,9 +43,10 @@ export function leaseCommand(
   registration: LeaseRegistration,
   { id, lease, address }: LeaseChoices,
   datacenter: string,
+  hasTenants: boolean,
 ): RegisterCommand {
   const { service: given, checks, ttlMs = LEASE_TTL_MS } = registration;
-  checkRegistration(registration, ttlMs);
+  checkRegistration(registration, ttlMs, hasTenants);
   const isObserved = given.address === '';
   if (isObserved && address === '') throw invalidArgument('address', 'is empty, and that of the connection is unknown');
   const service: Instance = {
@@ -68,7 +69,7 @@ export function leaseCommand(
   };
 }
 
-function checkRegistration({ service, checks }: LeaseRegistration, ttlMs: number): void {
+function checkRegistration({ service, checks }: LeaseRegistration, ttlMs: number, hasTenants: boolean): void {
   const { service: name, address, port, weights } = service;
   if (name === '') throw invalidArgument('service', 'is empty');
   if (isAnyAddress(address)) throw invalidArgument('address', `${address} cannot be used to connect`);
@@ -77,7 +78,9 @@ function checkRegistration({ service, checks }: LeaseRegistration, ttlMs: number
   if (!(ttlMs >= LEASE_TTL_MIN_MS && ttlMs <= LEASE_TTL_MAX_MS))
     throw invalidArgument('ttl_ms', `must be between ${LEASE_TTL_MIN_MS} (1s) and ${LEASE_TTL_MAX_MS} (24h)`);
   if (checks.length > CHECKS_MAX) throw invalidArgument('checks', `are more than ${CHECKS_MAX}`);
-  const [problem] = [weightsProblem(weights), ...instanceProblems(service)].filter((one) => one !== undefined);
+  const [problem] = [weightsProblem(weights), ...instanceProblems(service, hasTenants)].filter(
+    (one) => one !== undefined,
+  );
   if (problem !== undefined) throw invalidArgument('service', problem);
 }
 

@@ -50,7 +50,13 @@ export class FeaturesController {
   async set(call: Call): Promise<Reply> {
     const name = call.requiredTail('feature gate name is required');
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const { Enabled: enabled } = decodeBytes(body, featureGateRequest, false, 'error parsing feature gate setting: ');
+    const { Enabled: enabled } = decodeBytes(
+      call,
+      body,
+      featureGateRequest,
+      false,
+      'error parsing feature gate setting: ',
+    );
     const atIndex = givenIndex(call, 'error parsing cas value: ') ?? 0;
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await call.caller.require('operator', 'write');

@@ -95,7 +95,7 @@ export class OperatorController {
   @Serves('PUT /v1/operator/autopilot/configuration')
   async setAutopilot(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const config = decodeBytes(body, autopilotRequest, true, 'Error parsing autopilot config: ');
+    const config = decodeBytes(call, body, autopilotRequest, true, 'Error parsing autopilot config: ');
     const cas = givenIndex(call, 'Error parsing cas value: ');
     this.checkLocal(call);
     await call.caller.require('operator', 'write');

@@ -32,7 +32,7 @@ export class TenancyController {
   @Serves('PUT /v1/operator/tenancy')
   async set(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const { Enabled } = decodeBytes(body, tenancyRequest, true, 'error parsing tenancy setting: ');
+    const { Enabled } = decodeBytes(call, body, tenancyRequest, true, 'error parsing tenancy setting: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.writes.ask(
       Enabled ? { type: 'entry-set', ...TENANCY, value: '{}' } : { type: 'entry-delete', ...TENANCY },

@@ -69,7 +69,7 @@ export class OverrideController {
 
   private async set(call: Call, subject: Subject): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const changes = changesOf(decodeBytes(body, overrideRequest, true), this.clock.wallMs());
+    const changes = changesOf(decodeBytes(call, body, overrideRequest, true), this.clock.wallMs());
     return this.write(call, { type: 'override', ...subject, ...changes });
   }
 

@@ -13,7 +13,7 @@ import {
   usesStreams,
   type Exports,
 } from '@tribune/federation';
-import { establishRequest, introduction, peeringRecord, selectorsOf, tokenRequest, type Type } from '@tribune/http-api';
+import { establishRequest, introduction, peeringRecord, tokenRequest, type Type } from '@tribune/http-api';
 import { chain, type Caller } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { partitionOfName, PEERING } from '@tribune/model';
@@ -55,7 +55,7 @@ export class PeeringController {
 
   @Serves('GET /v1/peerings')
   list(call: Call): Answering | Promise<Answering> {
-    const filter = RowFilter.of(call.query.get('filter'), selectorsOf(peeringRecord));
+    const filter = RowFilter.of(call.query.get('filter'), peeringRecord, call.hasTenants);
     return this.serve(call, (tables) => {
       const { index, watch: own, value } = entries(tables, PEERING);
       const { partition } = call.tenant;
@@ -63,7 +63,7 @@ export class PeeringController {
       const services = wildcardServices(tables, partition);
       const rows = value
         .filter(({ name }) => partitionOfName(name) === partition)
-        .map((row) => this.toJson(tables, row, services));
+        .map((row) => this.toJson(tables, row, services, call.hasTenants));
       const listed = (kept: readonly object[]) => ({ kind: 'json', value: kept }) as const;
       if (!filter) return { index, watch, content: listed(rows) };
       return {
@@ -90,7 +90,7 @@ export class PeeringController {
         const row = tables.entries.named(PEERING, call.qualifyNode(name));
         if (!row) throw notFound(`Peering not found for ${JSON.stringify(name)}`);
         const { index, watch } = entries(tables, PEERING);
-        const value = this.toJson(tables, row, wildcardServices(tables, call.tenant.partition));
+        const value = this.toJson(tables, row, wildcardServices(tables, call.tenant.partition), call.hasTenants);
         return {
           index,
           watch: [...watch, ...exportWatches(tables, call.tenant.partition)],
@@ -182,7 +182,7 @@ export class PeeringController {
               isInTenant(call.tenant, name) &&
               (authorizer.allows('mesh', 'write', call.qualifyNode('')) || authorizer.allows('service', 'read', name));
             const names = (await exported(run)).filter(isShown);
-            return { kind: 'json', value: names.map((name) => summaryJson(new ServiceSummary(name))) };
+            return { kind: 'json', value: names.map((name) => summaryJson(new ServiceSummary(name), call.hasTenants)) };
           },
         },
       };
@@ -196,11 +196,11 @@ export class PeeringController {
     });
   }
 
-  private toJson(tables: ReadTables, row: EntryRow, services: readonly string[]): object {
+  private toJson(tables: ReadTables, row: EntryRow, services: readonly string[], hasTenants: boolean): object {
     const peering = peeringOf(row);
     const { Name, stream } = peering;
     const status = stream ? this.streams.status(peering) : this.peers.status(Name);
-    return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name, services)));
+    return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name, services), hasTenants), hasTenants);
   }
 
   private serve(
@@ -227,7 +227,7 @@ export class PeeringController {
 
   private async given<T>(call: Call, type: Type<T>): Promise<T> {
     this.requireEnabled();
-    return decodeBytes(await call.body(this.options.limits.bodyBytesMax), type, true, 'Body decoding failed: ');
+    return decodeBytes(call, await call.body(this.options.limits.bodyBytesMax), type, true, 'Body decoding failed: ');
   }
 
   /** Another cluster has no permissions here; its secret is checked instead. */

@@ -26,4 +26,5 @@ export const serviceOf = (query: ServiceQuery): string | undefined =>
 export const preparedQueryJson = (
   query: PreparedQuery,
   { createIndex, modifyIndex }: Pick<EntryRow, 'createIndex' | 'modifyIndex'>,
-): object => preparedQuery.print({ ...query, CreateIndex: createIndex, ModifyIndex: modifyIndex });
+  hasTenants: boolean,
+): object => preparedQuery.print({ ...query, CreateIndex: createIndex, ModifyIndex: modifyIndex }, hasTenants);

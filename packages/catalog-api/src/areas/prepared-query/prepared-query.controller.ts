@@ -24,12 +24,12 @@ export class PreparedQueryController {
 
   @Serves('GET /v1/query')
   list(call: Call): Answering | Promise<Answering> {
-    return this.read(call, (tables, grant) => this.queries.list(tables, grant));
+    return this.read(call, (tables, grant) => this.queries.list(tables, grant, call.hasTenants));
   }
 
   @Serves('POST /v1/query')
   async create(call: Call): Promise<Reply> {
-    return json({ ID: await this.queries.create(await this.definition(call), call.caller) });
+    return json({ ID: await this.queries.create(await this.definition(call), call.caller, call.hasTenants) });
   }
 
   /** A query, or what it finds (`<id or name>/execute`), or what a name leads to (`/explain`). */
@@ -39,20 +39,22 @@ export class PreparedQueryController {
     if (EXECUTE.test(tail)) {
       const execution = executionOf(call);
       return this.reads.once(call, (isStale) =>
-        this.queries.execute(tail.replace(EXECUTE, ''), execution, isStale, call.caller),
+        this.queries.execute(tail.replace(EXECUTE, ''), execution, isStale, call.caller, call.hasTenants),
       );
     }
     if (EXPLAIN.test(tail)) {
       limitOf(call);
-      return this.reads.once(call, (isStale) => this.queries.explain(tail.replace(EXPLAIN, ''), isStale, call.caller));
+      return this.reads.once(call, (isStale) =>
+        this.queries.explain(tail.replace(EXPLAIN, ''), isStale, call.caller, call.hasTenants),
+      );
     }
-    return this.read(call, (tables, grant) => this.queries.get(tables, tail, grant));
+    return this.read(call, (tables, grant) => this.queries.get(tables, tail, grant, call.hasTenants));
   }
 
   @Serves('PUT /v1/query/{id}')
   async update(call: Call): Promise<Reply> {
     readOnly(call);
-    await this.queries.update({ ...(await this.definition(call)), ID: call.tail }, call.caller);
+    await this.queries.update({ ...(await this.definition(call)), ID: call.tail }, call.caller, call.hasTenants);
     return empty(200);
   }
 
@@ -76,7 +78,7 @@ export class PreparedQueryController {
       CreateIndex: _created,
       ModifyIndex: _modified,
       ...query
-    } = body.length === 0 && call.method === 'PUT' ? preparedQuery.zero : decodeBytes(body, preparedQuery, true);
+    } = body.length === 0 && call.method === 'PUT' ? preparedQuery.zero : decodeBytes(call, body, preparedQuery, true);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return query;
   }

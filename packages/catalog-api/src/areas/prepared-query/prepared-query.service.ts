@@ -86,15 +86,15 @@ export class PreparedQueryService {
     this.failover = new QueryFailover(remote, { clock, logger });
   }
 
-  list(tables: ReadTables, grant: Grant): Evaluated {
+  list(tables: ReadTables, grant: Grant, hasTenants: boolean): Evaluated {
     const { index, watch, value } = entries(tables, PREPARED_QUERY);
     const all = value.map(stored);
     const hasHidden = all.some(({ query }) => isNamed(query) && !listsQuery(grant, query));
-    const rows = all.filter(({ query }) => listsQuery(grant, query)).map((one) => visibleJson(one, grant));
+    const rows = all.filter(({ query }) => listsQuery(grant, query)).map((one) => visibleJson(one, grant, hasTenants));
     return { index, watch, isFiltered: () => hasHidden, content: { kind: 'json', value: rows } };
   }
 
-  get(tables: ReadTables, id: string, grant: Grant): Evaluated {
+  get(tables: ReadTables, id: string, grant: Grant, hasTenants: boolean): Evaluated {
     const malformed = malformedUuid(id);
     if (malformed !== undefined) throw serverError(`failed prepared query lookup: ${malformed}`);
     const { index, watch } = entries(tables, PREPARED_QUERY);
@@ -103,19 +103,19 @@ export class PreparedQueryService {
     const found = stored(row);
     // Who knows the id of a query without a name may read it.
     if (isNamed(found.query) && !listsQuery(grant, found.query)) throw new HttpError(403, 'Permission denied');
-    return { index, watch, content: { kind: 'json', value: [visibleJson(found, grant)] } };
+    return { index, watch, content: { kind: 'json', value: [visibleJson(found, grant, hasTenants)] } };
   }
 
   /** Returns the new query's id. */
-  async create(query: PreparedQuery, by: Requester): Promise<string> {
+  async create(query: PreparedQuery, by: Requester, hasTenants: boolean): Promise<string> {
     if (query.ID !== '') throw serverError('ID must be empty when creating a new prepared query');
     const id = this.random.uuid();
-    await this.write({ ...query, ID: id }, false, by);
+    await this.write({ ...query, ID: id }, false, by, hasTenants);
     return id;
   }
 
-  async update(query: PreparedQuery, by: Requester): Promise<void> {
-    await this.write(query, true, by);
+  async update(query: PreparedQuery, by: Requester, hasTenants: boolean): Promise<void> {
+    await this.write(query, true, by, hasTenants);
   }
 
   async delete(id: string, by: Requester): Promise<void> {
@@ -130,19 +130,25 @@ export class PreparedQueryService {
     );
   }
 
-  async explain(idOrName: string, isStale: boolean, caller: Caller): Promise<Once> {
+  async explain(idOrName: string, isStale: boolean, caller: Caller, hasTenants: boolean): Promise<Once> {
     const found = await this.find(idOrName, isStale);
     const grant = await caller.grant();
     if (!found) throw notFound('Query not found');
     if (isNamed(found.query) && !listsQuery(grant, found.query)) throw new HttpError(403, 'Permission denied');
-    return { index: found.index, value: { Query: visibleJson(found, grant) } };
+    return { index: found.index, value: { Query: visibleJson(found, grant, hasTenants) } };
   }
 
-  async execute(idOrName: string, execution: Execution, isStale: boolean, caller: Caller): Promise<Once> {
+  async execute(
+    idOrName: string,
+    execution: Execution,
+    isStale: boolean,
+    caller: Caller,
+    hasTenants: boolean,
+  ): Promise<Once> {
     const executed = await this.run(idOrName, execution, isStale, caller);
     if (!executed) throw notFound('Query not found');
     const { index, query, instances, datacenter, peer, failovers } = executed;
-    const nodes = instances.map(healthJson);
+    const nodes = instances.map((row) => healthJson(row, hasTenants));
     const translates = this.local.translatesWanAddresses && datacenter !== this.local.datacenter;
     return {
       index,
@@ -150,7 +156,7 @@ export class PreparedQueryService {
       isFiltered: executed.isFiltered && isToldOfHidden(await caller.grant()),
       value: {
         Service: query.Service.Service,
-        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? '')),
+        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? ''), hasTenants),
         Nodes: translates ? nodes.map(withWanAddresses) : nodes,
         DNS: query.DNS,
         Datacenter: datacenter,
@@ -270,14 +276,14 @@ export class PreparedQueryService {
     return sorted;
   }
 
-  private async write(query: PreparedQuery, isUpdate: boolean, by: Requester): Promise<void> {
+  private async write(query: PreparedQuery, isUpdate: boolean, by: Requester, hasTenants: boolean): Promise<void> {
     await this.entryWrites.write(
       PREPARED_QUERY,
       (tables, grant) => {
         const value = JSON.stringify(query);
         enforceEntry(grant, { kind: PREPARED_QUERY, name: query.ID, value }, tables);
         if (isUpdate) requireExisting(tables, query.ID);
-        const problem = problemOf(query);
+        const problem = problemOf(query, hasTenants);
         if (problem !== undefined) throw serverError(`Invalid prepared query: ${problem}`);
         const conflict = conflictOf(tables, query) ?? templateProblem(query);
         if (conflict !== undefined) throw serverError(`raft apply failed: ${conflict}`);
@@ -296,9 +302,9 @@ function listsQuery({ authorizer }: Grant, query: PreparedQuery): boolean {
 }
 
 /** Only management tokens see the token of a query. */
-function visibleJson({ query, row }: StoredQuery, { authorizer }: Grant): object {
+function visibleJson({ query, row }: StoredQuery, { authorizer }: Grant, hasTenants: boolean): object {
   const isHidden = query.Token !== '' && !authorizer.allows('acl', 'write');
-  return preparedQueryJson(isHidden ? { ...query, Token: '<hidden>' } : query, row);
+  return preparedQueryJson(isHidden ? { ...query, Token: '<hidden>' } : query, row, hasTenants);
 }
 
 function requireExisting(tables: ReadTables, id: string): void {

@@ -1,10 +1,4 @@
-import {
-  goDurationProblem,
-  parseGoDuration,
-  showsTenants,
-  type PreparedQuery,
-  type ServiceQuery,
-} from '@tribune/http-api';
+import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
 import { isTemplate, tenantProblem } from './definition';
 
@@ -12,19 +6,22 @@ import { isTemplate, tenantProblem } from './definition';
 const REDACTED_TOKEN = '<hidden>';
 
 /** What is wrong with a query by itself, in Consul's words; undefined when it is valid. */
-export function problemOf(query: PreparedQuery): string | undefined {
+export function problemOf(query: PreparedQuery, hasTenants: boolean): string | undefined {
   if (query.Name === '' && !isTemplate(query) && query.Session === '') return 'Must be bound to a session';
   if (query.Token === REDACTED_TOKEN) {
     return `Bad Token '${REDACTED_TOKEN}', it looks like a query definition with a redacted token was submitted`;
   }
   return (
-    serviceProblem(query.Service) ??
+    serviceProblem(query.Service, hasTenants) ??
     (isTemplate(query) ? undefined : tenantsProblem(query.Service)) ??
     ttlProblem(query.DNS.TTL)
   );
 }
 
-function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta, Peer }: ServiceQuery): string | undefined {
+function serviceProblem(
+  { Service, Failover, SamenessGroup, NodeMeta, Peer }: ServiceQuery,
+  hasTenants: boolean,
+): string | undefined {
   if (Service === '') return 'Must provide a Service name to query';
   const { NearestN, Datacenters, Targets } = Failover;
   if (NearestN < 0) return `Bad NearestN '${NearestN}', must be >= 0`;
@@ -33,7 +30,7 @@ function serviceProblem({ Service, Failover, SamenessGroup, NodeMeta, Peer }: Se
   const problem = metadataProblem(NodeMeta ?? {}, '');
   if (problem !== undefined) return problem;
   if (SamenessGroup === '') return undefined;
-  if (!showsTenants()) return 'sameness-groups are an enterprise-only feature';
+  if (!hasTenants) return 'sameness-groups are an enterprise-only feature';
   const hasPlaces = hasDatacenters || (Targets ?? []).length > 0 || Peer !== '';
   return hasPlaces ? 'SamenessGroup cannot be combined with Failover or Peer' : undefined;
 }

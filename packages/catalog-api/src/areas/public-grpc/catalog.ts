@@ -36,7 +36,7 @@ import {
   type WatchOptions,
 } from '@tribune/protocol';
 import { succeeded, type Fence } from '@tribune/replica';
-import { listNodes, listServices, type Command, type ReadTables, type View } from '@tribune/state-store';
+import { hasTenants, listNodes, listServices, type Command, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf } from '@tribune/tenancy';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
@@ -74,7 +74,10 @@ export class PublicCatalog implements CatalogApi {
   ) {}
 
   async register(registration: CatalogRegistration): Promise<{ readonly revision: number }> {
-    return this.write(registerCommand(registration, this.datacenter), registration.message);
+    return this.write(
+      registerCommand(registration, this.datacenter, hasTenants(this.collaborators.view.tables)),
+      registration.message,
+    );
   }
 
   async deregister(deregistration: CatalogDeregistration): Promise<{ readonly revision: number }> {
@@ -149,7 +152,7 @@ export class PublicCatalog implements CatalogApi {
     const elsewhere = given.datacenter === undefined ? {} : { agentNode: '' };
     const execution = { limit, connect, near: '', clientAddress: '', ...elsewhere };
     if (serviceJson !== undefined) {
-      const service = serviceFrom(serviceJson, given.tenant);
+      const service = serviceFrom(serviceJson, hasTenants(this.collaborators.view.tables), given.tenant);
       const { instances } = await withApiErrors(() =>
         queries.select({ ...service, Near: '' }, execution, isStale, state.caller),
       );
@@ -241,9 +244,9 @@ export class PublicCatalog implements CatalogApi {
 }
 
 /** The parts of the tenant that the JSON does not name are those of the call. */
-function serviceFrom(json: string, { partition, namespace } = DEFAULT_TENANT): ServiceQuery {
+function serviceFrom(json: string, isOn: boolean, { partition, namespace } = DEFAULT_TENANT): ServiceQuery {
   try {
-    const service = decodeJson(json, serviceQuery, false);
+    const service = decodeJson(json, serviceQuery, false, isOn);
     return { ...service, Partition: service.Partition || partition, Namespace: service.Namespace || namespace };
   } catch (error) {
     throw invalidArgument('service_json', messageOf(error));

@@ -1,7 +1,7 @@
 import type { AccessControl } from '@tribune/acl';
 import { Caller, Forward, type DirectQuery, type Pipeline } from '@tribune/pipeline';
 import type { Sender } from '@tribune/protocol';
-import type { Tenant } from '@tribune/tenancy';
+import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
 import { GrpcCall } from './grpc-call';
 import type { Method, Methods } from './methods';
@@ -9,7 +9,7 @@ import type { Method, Methods } from './methods';
 export interface PipedApiParts {
   readonly pipeline: Pipeline;
   readonly access: AccessControl;
-  readonly hasTenants: () => boolean;
+  readonly tenancy: Tenancy;
 }
 
 /** Who makes the calls. */
@@ -43,7 +43,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       datacenter: method.place?.(...args)?.datacenter ?? '',
       caller: new Caller(client.token(), parts.access, origin),
       named,
-      hasTenants: parts.hasTenants(),
+      hasTenants: parts.tenancy.hasTenants,
       run: (own) => runAt(sources.here(own)),
       replicated: sources.replica?.(name, args),
     });

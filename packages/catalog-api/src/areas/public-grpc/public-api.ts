@@ -24,8 +24,8 @@ import {
   type StateApi,
 } from '@tribune/protocol';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes, type Permits } from '@tribune/replica';
-import { hasTenants, type View } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import { tenancyOf, type View } from '@tribune/state-store';
+import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';
 import { createQueryResources } from '../../http/queries/query-run';
@@ -54,7 +54,7 @@ export interface PublicApiCollaborators {
   readonly logger: Logger;
   readonly metrics: Metrics;
   /** Whether namespaces and admin partitions are enabled. @default as the view says */
-  readonly tenancy?: { readonly isEnabled: boolean };
+  readonly tenancy?: Tenancy;
   /** @default no other datacenters */
   readonly remote?: RemoteCatalogs;
   /** Connections to peered clusters. @default new ones */
@@ -121,7 +121,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     isBesideServers: servers !== undefined,
     reaches: () => !asksServers(),
   });
-  const parts = { pipeline, access, hasTenants: () => collaborators.tenancy?.isEnabled ?? hasTenants(view.tables) };
+  const parts = { pipeline, access, tenancy: collaborators.tenancy ?? tenancyOf(view) };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
   const catalogSources = (token: () => string, sender?: Sender, named?: Partial<Tenant>): Sources<CatalogApi> => ({

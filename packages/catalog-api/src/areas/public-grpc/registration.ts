@@ -18,7 +18,11 @@ const STATUSES: ReadonlySet<string> = new Set(['passing', 'warning', 'critical']
 const UINT16_MAX = 65_535;
 
 /** Validates a registration and adds defaults, as Consul's catalog endpoint does. */
-export function registerCommand(registration: CatalogRegistration, datacenter: string): RegisterCommand {
+export function registerCommand(
+  registration: CatalogRegistration,
+  datacenter: string,
+  hasTenants: boolean,
+): RegisterCommand {
   const { node, skipNodeUpdate = false, service, checks = [] } = registration;
   if (node.node === '') throw invalidArgument('node.node', 'is empty');
   if (node.address === '' && !skipNodeUpdate) throw invalidArgument('node.address', 'is empty');
@@ -26,7 +30,7 @@ export function registerCommand(registration: CatalogRegistration, datacenter: s
   if (node.datacenter !== '' && node.datacenter !== datacenter) {
     throw invalidArgument('node.datacenter', `${node.datacenter} is not this datacenter, ${datacenter}`);
   }
-  const complete = service && completeService(service);
+  const complete = service && completeService(service, hasTenants);
   return {
     type: 'register',
     node: { ...node, datacenter },
@@ -43,7 +47,7 @@ export function checkDeregistration({ node, serviceId, checkId }: CatalogDeregis
   }
 }
 
-function completeService(given: InstanceDraft): InstanceDraft {
+function completeService(given: InstanceDraft, hasTenants: boolean): InstanceDraft {
   if (given.service === '') throw invalidArgument('service.service', 'is empty');
   if (isAnyAddress(given.address))
     throw invalidArgument('service.address', `${given.address} cannot be used to connect`);
@@ -54,7 +58,7 @@ function completeService(given: InstanceDraft): InstanceDraft {
     checkUint16(`service.tagged_addresses[${name}].port`, port);
   }
   const service = { ...given, proxy: completeProxy(given.proxy) };
-  const [problem] = instanceProblems(service);
+  const [problem] = instanceProblems(service, hasTenants);
   if (problem !== undefined) throw invalidArgument('service', `is refused: ${problem}`);
   return completeInstance(service);
 }

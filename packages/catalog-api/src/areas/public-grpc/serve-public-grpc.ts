@@ -13,13 +13,15 @@ import {
   type RelayOptions,
   type Sender,
 } from '@tribune/protocol';
-import type { Tenant } from '@tribune/tenancy';
+import type { Tenancy, Tenant } from '@tribune/tenancy';
 
 export interface PublicGrpcOptions {
   readonly nodeName: string;
   readonly callers: Callers;
   /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
   readonly discovery?: RelayOptions;
+  /** @default no tenants */
+  readonly tenancy?: Tenancy | undefined;
 }
 
 const UNNAMED: Partial<Tenant> = {};
@@ -37,11 +39,11 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
       addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
   server.add(
     'tribune.catalog.v1.Catalog',
-    catalogService((...call) => api.catalogFor(...clientOf(...call))),
+    catalogService((...call) => api.catalogFor(...clientOf(...call)), options.tenancy),
   );
   server.add(
     'tribune.kv.v1.KV',
-    kvService((...call) => api.kvFor(...clientOf(...call))),
+    kvService((...call) => api.kvFor(...clientOf(...call)), options.tenancy),
   );
   server.add(
     'tribune.lease.v1.Leases',

@@ -1,9 +1,8 @@
 import { UNLIMITED } from '@tribune/acl';
-import { showTenants } from '@tribune/http-api';
 import { NAMESPACE, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { catalogService, connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
-import { encodeCommand } from '@tribune/state-store';
+import { encodeCommand, tenancyOf } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { Metadata } from '@grpc/grpc-js';
 import { ClientLimits } from '@tribune/client-limits';
@@ -56,7 +55,6 @@ function connect<T extends { close(): void }>(open: (settings) => T, named?: obj
 
 async function enable() {
   await state.propose(encodeCommand({ type: 'entry-set', ...TENANCY, value: '{}' }));
-  closers.push(showTenants());
 }
 
 function follow(open) {
@@ -74,7 +72,7 @@ beforeEach(async () => {
   clientLimits.follow(state.view, () => undefined);
   api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, access, clientLimits, ...ports });
   server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-  servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications' });
+  servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications', tenancy: tenancyOf(state.view) });
   await server.start();
   closers = [() => server.stop(), () => api.close(), () => journal.stop(), () => state.stop()];
 });

@@ -21,12 +21,17 @@ export class FederationController {
 
   @Serves('GET /v1/internal/federation-states')
   list(call: Call): Answering | Promise<Answering> {
-    return this.serve(call, (rows) => rows.map(stateJson));
+    return this.serve(call, (rows) => rows.map((row) => stateJson(row, call.hasTenants)));
   }
 
   @Serves('GET /v1/internal/federation-states/mesh-gateways')
   gateways(call: Call): Answering | Promise<Answering> {
-    return this.reads.serve(call, { topics: TOPICS, access: FILTERED, family: 'session', evaluate: readableGateways });
+    return this.reads.serve(call, {
+      topics: TOPICS,
+      access: FILTERED,
+      family: 'session',
+      evaluate: (tables, grant) => readableGateways(tables, grant, call.hasTenants),
+    });
   }
 
   @Serves('GET /v1/internal/federation-state/{datacenter}')
@@ -35,7 +40,7 @@ export class FederationController {
     return this.serve(call, (rows) => {
       const row = rows.find((one) => one.name === name);
       if (!row) throw new HttpError(404, '');
-      return { State: stateJson(row) };
+      return { State: stateJson(row, call.hasTenants) };
     });
   }
 
@@ -49,7 +54,7 @@ export class FederationController {
 }
 
 /** Consul's agents ask with the token of their mesh gateway, which may read services and nodes but is no operator. */
-function readableGateways(tables: ReadTables, { authorizer }: Grant): Evaluated {
+function readableGateways(tables: ReadTables, { authorizer }: Grant, hasTenants: boolean): Evaluated {
   const { index, watch, value: rows } = entries(tables, FEDERATION_STATE);
   const isOperator = authorizer.allows('operator', 'read');
   let hasHidden = false;
@@ -57,7 +62,9 @@ function readableGateways(tables: ReadTables, { authorizer }: Grant): Evaluated 
     const { gateways } = stateOf(row);
     const visible = gateways.filter(({ service }) => isOperator || canReadRow(authorizer, 'services', service));
     hasHidden ||= visible.length < gateways.length;
-    return isOperator || visible.length > 0 ? [[row.name, visible.map(healthJson)] as const] : [];
+    return isOperator || visible.length > 0
+      ? [[row.name, visible.map((one) => healthJson(one, hasTenants))] as const]
+      : [];
   });
   return {
     index,
@@ -69,11 +76,11 @@ function readableGateways(tables: ReadTables, { authorizer }: Grant): Evaluated 
 
 const stateOf = ({ value }: EntryRow): FederationState => JSON.parse(value) as FederationState;
 
-function stateJson(row: EntryRow): object {
+function stateJson(row: EntryRow, hasTenants: boolean): object {
   const { datacenter, gateways, updatedAt } = stateOf(row);
   return {
     Datacenter: datacenter,
-    ...(gateways.length > 0 && { MeshGateways: gateways.map(healthJson) }),
+    ...(gateways.length > 0 && { MeshGateways: gateways.map((one) => healthJson(one, hasTenants)) }),
     UpdatedAt: updatedAt,
     PrimaryModifyIndex: row.modifyIndex,
     CreateIndex: row.createIndex,

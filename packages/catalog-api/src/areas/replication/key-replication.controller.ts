@@ -58,7 +58,7 @@ export class KeyReplicationController {
   @Serves('PUT /v1/internal/replication/kv')
   async copy(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(body, keyRuleRequest, true, 'Request decoding failed: ');
+    const given = decodeBytes(call, body, keyRuleRequest, true, 'Request decoding failed: ');
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (!this.options.server) throw serverError('only servers replicate keys: this is a client agent');
     const isElsewhere =

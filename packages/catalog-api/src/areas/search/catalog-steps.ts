@@ -2,7 +2,6 @@ import type { ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
 import { localName } from '@tribune/tenancy';
 import { Matches, type Position, type Step, type Visited } from './finding';
-import type { Needle } from './needle';
 import type { SearchScope } from './search-scope';
 
 /** Names and tags of services, each service once. */
@@ -15,7 +14,7 @@ export function* serviceSteps(scope: SearchScope, [after]: Position): Generator<
       yield group.visited();
       group = undefined;
     }
-    group ??= new ServiceGroup(instance.service, scope.needle);
+    group ??= new ServiceGroup(instance.service, scope);
     group.add(instance);
   }
   if (group) yield group.visited();
@@ -28,9 +27,9 @@ class ServiceGroup {
 
   constructor(
     private readonly name: string,
-    needle: Needle,
+    scope: SearchScope,
   ) {
-    this.matches = new Matches(needle);
+    this.matches = new Matches(scope);
     this.matches.look('Service', localName(name));
   }
 
@@ -61,7 +60,7 @@ export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Posit
       continue;
     }
     const [Node, Service, ServiceID] = [localName(instance.node), localName(instance.service), localName(instance.id)];
-    const matches = new Matches(needle);
+    const matches = new Matches(scope);
     if (scope.covers('services')) {
       // Ids usually contain the name of the service, which has been found already.
       if (needle.placeIn(ServiceID) >= 0 && needle.placeIn(Service) < 0) matches.look('ServiceID', ServiceID);
@@ -84,7 +83,7 @@ export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Ste
       yield undefined;
       continue;
     }
-    const matches = new Matches(scope.needle);
+    const matches = new Matches(scope);
     if (scope.covers('nodes')) {
       matches.look('Node', localName(row.node));
       matches.look('ID', row.id);

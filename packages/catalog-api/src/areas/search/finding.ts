@@ -1,4 +1,4 @@
-import { tenantOf } from '@tribune/tenancy';
+import { tenantOf, type Tenancy } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 import { matchIn, type Match } from './match';
 import type { Needle } from './needle';
@@ -32,10 +32,10 @@ const MATCHES_MAX = 10;
 export class Matches {
   private readonly found: Match[] = [];
 
-  constructor(private readonly needle: Needle) {}
+  constructor(private readonly scope: Tenancy & { readonly needle: Needle }) {}
 
   look(field: string, text: string): void {
-    if (this.found.length < MATCHES_MAX) this.add(matchIn(field, text, this.needle));
+    if (this.found.length < MATCHES_MAX) this.add(matchIn(field, text, this.scope.needle));
   }
 
   /** Most tagged addresses are the same as the address. */
@@ -56,6 +56,9 @@ export class Matches {
   /** The last name of the position tells the tenant. */
   visited(at: Position, thing: Thing): Visited {
     if (this.found.length === 0) return { at, finding: undefined };
-    return { at, finding: { ...thing, ...tenantJson(tenantOf(at.at(-1)!)), Matches: this.found } };
+    return {
+      at,
+      finding: { ...thing, ...tenantJson(tenantOf(at.at(-1)!), this.scope.hasTenants), Matches: this.found },
+    };
   }
 }

@@ -18,7 +18,7 @@ export function* keySteps(scope: SearchScope, [after]: Position): Generator<Step
       continue;
     }
     const Key = localName(entry.key);
-    const matches = new Matches(scope.needle);
+    const matches = new Matches(scope);
     if (scope.covers('keys')) matches.look('Key', Key);
     if (scope.covers('values')) matches.add(yield* valueSteps(entry.value, scope.needle));
     yield matches.visited([entry.key], { Kind: 'key', Key });

@@ -15,6 +15,7 @@ export class SearchScope {
     readonly needle: Needle,
     private readonly searched: ReadonlySet<Searched>,
     private readonly isFailingOnly = false,
+    readonly hasTenants = false,
   ) {}
 
   covers(...some: readonly Searched[]): boolean {

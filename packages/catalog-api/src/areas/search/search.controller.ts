@@ -18,7 +18,7 @@ export class SearchController {
     const { needle, searched, isFailingOnly, ...page } = searchRequest(call.query);
     const topics = [{ kind: 'catalog' }, ...keyTopics(call.qualify(''))] as const;
     return this.reads.answer(call, topics, async (tables, { authorizer }, run) => {
-      const scope = new SearchScope(tables, authorizer, needle, searched, isFailingOnly);
+      const scope = new SearchScope(tables, authorizer, needle, searched, isFailingOnly, call.hasTenants);
       const { findings, cursor } = await searchPage(scope, page, run);
       return { members: { Results: findings, Cursor: cursor }, isFiltered: scope.hasHidden };
     });

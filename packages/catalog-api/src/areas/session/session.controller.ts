@@ -33,7 +33,7 @@ export class SessionController {
     const type =
       call.agentNode === this.options.nodeName ? this.request : newSession(call.agentNode, SERF_HEALTH_CHECK_ID);
     // Without a body all defaults apply. Unknown members are ignored, as in Consul.
-    const request = body.length === 0 ? type.zero : decodeBytes(body, type, false);
+    const request = body.length === 0 ? type.zero : decodeBytes(call, body, type, false);
     this.checkLocal(call);
     return json({ ID: await this.sessions.create(request, call) });
   }
@@ -57,18 +57,18 @@ export class SessionController {
   @Serves('GET /v1/session/info/{id}')
   info(call: Call): Answering | Promise<Answering> {
     const id = call.requiredTail('Missing session');
-    return this.read(call, (tables) => this.sessions.info(tables, id));
+    return this.read(call, (tables) => this.sessions.info(tables, id, call.hasTenants));
   }
 
   @Serves('GET /v1/session/node/{node}')
   onNode(call: Call): Answering | Promise<Answering> {
     const node = call.qualifyNode(call.requiredTail('Missing node name'));
-    return this.read(call, (tables) => this.sessions.onNode(tables, node));
+    return this.read(call, (tables) => this.sessions.onNode(tables, node, call.hasTenants));
   }
 
   @Serves('GET /v1/session/list')
   list(call: Call): Answering | Promise<Answering> {
-    return this.read(call, (tables) => this.sessions.all(tables));
+    return this.read(call, (tables) => this.sessions.all(tables, call.hasTenants));
   }
 
   private read(call: Call, evaluate: ReadSpec['evaluate']): Answering | Promise<Answering> {

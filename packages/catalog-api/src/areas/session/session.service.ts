@@ -36,19 +36,19 @@ export class SessionService {
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
-  info(tables: ReadTables, id: string): Evaluated {
+  info(tables: ReadTables, id: string, hasTenants: boolean): Evaluated {
     const { index, watch, value } = session(tables, id);
-    return { index, watch, content: { kind: 'json', value: value ? [sessionRecord.print(value)] : [] } };
+    return { index, watch, content: { kind: 'json', value: value ? [sessionRecord.print(value, hasTenants)] : [] } };
   }
 
-  onNode(tables: ReadTables, node: string): Evaluated {
+  onNode(tables: ReadTables, node: string, hasTenants: boolean): Evaluated {
     const { index, watch, value } = nodeSessions(tables, node);
-    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one)) } };
+    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one, hasTenants)) } };
   }
 
-  all(tables: ReadTables): Evaluated {
+  all(tables: ReadTables, hasTenants: boolean): Evaluated {
     const { index, watch, value } = sessions(tables);
-    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one)) } };
+    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one, hasTenants)) } };
   }
 
   /** Creates a session. Returns its id. */
@@ -108,11 +108,11 @@ export class SessionService {
       await call.caller.grant();
       throw notFound(`Session id '${id}' not found`);
     }
-    if (renewal.rows) return sessionsIn(renewal.rows);
+    if (renewal.rows) return sessionsIn(renewal.rows, call.hasTenants);
     return this.view.withTopics(TOPICS, async () => {
       await this.fence.pass();
       const row = this.view.tables.sessions.get(id);
-      return row ? [sessionRecord.print(row)] : [];
+      return row ? [sessionRecord.print(row, call.hasTenants)] : [];
     });
   }
 
@@ -120,7 +120,7 @@ export class SessionService {
   async renewInPlaceOfServers(id: string, call: Call): Promise<unknown[] | undefined> {
     try {
       const { rows } = await this.renewAtLeader(id, call);
-      return rows && sessionsIn(rows);
+      return rows && sessionsIn(rows, call.hasTenants);
     } catch (error) {
       // A server may still find the token in the primary datacenter.
       if (permissionDeniedReason(error) !== undefined) return undefined;
@@ -160,8 +160,10 @@ const needsOnlyTtl = ({ ttl, nodeChecks, serviceChecks }: Unindexed<Session>): b
   !serviceChecks?.length &&
   (nodeChecks ?? []).every((id) => id === SERF_HEALTH_CHECK_ID);
 
-const sessionsIn = (rows: Uint8Array): unknown[] =>
-  decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [sessionRecord.print(delta.row)] : []));
+const sessionsIn = (rows: Uint8Array, hasTenants: boolean): unknown[] =>
+  decodeDeltas(rows).flatMap((delta) =>
+    delta.table === 'sessions' ? [sessionRecord.print(delta.row, hasTenants)] : [],
+  );
 
 /** Checks of the legacy `Checks` are added, unless they are its default. An empty list means no checks. */
 function nodeChecksOf({ olderChecks: older, nodeChecks: given }: SessionRequest): readonly string[] | null {

@@ -1,5 +1,5 @@
 import { serverSecret, type Authorizer, type Requirement } from '@tribune/acl';
-import { encodeJson, encodeString, instanceRecord, nodeRecord, showsTenants } from '@tribune/http-api';
+import { encodeJson, encodeString, instanceRecord, nodeRecord } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { CheckServiceNode, KvEntry } from '@tribune/model';
@@ -63,46 +63,46 @@ export function topicsOf(call: Call): readonly Topic[] {
 }
 
 function topicNamed(topic: string, call: Call): Topic {
-  const { tenant } = call;
+  const { tenant, hasTenants } = call;
   const colon = topic.indexOf(':');
   const kind = colon < 0 ? topic : topic.slice(0, colon + 1);
   const name = colon < 0 ? '' : topic.slice(colon + 1);
-  if (kind === 'services') return summaries(topic, serviceSummaries, tenant);
-  if (kind === 'nodes') return summaries(topic, nodeSummaries, tenant);
-  if (kind === 'events') return events(tenant);
-  if (kind === 'kv:') return keys(topic, call.qualify(name));
+  if (kind === 'services') return summaries(topic, serviceSummaries, call);
+  if (kind === 'nodes') return summaries(topic, nodeSummaries, call);
+  if (kind === 'events') return events(call);
+  if (kind === 'kv:') return keys(topic, call.qualify(name), hasTenants);
   if (kind !== 'service:' && kind !== 'node:')
     throw badRequest(`Invalid parameter topic: there is no topic ${encodeString(topic)}, only ${KINDS}`);
   if (name === '') throw badRequest(`Invalid parameter topic: ${kind} needs a name`);
-  if (kind === 'node:') return onNode(topic, call.qualifyNode(name), tenant);
+  if (kind === 'node:') return onNode(topic, call.qualifyNode(name), call);
   if (tenant.namespace === ANY_NAMESPACE) throw noWildcard();
-  return instances(topic, call.qualify(name));
+  return instances(topic, call.qualify(name), hasTenants);
 }
 
 /** Subjects keep encoded rows and past changes, so each tenant has its own, and so has a later one of the same name. */
 const subjectName = ({ view }: Watches, tenant: Tenant, name: string): string =>
-  showsTenants() ? `${qualify(tenant, name)}#${resumptionStart(view.tables, tenant)}` : name;
+  `${qualify(tenant, name)}#${resumptionStart(view.tables, tenant)}`;
 
 /** A removed row is named by a string. In a stream of all namespaces, an object tells its tenant, too. */
 const removedText = (scope: Tenant, member: string, name: string): string =>
   scope.namespace === ANY_NAMESPACE
-    ? encodeJson({ [member]: localName(name), ...tenantJson(tenantOf(name)) })
+    ? encodeJson({ [member]: localName(name), ...tenantJson(tenantOf(name), true) })
     : encodeString(localName(name));
 
-const summaries = (name: string, summary: Summary, tenant: Tenant): Topic<SummaryRow, string> => ({
+const summaries = (name: string, summary: Summary, { tenant, hasTenants }: Call): Topic<SummaryRow, string> => ({
   name,
   open: ({ watches, clock }, rules) =>
     watches.take(
-      subjectName(watches, tenant, `summaries/${name}`),
+      subjectName(watches, tenant, `summaries/${name}/${hasTenants}`),
       rules,
       summary.topics,
-      (sources) => new SummarySubject(sources, summary, rules, tenant, clock, watches.limits),
+      (sources) => new SummarySubject(sources, summary, rules, tenant, hasTenants, clock, watches.limits),
     ),
   rowText: ({ text }) => text,
   keyText: (key) => removedText(tenant, 'Name', key),
 });
 
-const events = (tenant: Tenant): Topic<RecordedEvent, never> => ({
+const events = ({ tenant, hasTenants }: Call): Topic<RecordedEvent, never> => ({
   name: 'events',
   async open({ watches, journal, clock, logger }, rules) {
     // Says now if there is no journal.
@@ -115,48 +115,48 @@ const events = (tenant: Tenant): Topic<RecordedEvent, never> => ({
       (sources) => new JournalSubject(sources, rules, own, watches.limits),
     );
   },
-  rowText: ({ entry, change }) => encodeJson(eventJson(entry, change)),
+  rowText: ({ entry, change }) => encodeJson(eventJson(entry, change, hasTenants)),
   keyText: String,
 });
 
-const keys = (topic: string, prefix: string): Topic<KvEntry, string> => ({
+const keys = (topic: string, prefix: string, hasTenants: boolean): Topic<KvEntry, string> => ({
   name: topic,
   // Only with `enable_key_list_policy`. For `*`, every namespace must allow it.
   requires: { resource: 'key', permission: 'list', name: prefix },
   keyPrefix: prefix,
   open: ({ watches }, rules, reader) => watchedKeys(watches, prefix, rules, reader),
-  rowText: (entry) => encodeKvEntry(entry, false),
+  rowText: (entry) => encodeKvEntry(entry, false, hasTenants),
   keyText: (key) => removedText(tenantOf(prefix), 'Key', key),
 });
 
-const instances = (topic: string, service: string): Topic<CheckServiceNode, InstanceKey> => ({
+const instances = (topic: string, service: string, hasTenants: boolean): Topic<CheckServiceNode, InstanceKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
     watches.rows(`service/${service.toLowerCase()}`, rules, (own) => instanceProjection(service, false, own)),
-  rowText: (instance) => healthRows.encode(instance, false),
+  rowText: (instance) => healthRows.encode(instance, false, hasTenants),
   keyText: ({ node, serviceId }) => encodeJson({ Node: localName(node), ServiceID: localName(serviceId) }),
 });
 
 const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const;
 
-const onNode = (topic: string, node: string, tenant: Tenant): Topic<RowOnNode, RowOnNodeKey> => ({
+const onNode = (topic: string, node: string, { tenant, hasTenants }: Call): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
     watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) =>
       onNodeProjection(node, own, tenant),
     ),
-  rowText: (one) => `{"${MEMBERS[one.table]}":${textOnNode(one)}}`,
+  rowText: (one) => `{"${MEMBERS[one.table]}":${textOnNode(one, hasTenants)}}`,
   keyText(key) {
     const slash = key.indexOf('/');
     const [member, name] = [MEMBERS[key.slice(0, slash) as RowOnNode['table']], key.slice(slash + 1)];
     return encodeJson({
       [member]: localName(name),
-      ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name))),
+      ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name), hasTenants)),
     });
   },
 });
 
-function textOnNode({ table, row }: RowOnNode): string {
-  if (table === 'checks') return checkRows.encode(row, false);
-  return encodeJson(table === 'nodes' ? nodeRecord.print(row) : instanceRecord.print(row));
+function textOnNode({ table, row }: RowOnNode, hasTenants: boolean): string {
+  if (table === 'checks') return checkRows.encode(row, false, hasTenants);
+  return encodeJson(table === 'nodes' ? nodeRecord.print(row, hasTenants) : instanceRecord.print(row, hasTenants));
 }

@@ -10,17 +10,20 @@ export function namespaceJson(tables: ReadTables, tenant: Tenant): object | unde
   if (!stored) return undefined;
   const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
   const createdAt = partitionIndexes(tables, tenant.partition).CreateIndex;
-  return namespaceRecord.print({
-    Name: tenant.namespace,
-    Description: stored.Description ?? '',
-    ACLs: stored.ACLs ? namedDefaults(tables, tenant.partition, stored.ACLs) : null,
-    Meta: stored.Meta ?? null,
-    Quota: stored.Quota ? { ...quotaRecord.zero, ...stored.Quota } : null,
-    DeletedAt: stored.DeletedAt ?? '',
-    Partition: tenant.partition,
-    CreateIndex: row?.createIndex ?? createdAt,
-    ModifyIndex: row?.modifyIndex ?? createdAt,
-  });
+  return namespaceRecord.print(
+    {
+      Name: tenant.namespace,
+      Description: stored.Description ?? '',
+      ACLs: stored.ACLs ? namedDefaults(tables, tenant.partition, stored.ACLs) : null,
+      Meta: stored.Meta ?? null,
+      Quota: stored.Quota ? { ...quotaRecord.zero, ...stored.Quota } : null,
+      DeletedAt: stored.DeletedAt ?? '',
+      Partition: tenant.partition,
+      CreateIndex: row?.createIndex ?? createdAt,
+      ModifyIndex: row?.modifyIndex ?? createdAt,
+    },
+    true,
+  );
 }
 
 /** Returns undefined if the partition does not exist. */
@@ -28,7 +31,10 @@ export function partitionJson(tables: ReadTables, Name: string): object | undefi
   const stored = partitionOf(tables, Name);
   if (!stored) return undefined;
   const { Description = '', DisableGossip = false, DeletedAt = '' } = stored;
-  return partitionRecord.print({ Name, Description, DisableGossip, DeletedAt, ...partitionIndexes(tables, Name) });
+  return partitionRecord.print(
+    { Name, Description, DisableGossip, DeletedAt, ...partitionIndexes(tables, Name) },
+    true,
+  );
 }
 
 /** Returns the limits that are set, or undefined if there are none. */

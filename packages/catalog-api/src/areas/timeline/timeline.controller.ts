@@ -51,7 +51,7 @@ export class TimelineController {
   }
 
   /** What is read later belongs to the tables as they are now. */
-  private spansOf({ query, caller, tenant }: Call): (tables: ReadTables) => Span {
+  private spansOf({ query, caller, tenant, hasTenants }: Call): (tables: ReadTables) => Span {
     const spanMs = spanOf(query, '6h');
     return (tables) => ({
       tables: frozenTables(tables),
@@ -59,6 +59,7 @@ export class TimelineController {
       startMs: this.clock.wallMs() - spanMs,
       token: caller.token,
       tenant,
+      hasTenants,
     });
   }
 }

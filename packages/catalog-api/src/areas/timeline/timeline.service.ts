@@ -19,6 +19,7 @@ export interface Span {
   /** The secret of who asks. */
   readonly token: string;
   readonly tenant: Tenant;
+  readonly hasTenants: boolean;
 }
 
 /** In one answer. */
@@ -96,7 +97,7 @@ class Reading {
         if (!isWanted(change)) return;
         if (++this.count > CHANGES_MAX)
           throw new HttpError(413, `More than ${CHANGES_MAX} changes in this time: ask for a shorter span`);
-        this.lanes.addChange(change, eventJson(entry, change));
+        this.lanes.addChange(change, eventJson(entry, change, this.span.hasTenants));
       });
     }
   }

@@ -1,9 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { ClientLimits } from '@tribune/client-limits';
-import { encodeJson, writeIndented, type JsonLayout } from '@tribune/http-api';
+import { encodeJson, writeIndented } from '@tribune/http-api';
 import { countRead, TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
-import type { KeyLimits } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
@@ -46,20 +45,20 @@ export class TxnController {
     const body = await this.bodyOf(call);
     // With access control, a client agent lacks the rows. It only proposes transactions that write.
     if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
-    const request = this.requestIn(body, call.keyLimits);
+    const request = this.requestIn(body, call);
     const isReadOnly = !request.some(writes);
     // With tenants, the stored ID of a check depends on the catalog.
     const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
     if (needsRows && this.permits) return TO_SERVER;
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter);
+    const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter, call.hasTenants);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given;
     if (isReadOnly && this.limits) await countRead(call, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
-    return replyOf(outcome, isReadOnly, call.layout, run);
+    return replyOf(outcome, isReadOnly, call, run);
   }
 
   private outcomeOf(
@@ -83,8 +82,9 @@ export class TxnController {
     );
   }
 
-  private requestIn(body: Buffer, { allowsAnyKey, kvMaxValueSize }: KeyLimits): TxnRequest {
-    const request = decodeBytes(body, txnRequest, true, 'Failed to parse body: ') ?? [];
+  private requestIn(body: Buffer, call: Call): TxnRequest {
+    const { allowsAnyKey, kvMaxValueSize } = call.keyLimits;
+    const request = decodeBytes(call, body, txnRequest, true, 'Failed to parse body: ') ?? [];
     if (request.length > OPERATIONS_MAX) {
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);
     }
@@ -114,20 +114,22 @@ type TxnOutcome = Extract<Outcome, { kind: 'txn' }>;
 async function replyOf(
   { results, errors }: TxnOutcome,
   isReadOnly: boolean,
-  layout: JsonLayout,
+  { layout, hasTenants }: Call,
   run: QueryRun,
 ): Promise<Reply> {
   const headers = isReadOnly ? READ_HEADERS : [];
   const hasFailed = errors.length > 0;
   const rest = {
-    Errors: hasFailed ? errors.map(errorJson) : null,
+    Errors: hasFailed ? errors.map((error) => errorJson(error, hasTenants)) : null,
     ...(isReadOnly ? queryMetaJson(1, FRESH, '') : {}),
   };
   if (results.length === 0) return json({ Results: hasFailed ? null : [], ...rest }, headers, hasFailed ? 409 : 200);
   const isIndented = layout !== 'compact';
   // A result can have many thousand rows, so they are encoded in time slices.
   const encode = (result: TxnResult): string =>
-    isIndented ? writeIndented(resultJson(result), '\n        ') : encodeJson(resultJson(result));
+    isIndented
+      ? writeIndented(resultJson(result, hasTenants), '\n        ')
+      : encodeJson(resultJson(result, hasTenants));
   const end = encodeJson(rest, layout).slice(1);
   const frame: Frame = isIndented
     ? ['{\n    "Results": [\n        ', ',\n        ', `\n    ],${end}`]

@@ -7,7 +7,6 @@ import {
   nodeRecord,
   optional,
   record,
-  showsTenants,
   text,
   txnCheck,
   txnInstance,
@@ -85,13 +84,13 @@ export interface ReadOperations {
 }
 
 /** The operations, and the errors found before any is applied. An empty operation is ignored. */
-export function operationsOf(request: TxnRequest, datacenter: string): ReadOperations {
+export function operationsOf(request: TxnRequest, datacenter: string, hasTenants: boolean): ReadOperations {
   const isWrite = request.some(writes);
   const operations: TxnOperation[] = [];
   const tenants: NamedTenant[] = [];
   const errors: TxnError[] = [];
   request.forEach((op, opIndex) => {
-    const read = op && operationOf(op, datacenter, isWrite);
+    const read = op && operationOf(op, datacenter, isWrite, hasTenants);
     if (typeof read === 'string') errors.push({ opIndex, what: read });
     else if (read) {
       operations.push(read);
@@ -114,12 +113,17 @@ export function writes(op: TxnRequest[number]): boolean {
 }
 
 /** The operation or its error text; undefined if it is empty. */
-function operationOf(op: TxnOp, datacenter: string, isWrite: boolean): TxnOperation | string | undefined {
+function operationOf(
+  op: TxnOp,
+  datacenter: string,
+  isWrite: boolean,
+  hasTenants: boolean,
+): TxnOperation | string | undefined {
   if (op.KV) return kvOperationOf(op.KV);
   // Reads are not validated, even in a transaction with writes.
   const isValidated = isWrite && writes(op);
   if (op.Node) return nodeOperationOf(op.Node, datacenter, isValidated);
-  if (op.Service) return serviceOperationOf(op.Service, isValidated);
+  if (op.Service) return serviceOperationOf(op.Service, isValidated, hasTenants);
   return op.Check ? checkOperationOf(op.Check) : undefined;
 }
 
@@ -171,10 +175,14 @@ function nodeOperationOf(
   return { kind: 'node', verb, node: nodeOf(given, datacenter), index: given.modifyIndex, lasts: isDeletion(verb) };
 }
 
-function serviceOperationOf(op: NonNullable<TxnOp['Service']>, isValidated: boolean): TxnOperation | string {
+function serviceOperationOf(
+  op: NonNullable<TxnOp['Service']>,
+  isValidated: boolean,
+  hasTenants: boolean,
+): TxnOperation | string {
   const { Verb: verb, Service: given } = op;
   const instance = instanceOf(given);
-  const problem = peerProblem([given]) ?? (isValidated ? instanceProblem(instance) : undefined);
+  const problem = peerProblem([given]) ?? (isValidated ? instanceProblem(instance, hasTenants) : undefined);
   if (problem !== undefined) return problem;
   if (!isCatalogVerb(verb)) return `unknown Service verb ${JSON.stringify(verb)}`;
   return {
@@ -195,20 +203,24 @@ function checkOperationOf(op: NonNullable<TxnOp['Check']>): TxnOperation | strin
   return { kind: 'check', verb, check: checkOf(given, given.node), index: given.modifyIndex };
 }
 
-export function resultJson(result: TxnResult): Record<string, unknown> {
+export function resultJson(result: TxnResult, hasTenants: boolean): Record<string, unknown> {
   switch (result.kind) {
     case 'kv':
-      return { KV: result.withValue ? kvEntryJson(result.entry) : { ...kvEntryJson(result.entry), Value: null } };
+      return {
+        KV: result.withValue
+          ? kvEntryJson(result.entry, hasTenants)
+          : { ...kvEntryJson(result.entry, hasTenants), Value: null },
+      };
     case 'node':
-      return { Node: nodeRecord.print(result.node) };
+      return { Node: nodeRecord.print(result.node, hasTenants) };
     case 'service':
-      return { Service: instanceWithTagsOrNull.print(result.service) };
+      return { Service: instanceWithTagsOrNull.print(result.service, hasTenants) };
     case 'check':
-      return { Check: checkWithTagsOrNull.print(result.check) };
+      return { Check: checkWithTagsOrNull.print(result.check, hasTenants) };
   }
 }
 
-export const errorJson = ({ opIndex, what }: TxnError): object => ({
+export const errorJson = ({ opIndex, what }: TxnError, hasTenants: boolean): object => ({
   OpIndex: opIndex,
-  What: showsTenants() ? withLocalNames(what) : what,
+  What: hasTenants ? withLocalNames(what) : what,
 });

@@ -10,10 +10,7 @@ import { intentionRows } from '../config-entry/intention.json';
 import { ServiceSummaries, summaryJson, type ServiceSummary } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
 
-const summaryRows = new RowMemo<ServiceSummary>(
-  (summary) => summaryJson(summary),
-  (summary) => [summary],
-);
+const summaryRows = new RowMemo<ServiceSummary>(summaryJson, (summary) => [summary]);
 
 export interface ServedNames {
   readonly datacenter: string;
@@ -22,7 +19,7 @@ export interface ServedNames {
 
 /** The services behind a gateway with their health, and the addresses under which it serves them. */
 export const gatewayServicesQuery =
-  (gateway: string, names: ServedNames): CatalogQuery =>
+  (gateway: string, names: ServedNames, hasTenants: boolean): CatalogQuery =>
   async (tables, run) => {
     const summaries = new ServiceSummaries();
     await run.each(await gatewayLinks(tables, run, gateway), (link) => {
@@ -35,7 +32,7 @@ export const gatewayServicesQuery =
         if (row) summaries.add(row);
       }
     });
-    return { kind: 'list', rows: summaries.sorted, encode: summaryRows.encode };
+    return { kind: 'list', rows: summaries.sorted, encode: summaryRows.encoder(hasTenants) };
   };
 
 function addressesOf(
@@ -54,11 +51,11 @@ function addressesOf(
 
 /** The intentions for the services behind a gateway, the most exact ones first. */
 export const gatewayIntentionsQuery =
-  (gateway: string): CatalogQuery =>
+  (gateway: string, hasTenants: boolean): CatalogQuery =>
   async (tables, run) => {
     const links = await gatewayLinks(tables, run, gateway);
     const names = new Set(links.flatMap(({ Service }) => [nameKey(Service.Name), ...wildcardsOf(Service.Name)]));
     const stored = names.size === 0 ? [] : new StoredEntries(tables).stored(serviceIntentions);
     const rows = listIntentions(stored.filter(({ entry }) => names.has(nameKey(entry.Name))));
-    return { kind: 'list', rows, encode: intentionRows.encode };
+    return { kind: 'list', rows, encode: intentionRows.encoder(hasTenants) };
   };

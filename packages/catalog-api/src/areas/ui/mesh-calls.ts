@@ -11,12 +11,12 @@ import {
 } from '@tribune/config-entry';
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { isWildcard, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
-import { isInTenant, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { isInTenant, localName, tenantOf, type Tenancy, type Tenant } from '@tribune/tenancy';
 import { gatewayLinks } from '../config-entry/gateways';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 
-export interface MeshCallsRequest {
+export interface MeshCallsRequest extends Tenancy {
   readonly datacenter: string;
   /** This decides about a call that no intention matches. */
   readonly isAllowedByDefault: boolean;
@@ -52,7 +52,7 @@ export const meshCallsQuery =
       const isKnown = seesIntentions(request.authorizer, Destination);
       for (const [Source, IsRegistered] of sources)
         Calls.push({
-          ...endsJson(Source, Destination),
+          ...endsJson(Source, Destination, request.hasTenants),
           Access: isKnown ? accessOf(decisions, Source) : 'unknown',
           IsRegistered,
         });
@@ -60,8 +60,8 @@ export const meshCallsQuery =
     return { kind: 'members', members: { Calls, IsCut: calls.isCut } };
   };
 
-function endsJson(source: string, destination: string): object {
-  const [from, to] = [tenantJson(tenantOf(source)), tenantJson(tenantOf(destination))];
+function endsJson(source: string, destination: string, hasTenants: boolean): object {
+  const [from, to] = [tenantJson(tenantOf(source), hasTenants), tenantJson(tenantOf(destination), hasTenants)];
   return {
     Source: localName(source),
     SourcePartition: from.Partition,

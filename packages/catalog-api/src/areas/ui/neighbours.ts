@@ -28,7 +28,12 @@ export interface Side {
 /** Kinds that are shown. Proxies and other gateways only pass on the requests of these. */
 export const TOPOLOGY_KINDS: readonly string[] = ['', 'ingress-gateway', 'api-gateway'];
 
-export async function neighboursJson(side: Side, tables: ReadTables, run: QueryRun): Promise<readonly object[]> {
+export async function neighboursJson(
+  side: Side,
+  tables: ReadTables,
+  run: QueryRun,
+  hasTenants: boolean,
+): Promise<readonly object[]> {
   const sources = await sourcesOf(side, run);
   const summaries = await summariesOf([...sources.keys()], tables, run);
   for (const name of side.routedTo ? sources.keys() : []) {
@@ -41,7 +46,11 @@ export async function neighboursJson(side: Side, tables: ReadTables, run: QueryR
   await run.each(summaries.sorted, (summary) => {
     if (!TOPOLOGY_KINDS.includes(summary.kind)) return;
     const { name } = summary;
-    rows.push({ ...summaryJson(summary), Source: sources.get(name) ?? '', Intention: side.decisions.with(name) });
+    rows.push({
+      ...summaryJson(summary, hasTenants),
+      Source: sources.get(name) ?? '',
+      Intention: side.decisions.with(name),
+    });
   });
   return rows;
 }

@@ -10,10 +10,11 @@ interface NodeInfo extends NodeServices {
   readonly checks: readonly HealthCheck[];
 }
 
-const nodeInfoRows = new RowMemo<NodeInfo>(
-  (row) => nodeInfoRecord.print(row),
-  ({ node, services, checks }) => [node, ...services, ...checks],
-);
+const nodeInfoRows = new RowMemo<NodeInfo>(nodeInfoRecord.print, ({ node, services, checks }) => [
+  node,
+  ...services,
+  ...checks,
+]);
 
 const nodeInfo = (tables: ReadTables, node: NodeServices['node']): NodeInfo => ({
   node,
@@ -22,16 +23,16 @@ const nodeInfo = (tables: ReadTables, node: NodeServices['node']): NodeInfo => (
 });
 
 export const nodesQuery =
-  (filter: RowFilter | undefined): CatalogQuery =>
+  (filter: RowFilter | undefined, hasTenants: boolean): CatalogQuery =>
   async (tables, run) => {
     const rows: NodeInfo[] = [];
     await run.each([...tables.nodes.rows()], (node) => void rows.push(nodeInfo(tables, node)));
     const kept = filter ? await filter.select(rows, nodeInfoRows.toJson, run) : rows;
-    return { kind: 'list', rows: kept, encode: nodeInfoRows.encode };
+    return { kind: 'list', rows: kept, encode: nodeInfoRows.encoder(hasTenants) };
   };
 
 /** Undefined if there is no such node. */
-export function nodeInfoNamed(tables: ReadTables, name: string): object | undefined {
+export function nodeInfoNamed(tables: ReadTables, name: string, hasTenants: boolean): object | undefined {
   const node = tables.nodes.get(name);
-  return node && nodeInfoRows.toJson(nodeInfo(tables, node));
+  return node && nodeInfoRows.toJson(nodeInfo(tables, node), hasTenants);
 }

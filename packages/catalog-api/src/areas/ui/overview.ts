@@ -5,17 +5,22 @@ import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 
 /** How many nodes, instances of each service, and checks of each name are healthy. */
-export const overviewQuery: CatalogQuery = async (tables, run) => {
-  const [nodes, services, checks] = [new HealthCounts(), new HealthCounts(true), new HealthCounts()];
-  await run.each([...tables.nodes.rows()], ({ node }) =>
-    nodes.add('', aggregatedStatus(tables.checks.ofInstance(node, ''))),
-  );
-  await run.each([...tables.services.rows()], ({ node, id, service }) =>
-    services.add(service, aggregatedStatus(tables.checks.ofInstance(node, id))),
-  );
-  await run.each([...tables.checks.rows()], ({ name, status }) => checks.add(name, status));
-  return { kind: 'members', members: { Nodes: nodes.json, Services: services.json, Checks: checks.json } };
-};
+export const overviewQuery =
+  (hasTenants: boolean): CatalogQuery =>
+  async (tables, run) => {
+    const [nodes, services, checks] = [new HealthCounts(), new HealthCounts(true), new HealthCounts()];
+    await run.each([...tables.nodes.rows()], ({ node }) =>
+      nodes.add('', aggregatedStatus(tables.checks.ofInstance(node, ''))),
+    );
+    await run.each([...tables.services.rows()], ({ node, id, service }) =>
+      services.add(service, aggregatedStatus(tables.checks.ofInstance(node, id))),
+    );
+    await run.each([...tables.checks.rows()], ({ name, status }) => checks.add(name, status));
+    return {
+      kind: 'members',
+      members: { Nodes: nodes.json(hasTenants), Services: services.json(hasTenants), Checks: checks.json(hasTenants) },
+    };
+  };
 
 interface Counts {
   total: number;
@@ -37,13 +42,13 @@ class HealthCounts {
     if (status === 'passing' || status === 'warning' || status === 'critical') counts[status]++;
   }
 
-  get json(): readonly object[] | null {
+  json(hasTenants: boolean): readonly object[] | null {
     if (this.byName.size === 0) return null;
     return [...this.byName]
       .sort(([a], [b]) => compareUtf8(a, b))
       .map(([name, { total, passing, warning, critical }]) => ({
         ...(this.hasStoredNames
-          ? { Name: localName(name), ...tenantJson(tenantOf(name)) }
+          ? { Name: localName(name), ...tenantJson(tenantOf(name), hasTenants) }
           : { Name: name || undefined }),
         Total: total,
         Passing: passing,

@@ -78,12 +78,12 @@ export class ServiceSummaries {
   }
 }
 
-export function summaryJson(summary: ServiceSummary, linkedServices = 0): Record<string, unknown> {
+export function summaryJson(summary: ServiceSummary, hasTenants: boolean, linkedServices = 0): Record<string, unknown> {
   const count = (status: string): number => [...summary.checks].filter((check) => check.status === status).length;
   return {
     Kind: summary.kind || undefined,
     Name: localName(summary.name),
-    ...tenantJson(tenantOf(summary.name)),
+    ...tenantJson(tenantOf(summary.name), hasTenants),
     Datacenter: summary.datacenter,
     Tags: orNull([...summary.tags].sort(compareUtf8)),
     Nodes: orNull([...summary.nodes].sort(compareUtf8)),

@@ -14,15 +14,15 @@ interface ListedService {
   readonly hasGateway: boolean;
 }
 
-const listedJson = ({ summary, linkedServices, hasProxy, hasGateway }: ListedService): object => ({
-  ...summaryJson(summary, linkedServices),
+const listedJson = ({ summary, linkedServices, hasProxy, hasGateway }: ListedService, hasTenants: boolean): object => ({
+  ...summaryJson(summary, hasTenants, linkedServices),
   ConnectedWithProxy: hasProxy,
   ConnectedWithGateway: hasGateway,
 });
 
 const listed = new RowMemo<ListedService>(listedJson, (row) => [row]);
 const listedWithHealth = new RowMemo<ListedService>(
-  (row) => ({ ...listedJson(row), ...additionsJson(row.summary) }),
+  (row, hasTenants) => ({ ...listedJson(row, hasTenants), ...additionsJson(row.summary) }),
   (row) => [row],
 );
 
@@ -31,7 +31,7 @@ const listedWithHealth = new RowMemo<ListedService>(
  * @param hasReasons also how many instances are in each state, and why: not in Consul
  */
 export const servicesQuery =
-  (filter: RowFilter | undefined, hasReasons: boolean): CatalogQuery =>
+  (filter: RowFilter | undefined, hasReasons: boolean, hasTenants: boolean): CatalogQuery =>
   async (tables, run) => {
     const rows: CheckServiceNode[] = [];
     await run.each([...tables.services.byName()], (instance) => {
@@ -55,6 +55,6 @@ export const servicesQuery =
     return {
       kind: 'list',
       rows: summaries.sorted.map(listOf),
-      encode: (hasReasons ? listedWithHealth : listed).encode,
+      encode: (hasReasons ? listedWithHealth : listed).encoder(hasTenants),
     };
   };

@@ -11,12 +11,13 @@ import {
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { ReadTables } from '@tribune/state-store';
 import { partitionOfName } from '@tribune/model';
+import type { Tenancy } from '@tribune/tenancy';
 import { MeshLinks } from './mesh-links';
 import { neighboursJson, type Side } from './neighbours';
 import { isTransparent } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
 
-export interface TopologyRequest {
+export interface TopologyRequest extends Tenancy {
   readonly service: string;
   readonly kind: string;
   readonly datacenter: string;
@@ -34,8 +35,8 @@ export const topologyQuery =
     const members = {
       Protocol: protocolFor(request, entries),
       TransparentProxy: kind === '' && isFullyTransparent(tables, service),
-      Upstreams: await neighboursJson(upstreamsOf(request, links, entries), tables, run),
-      Downstreams: await neighboursJson(downstreamsOf(request, links, entries), tables, run),
+      Upstreams: await neighboursJson(upstreamsOf(request, links, entries), tables, run, request.hasTenants),
+      Downstreams: await neighboursJson(downstreamsOf(request, links, entries), tables, run, request.hasTenants),
       FilteredByACLs: false,
     };
     return { kind: 'members', members };

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { nodeInfoRecord, quoteGo, selectorsOf, serviceHealthRecord } from '@tribune/http-api';
+import { nodeInfoRecord, quoteGo, serviceHealthRecord } from '@tribune/http-api';
 import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { FILTERED, needs } from '../../http/answers/read-access';
@@ -41,15 +41,15 @@ export class UiController {
   @Serves('GET /v1/internal/ui/services')
   services(call: Call): Answering | Promise<Answering> {
     const filter = (): RowFilter | undefined =>
-      RowFilter.of(call.query.get('filter'), selectorsOf(serviceHealthRecord));
+      RowFilter.of(call.query.get('filter'), serviceHealthRecord, call.hasTenants);
     const hasReasons = call.query.has('health');
-    return this.serve(call, (tables) => wholeMesh(tables, servicesQuery(filter(), hasReasons)));
+    return this.serve(call, (tables) => wholeMesh(tables, servicesQuery(filter(), hasReasons, call.hasTenants)));
   }
 
   @Serves('GET /v1/internal/ui/nodes')
   nodes(call: Call): Answering | Promise<Answering> {
-    const filter = (): RowFilter | undefined => RowFilter.of(call.query.get('filter'), selectorsOf(nodeInfoRecord));
-    return this.serve(call, (tables) => wholeCatalog(tables, nodesQuery(filter())));
+    const filter = (): RowFilter | undefined => RowFilter.of(call.query.get('filter'), nodeInfoRecord, call.hasTenants);
+    return this.serve(call, (tables) => wholeCatalog(tables, nodesQuery(filter(), call.hasTenants)));
   }
 
   /** No node belongs to a peer. */
@@ -58,14 +58,14 @@ export class UiController {
     const name = call.qualifyNode(call.requiredTail('Missing node name'));
     const isLocal = call.query.get('peer') === '';
     return this.serve(call, (tables) => {
-      const value = isLocal ? nodeInfoNamed(tables, name) : undefined;
+      const value = isLocal ? nodeInfoNamed(tables, name, call.hasTenants) : undefined;
       return { ...catalogVersion(tables), content: value ? { kind: 'json', value } : { kind: 'notFound' } };
     });
   }
 
   @Serves('GET /v1/internal/ui/catalog-overview')
   overview(call: Call): Answering | Promise<Answering> {
-    const evaluate: ReadSpec['evaluate'] = (tables) => wholeCatalog(tables, overviewQuery);
+    const evaluate: ReadSpec['evaluate'] = (tables) => wholeCatalog(tables, overviewQuery(call.hasTenants));
     return this.reads.serve(call, {
       topics: CATALOG,
       access: needs('operator', 'read'),
@@ -85,6 +85,7 @@ export class UiController {
     const request = {
       service,
       kind,
+      hasTenants: call.hasTenants,
       datacenter: options.datacenter,
       isAllowedByDefault: isAllowedByDefault(options, tokens.access),
     };
@@ -95,22 +96,22 @@ export class UiController {
   meshCalls(call: Call): Answering | Promise<Answering> {
     const { options, tokens } = this;
     const request = { datacenter: options.datacenter, isAllowedByDefault: isAllowedByDefault(options, tokens.access) };
-    const { tenant } = call;
+    const { tenant, hasTenants } = call;
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) =>
-      wholeMesh(tables, meshCallsQuery({ ...request, authorizer, tenant }));
+      wholeMesh(tables, meshCallsQuery({ ...request, authorizer, tenant, hasTenants }));
     return this.serve(call, evaluate, { crossesTenants: true });
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
   gatewayServices(call: Call): Answering | Promise<Answering> {
     const gateway = call.qualify(call.requiredTail('Missing gateway name'));
-    return this.serveMesh(call, gateway, gatewayServicesQuery(gateway, this.options));
+    return this.serveMesh(call, gateway, gatewayServicesQuery(gateway, this.options, call.hasTenants));
   }
 
   @Serves('GET /v1/internal/ui/gateway-intentions/{gateway}')
   gatewayIntentions(call: Call): Answering | Promise<Answering> {
     const gateway = call.qualify(call.requiredTail('Missing gateway name'));
-    return this.serveMesh(call, gateway, gatewayIntentionsQuery(gateway));
+    return this.serveMesh(call, gateway, gatewayIntentionsQuery(gateway, call.hasTenants));
   }
 
   @Serves('GET /v1/internal/ui/metrics-proxy/{path}')

@@ -1,4 +1,4 @@
-import { showsTenants } from '@tribune/http-api';
+import type { Tenancy } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 
 /** What the pages know before their first request. Nothing secret: everybody can read it. */
@@ -18,7 +18,7 @@ export interface PageSettings {
   readonly hasMetricsProxy: boolean;
 }
 
-export function pageSettings(options: CatalogApiOptions, acls: boolean): PageSettings {
+export function pageSettings(options: CatalogApiOptions, acls: boolean, tenancy: Tenancy): PageSettings {
   const { datacenter, version, dnsDomains, connect, peering, ui } = options;
   return {
     version,
@@ -30,7 +30,7 @@ export function pageSettings(options: CatalogApiOptions, acls: boolean): PageSet
     connect,
     // The switch can change while the agent runs, so each page reads it again.
     get tenants() {
-      return showsTenants() || undefined;
+      return tenancy.hasTenants || undefined;
     },
     dashboards: ui.dashboards ?? {},
     metricsProvider: ui.metricsProvider ?? '',

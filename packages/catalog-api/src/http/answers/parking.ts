@@ -39,7 +39,7 @@ export class Parking implements Startable {
 
   async start(): Promise<void> {
     this.sweep ??= this.scheduleSweep();
-    // Rows are printed with or without their tenants, so no encoded response outlasts a change of the switch.
+    // No request will ask for the responses of the switch's former position again.
     this.unfollow ??= this.view.follow(
       (_, deltas) => deltas.some(isTenancySwitch) && this.responses.renewAll(),
       ['entries'],

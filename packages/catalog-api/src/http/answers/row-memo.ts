@@ -1,4 +1,4 @@
-import { encodeJson, showsTenants, writeIndented } from '@tribune/http-api';
+import { encodeJson, writeIndented } from '@tribune/http-api';
 
 interface Memo {
   readonly parts: readonly unknown[];
@@ -15,20 +15,24 @@ export class RowMemo<T> {
   private readonly memos = new WeakMap<object, Memo>();
 
   constructor(
-    readonly toJson: (row: T) => object,
+    readonly toJson: (row: T, hasTenants: boolean) => object,
     /** The immutable rows that the JSON contains; the first one is the key of the cache. */
     private readonly partsOf: (row: T) => readonly [object, ...unknown[]],
   ) {}
 
-  readonly encode = (row: T, isIndented: boolean): string => {
+  /** Returns the encoder of a `list`. */
+  encoder(hasTenants: boolean): (row: T, isIndented: boolean) => string {
+    return (row, isIndented) => this.encode(row, isIndented, hasTenants);
+  }
+
+  encode(row: T, isIndented: boolean, hasTenants: boolean): string {
     const parts = this.partsOf(row);
     let memo = this.memos.get(parts[0]);
-    const hasTenants = showsTenants();
     if (memo?.hasTenants !== hasTenants || !sameParts(memo.parts, parts))
       this.memos.set(parts[0], (memo = { parts, hasTenants }));
-    if (isIndented) return (memo.indented ??= writeIndented(this.toJson(row), '\n    '));
-    return (memo.compact ??= encodeJson(this.toJson(row)));
-  };
+    if (isIndented) return (memo.indented ??= writeIndented(this.toJson(row, hasTenants), '\n    '));
+    return (memo.compact ??= encodeJson(this.toJson(row, hasTenants)));
+  }
 }
 
 function sameParts(a: readonly unknown[], b: readonly unknown[]): boolean {

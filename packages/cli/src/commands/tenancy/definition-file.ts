@@ -21,7 +21,7 @@ function parse<T>(type: Type<T>, bytes: Buffer): Definition {
   const value = type.read(source.tree, reading);
   const problems = [...reading.problems, ...reading.unknown.map((key) => `unknown key ${JSON.stringify(key)}`)];
   if (problems.length > 0) throw new Error(problems.join('; '));
-  const definition = type.print(value) as Definition;
+  const definition = type.print(value, false) as Definition;
   if (definition.Name === '') throw new Error('the key "Name" is missing');
   return definition;
 }

@@ -58,7 +58,7 @@ const withExportedNames = ({ node, service, checks }: CheckServiceNode): CheckSe
 });
 
 function recordOf(instance: CheckServiceNode): InstanceRecord {
-  const { Node, Service } = serviceHealthRecord.print({ ...instance, checks: [] }) as unknown as InstanceRecord;
+  const { Node, Service } = serviceHealthRecord.print({ ...instance, checks: [] }, false) as unknown as InstanceRecord;
   const { CreateIndex: _c, ModifyIndex: _m, Partition: _p, ...node } = Node!;
   const {
     CreateIndex: _created,

@@ -48,7 +48,11 @@ export class AuthMethodController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         const { rows, ...found } = listed(call, KIND, tables, grant);
-        return { ...found, watch: WATCH, content: { kind: 'json', value: rows.map(methodSummaryJson) } };
+        return {
+          ...found,
+          watch: WATCH,
+          content: { kind: 'json', value: rows.map((row) => methodSummaryJson(row, call.hasTenants)) },
+        };
       },
     });
   }
@@ -62,7 +66,11 @@ export class AuthMethodController {
       evaluate: (tables) => {
         const row = authMethodNamed(tables, name);
         if (!row) throw notFound(missing(call, 'auth method'));
-        return { index: entries(tables, KIND).index, watch: WATCH, content: { kind: 'json', value: methodJson(row) } };
+        return {
+          index: entries(tables, KIND).index,
+          watch: WATCH,
+          content: { kind: 'json', value: methodJson(row, call.hasTenants) },
+        };
       },
     });
   }
@@ -79,7 +87,7 @@ export class AuthMethodController {
       Partition,
       Namespace,
       ...given
-    } = decodeBytes(body, authMethodRecord, true, 'AuthMethod decoding failed: ');
+    } = decodeBytes(call, body, authMethodRecord, true, 'AuthMethod decoding failed: ');
     if (call.tail !== '' && given.Name !== '' && given.Name !== call.tail)
       throw badRequest('AuthMethod Name in URL and payload do not match');
     const tenant = ownerIn(call, { Partition, Namespace });
@@ -94,7 +102,7 @@ export class AuthMethodController {
       const { Type } = completed(method, stored);
       return { kind: KIND, name: stored?.name ?? name, value: JSON.stringify({ ...complete, Type }) };
     };
-    const toJson = (_tables: ReadTables, row: EntryRow) => methodJson(row);
+    const toJson = (_tables: ReadTables, row: EntryRow) => methodJson(row, call.hasTenants);
     return json(await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [KIND], toJson }));
   }
 

@@ -14,14 +14,17 @@ import { withoutMapping } from './token-namespace';
 
 const indexes = ({ createIndex, modifyIndex }: EntryRow) => ({ CreateIndex: createIndex, ModifyIndex: modifyIndex });
 
-export const methodJson = (row: EntryRow): object =>
-  authMethodRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) });
-export const methodSummaryJson = (row: EntryRow): object =>
-  authMethodSummaryRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) });
-export const ruleJson = (row: EntryRow): object =>
-  bindingRuleRecord.print({ BindVars: null, ...ruleOf(row), ...shownOwner(ruleOf(row)), ...indexes(row) } as ValueOf<
-    typeof bindingRuleRecord
-  >);
+export const methodJson = (row: EntryRow, hasTenants: boolean): object =>
+  authMethodRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) }, hasTenants);
+export const methodSummaryJson = (row: EntryRow, hasTenants: boolean): object =>
+  authMethodSummaryRecord.print({ ...methodOf(row), ...shownOwner(methodOf(row)), ...indexes(row) }, hasTenants);
+export const ruleJson = (row: EntryRow, hasTenants: boolean): object =>
+  bindingRuleRecord.print(
+    { BindVars: null, ...ruleOf(row), ...shownOwner(ruleOf(row)), ...indexes(row) } as ValueOf<
+      typeof bindingRuleRecord
+    >,
+    hasTenants,
+  );
 
 /** Verifiers of the stored auth methods. Each is made once for each version of its method. */
 @Injectable()

@@ -55,7 +55,11 @@ export class BindingRuleController {
       evaluate: (tables, grant) => {
         const { rows: all, ...found } = listed(call, KIND, tables, grant);
         const rows = method === '' ? all : all.filter((row) => hasMethod(tables, ruleOf(row), method));
-        return { ...found, watch: WATCH, content: { kind: 'json', value: rows.map(ruleJson) } };
+        return {
+          ...found,
+          watch: WATCH,
+          content: { kind: 'json', value: rows.map((row) => ruleJson(row, call.hasTenants)) },
+        };
       },
     });
   }
@@ -69,7 +73,11 @@ export class BindingRuleController {
       evaluate: (tables) => {
         const row = withId(tables, call.tenant, id);
         if (!row) throw notFound(missing(call, 'binding rule'));
-        return { index: entries(tables, KIND).index, watch: WATCH, content: { kind: 'json', value: ruleJson(row) } };
+        return {
+          index: entries(tables, KIND).index,
+          watch: WATCH,
+          content: { kind: 'json', value: ruleJson(row, call.hasTenants) },
+        };
       },
     });
   }
@@ -86,7 +94,7 @@ export class BindingRuleController {
       Partition,
       Namespace,
       ...given
-    } = decodeBytes(body, bindingRuleRecord, true, 'BindingRule decoding failed: ');
+    } = decodeBytes(call, body, bindingRuleRecord, true, 'BindingRule decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('BindingRule ID in URL and payload do not match');
     const tenant = ownerIn(call, { Partition, Namespace });
     await call.caller.require('acl', 'write', call.qualify('', tenant));
@@ -97,7 +105,7 @@ export class BindingRuleController {
       if (!authMethodNamed(tables, methodOfRule(rule))) throw unknownMethod(rule);
       return { kind: KIND, name: ID.toLowerCase(), value: JSON.stringify({ ...rule, ID }) };
     };
-    const toJson = (_tables: ReadTables, row: EntryRow) => ruleJson(row);
+    const toJson = (_tables: ReadTables, row: EntryRow) => ruleJson(row, call.hasTenants);
     return json(
       await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [ACL_KINDS.authMethod], toJson }),
     );

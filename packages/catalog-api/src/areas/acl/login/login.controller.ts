@@ -27,7 +27,7 @@ export class LoginController {
   @Serves('POST /v1/acl/login')
   async login(call: Call): Promise<Reply> {
     const { AuthMethod, BearerToken, Meta } = await this.given(call, loginRequest);
-    return json(await this.logins.login(call.caller, AuthMethod, BearerToken, Meta));
+    return json(await this.logins.login(call, AuthMethod, BearerToken, Meta));
   }
 
   @Serves('POST /v1/acl/logout')
@@ -49,7 +49,7 @@ export class LoginController {
 
   @Serves('POST /v1/acl/oidc/callback')
   async callback(call: Call): Promise<Reply> {
-    return json(await this.logins.callback(call.caller, await this.given(call, callbackRequest)));
+    return json(await this.logins.callback(call, await this.given(call, callbackRequest)));
   }
 
   /** Returns the request with the qualified name of its method. */
@@ -58,7 +58,7 @@ export class LoginController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     this.primary.requireTokensHere();
     const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(body, type, true, 'Failed to decode request body: ');
+    const given = decodeBytes(call, body, type, true, 'Failed to decode request body: ');
     return call.hasTenants ? { ...given, AuthMethod: methodName(call, given) } : given;
   }
 }

@@ -26,7 +26,7 @@ import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { localName, qualifyLike } from '@tribune/tenancy';
 import { requiredServerSecret } from '../server-secret';
-import { TokenService } from '../token.service';
+import { TokenService, type Writer } from '../token.service';
 import { ACL_TOPICS } from '../topics';
 import type { CatalogApiOptions } from '../../../http/options';
 import { CLOCK, LOGGER, OPTIONS } from '../../../http/tokens';
@@ -82,10 +82,10 @@ export class LoginService {
     private readonly primary: PrimaryDatacenter,
   ) {}
 
-  async login(caller: Caller, methodName: string, bearerToken: string, meta: Meta | null): Promise<unknown> {
+  async login(call: Writer, methodName: string, bearerToken: string, meta: Meta | null): Promise<unknown> {
     const found = await this.method(methodName);
     const identity = await proven(() => found.verifier.verify(bearerToken));
-    return this.createToken(caller, found, identity, meta ?? {});
+    return this.createToken(call, found, identity, meta ?? {});
   }
 
   /** The address of the provider's login page. */
@@ -107,14 +107,14 @@ export class LoginService {
   }
 
   /** The second half of a login in the browser. */
-  async callback(caller: Caller, { AuthMethod, State, Code, ClientNonce }: CallbackRequest): Promise<unknown> {
+  async callback(call: Writer, { AuthMethod, State, Code, ClientNonce }: CallbackRequest): Promise<unknown> {
     const found = await this.oidcMethod(AuthMethod);
     const login = (await this.states()).open(State, this.clock.wallMs());
     if (!login || login.method !== stateName(found.row) || login.clientNonce !== ClientNonce)
       throw new HttpError(403, 'Provider login failed: Expired or missing OAuth state.');
     if (Code === '') throw new HttpError(403, 'Provider login failed: OAuth code parameter not provided');
     const identity = await proven(() => found.verifier.complete(login, Code));
-    return this.createToken(caller, found, identity, login.meta);
+    return this.createToken(call, found, identity, login.meta);
   }
 
   /** Whether the token of the request belongs to the primary datacenter, which must end it. */
@@ -179,7 +179,7 @@ export class LoginService {
   }
 
   private async createToken(
-    caller: Caller,
+    { caller, hasTenants }: Writer,
     { row, method, verifier }: Method,
     identity: Identity,
     meta: Meta,
@@ -194,7 +194,7 @@ export class LoginService {
     });
     if (!bound) throw forbidden();
     const hasMeta = Object.keys(meta).length > 0;
-    const token = await this.tokens.login(server, tenant, {
+    const token = await this.tokens.login({ caller: server, hasTenants }, tenant, {
       ...bound,
       Name: tokenName(method, verifier.variables, identity.variables),
       Description: `token created via login${hasMeta ? `: ${encodeJson(sortedMap(meta))}` : ''}`,

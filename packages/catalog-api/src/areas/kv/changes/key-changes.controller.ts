@@ -54,7 +54,7 @@ export class KeyChangesController {
           index: Math.max(latestEntryIndex(tables, KINDS), newest),
           watch: [...KINDS.map((kind) => `entries/${kind}`), ...visible.map(({ name }) => `kv/${name}`)],
           isFiltered: () => visible.length < rows.length,
-          content: { kind: 'json', value: value.map((one) => changeJson(tables, authorizer, one)) },
+          content: { kind: 'json', value: value.map((one) => changeJson(tables, authorizer, one, call.hasTenants)) },
         };
       },
     });

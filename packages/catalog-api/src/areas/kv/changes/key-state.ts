@@ -64,7 +64,12 @@ export function keyState(tables: ReadTables, key: string): KeyState {
 }
 
 /** Descriptions of tokens are for those who may read access control. */
-export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, change, state }: StoredChange): object {
+export function changeJson(
+  tables: ReadTables,
+  authorizer: Authorizer,
+  { row, change, state }: StoredChange,
+  hasTenants: boolean,
+): object {
   const author = tokenWithAccessor(tables, change.Author);
   const token =
     author && authorizer.allows('acl', 'read', qualify(tenantOfRow({ table: 'entries', row: author }), ''))
@@ -75,7 +80,7 @@ export function changeJson(tables: ReadTables, authorizer: Authorizer, { row, ch
   return {
     ID: idOf(row),
     Key: localName(row.name),
-    ...tenantJson(tenantOf(row.name)),
+    ...tenantJson(tenantOf(row.name), hasTenants),
     State: state,
     Value,
     Flags: BigInt(Flags),

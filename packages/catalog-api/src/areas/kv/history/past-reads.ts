@@ -78,6 +78,7 @@ export class PastReads {
   private async versions(call: Call, { name, isPrefix }: RowSubject): Promise<Reply> {
     if (isPrefix) throw badRequest('history is about one key. For several, see /v1/events');
     await call.caller.require('key', 'read', name);
-    return json(historyJson(await this.history.versions(name, versionQuery(call.query), readerOf(call)), kvEntryJson));
+    const versions = await this.history.versions(name, versionQuery(call.query), readerOf(call));
+    return json(historyJson(versions, kvEntryJson, call.hasTenants));
   }
 }

@@ -24,12 +24,12 @@ export const nodeSummaries: Summary = {
       if (node) yield node.node;
     }
   },
-  row(tables, name) {
+  row(tables, name, hasTenants) {
     const node = tables.nodes.get(name);
     if (node?.node !== name) return undefined;
     const services = tables.services.onNode(name);
     return encodeJson({
-      ...nodeRecord.print(node),
+      ...nodeRecord.print(node, hasTenants),
       ...placed(services),
       ...health(tables.checks.onNode(name)),
       ...nodeHealthJson(tables.checks.ofInstance(name, '')),

@@ -15,7 +15,7 @@ export const serviceSummaries: Summary = {
   *touched(tables, delta) {
     for (const instance of concerned(tables, delta)) yield* namesOf(instance);
   },
-  row(tables, name) {
+  row(tables, name, hasTenants) {
     const summary = new ServiceSummary(name);
     for (const instance of tables.services.named(name)) {
       const row = instance.service === name ? instanceHealth(tables, instance) : undefined;
@@ -28,7 +28,7 @@ export const serviceSummaries: Summary = {
     }
     if (summary.instances + summary.proxies === 0) return undefined;
     return encodeJson({
-      ...summaryJson(summary),
+      ...summaryJson(summary, hasTenants),
       ConnectedWithProxy: summary.proxies > 0,
       ...additionsJson(summary),
     });

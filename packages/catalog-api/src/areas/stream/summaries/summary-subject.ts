@@ -17,6 +17,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
     private readonly summary: Summary,
     private readonly rules: Authorizer,
     private readonly tenant: Tenant,
+    private readonly hasTenants: boolean,
     clock: Clock,
     limits: SubjectLimits,
   ) {
@@ -73,7 +74,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
       if (eventLoopTurns.isSpent) await eventLoopTurns.next();
       if (signal.aborted) break;
       const startMs = performance.now();
-      const text = this.summary.row(visible, name);
+      const text = this.summary.row(visible, name, this.hasTenants);
       eventLoopTurns.charge(performance.now() - startMs);
       if (text === this.known.get(name)?.text) continue;
       if (text === undefined) removals.push(name);

@@ -13,7 +13,7 @@ export interface Summary {
   /** The names of the rows that a change can concern. */
   touched(tables: ReadTables, delta: Delta): Iterable<string>;
   /** As JSON; undefined if there is no such row. `tables` has only what the reader may see. */
-  row(tables: ReadTables, name: string): string | undefined;
+  row(tables: ReadTables, name: string, hasTenants: boolean): string | undefined;
   /** Whether a row with this name can be one of the tenant's. */
   isIn(tenant: Tenant, name: string): boolean;
   mayRead(rules: Authorizer, name: string): boolean;

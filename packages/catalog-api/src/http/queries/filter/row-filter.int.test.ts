@@ -1,4 +1,4 @@
-import { checkRecord, selectorsOf } from '@tribune/http-api';
+import { checkRecord } from '@tribune/http-api';
 import { createQueryResources, QueryRun, type QueryResources } from '../query-run';
 import { RowFilter } from './row-filter';
 
@@ -11,7 +11,7 @@ afterEach(() => resources.filters.stop());
 
 const select = async (text: string, queryTimeMs = LIMITS.queryTimeMs): Promise<readonly object[]> => {
   const run = new QueryRun({ ...resources, limits: { ...LIMITS, queryTimeMs } }, () => true);
-  return RowFilter.of(text, selectorsOf(checkRecord))!.select(rows, (row) => row, run);
+  return RowFilter.of(text, checkRecord, false)!.select(rows, (row) => row, run);
 };
 
 test.each([
@@ -28,9 +28,9 @@ test.each([
 test('rows with integers of 64 bits are filtered in the worker thread, too', async () => {
   const run = new QueryRun(resources, () => true);
   const row = { Node: 'n17', Definition: { Interval: 2n ** 60n } };
-  expect(
-    await RowFilter.of('Node matches "^n{1,3}17$"', selectorsOf(checkRecord))!.select([row], (one) => one, run),
-  ).toEqual([row]);
+  expect(await RowFilter.of('Node matches "^n{1,3}17$"', checkRecord, false)!.select([row], (one) => one, run)).toEqual(
+    [row],
+  );
 });
 
 test('the worker thread reports the same error texts', async () => {

@@ -1,4 +1,4 @@
-import { encodeJson, type Selectors } from '@tribune/http-api';
+import { encodeJson, selectorsOf, type PrintedType, type Selectors } from '@tribune/http-api';
 import { serverError } from '@tribune/platform/http-error';
 import type { QueryRun } from '../query-run';
 import { COSTLY_SYNTAX } from './client-pattern';
@@ -18,6 +18,8 @@ const TOO_COSTLY =
 /** JSON sent to the worker thread in one message. Characters. */
 const BATCH_LENGTH = 131_072;
 
+type ToJson<T> = (row: T, hasTenants: boolean) => object;
+
 /** Applies `?filter=` to rows: cheap filters in time slices on the event loop, others in a worker thread. */
 export class RowFilter {
   private readonly test: RowTest | undefined;
@@ -25,22 +27,23 @@ export class RowFilter {
   private constructor(
     private readonly text: string,
     private readonly fields: Selectors,
+    private readonly hasTenants: boolean,
   ) {
     if (isCheap(text)) this.test = compileFilter(text, fields, SHORT_TEXT);
   }
 
   /** Undefined for an empty filter, which matches every row. */
-  static of(text: string, fields: Selectors): RowFilter | undefined {
+  static of(text: string, type: PrintedType<never>, hasTenants: boolean): RowFilter | undefined {
     if (text === '') return undefined;
     try {
-      return new RowFilter(text, fields);
+      return new RowFilter(text, selectorsOf(type, hasTenants), hasTenants);
     } catch (error) {
       throw error instanceof FilterError ? serverError(error.message) : error;
     }
   }
 
   /** @param toJson gives the JSON form that the filter's selectors refer to */
-  select<T>(rows: readonly T[], toJson: (row: T) => object, run: QueryRun): readonly T[] | Promise<readonly T[]> {
+  select<T>(rows: readonly T[], toJson: ToJson<T>, run: QueryRun): readonly T[] | Promise<readonly T[]> {
     const kept: T[] = [];
     if (!this.test) return this.selectInThread(rows, 0, toJson, run, kept);
     const at = this.testSome(rows, 0, toJson, run, kept);
@@ -50,7 +53,7 @@ export class RowFilter {
   private async selectRest<T>(
     rows: readonly T[],
     from: number,
-    toJson: (row: T) => object,
+    toJson: ToJson<T>,
     run: QueryRun,
     kept: T[],
   ): Promise<readonly T[]> {
@@ -68,10 +71,10 @@ export class RowFilter {
     return this.selectInThread(rows, at, toJson, run, kept);
   }
 
-  private testSome<T>(rows: readonly T[], from: number, toJson: (row: T) => object, run: QueryRun, kept: T[]): number {
+  private testSome<T>(rows: readonly T[], from: number, toJson: ToJson<T>, run: QueryRun, kept: T[]): number {
     return run.stretch(rows, from, (row) => {
       try {
-        if (this.test!(toJson(row))) kept.push(row);
+        if (this.test!(toJson(row, this.hasTenants))) kept.push(row);
       } catch (error) {
         if (error instanceof TextTooLong) return false;
         throw error;
@@ -83,7 +86,7 @@ export class RowFilter {
   private async selectInThread<T>(
     rows: readonly T[],
     from: number,
-    toJson: (row: T) => object,
+    toJson: ToJson<T>,
     whole: QueryRun,
     kept: T[],
   ): Promise<readonly T[]> {
@@ -95,7 +98,7 @@ export class RowFilter {
       let batch = '';
       at = run.stretch(rows, first, (row) => {
         if (batch.length >= BATCH_LENGTH) return false;
-        batch += (batch === '' ? '[' : ',') + encodeJson(toJson(row));
+        batch += (batch === '' ? '[' : ',') + encodeJson(toJson(row, this.hasTenants));
         return true;
       });
       const { text: filter, fields } = this;

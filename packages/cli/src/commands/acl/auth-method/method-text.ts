@@ -22,7 +22,7 @@ export const methodText = (one: AuthMethod, showsMeta: boolean): string =>
     ...namespaceRuleLines(one.NamespaceRules ?? []),
     ...fieldLines(showsMeta ? indexFields(one) : [], 15),
     'Config:',
-  ]) + printJson(settings.print(one.Config ?? null), '  ');
+  ]) + printJson(settings.print(one.Config ?? null, false), '  ');
 
 function namespaceRuleLines(rules: readonly NamespaceRule[]): string[] {
   const fields = rules.flatMap(({ Selector = '', BindNamespace = '' }): Field[] => [
