@@ -79,6 +79,10 @@ export default {
       'Consensus does not know the state store or the server around it.',
     ),
     layers,
+    'bounded-map': reportOn(
+      ['CallExpression[callee.property.name="next"][callee.object.callee.property.name=/^(keys|entries)$/]'],
+      'Evict with BoundedMap of @tribune/platform. Finding the first key of a Map is slow after many deletions.',
+    ),
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
     synchronous: ifAsync('A core must be synchronous.'),
   },

@@ -2,6 +2,7 @@ import { readlinkSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { parentPort } from 'node:worker_threads';
 import type { Selectors } from '@tribune/http-api';
+import { BoundedMap } from '@tribune/platform/bounded-map';
 import { compileFilter, FilterError, regularExpression, type RowTest } from './filter';
 
 /** A request to the thread; it handles one at a time. */
@@ -16,13 +17,12 @@ export type FilterAnswer = { readonly indexes: readonly number[] } | { readonly 
 
 /** Compiled filters of the concurrent queries. */
 const COMPILED_MAX = 32;
-const compiled = new Map<string, RowTest>();
+const compiled = new BoundedMap<string, RowTest>({ sizeMax: COMPILED_MAX });
 
 function testOf(filter: string, fields: Selectors): RowTest {
   const key = `${Object.keys(fields).join()}?${filter}`;
   let test = compiled.get(key);
   if (test) return test;
-  if (compiled.size >= COMPILED_MAX) compiled.clear();
   test = compileFilter(filter, fields);
   compiled.set(key, test);
   return test;
