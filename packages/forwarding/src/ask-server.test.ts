@@ -27,6 +27,7 @@ async function ask(line, lost, body) {
 }
 
 const EOF = 'rpc error making call: EOF';
+const UNKNOWN = `the write may or may not have been executed: ${EOF}`;
 
 test.each(['GET /v1/session/list', 'PUT /v1/session/renew/id'])('%s is tried at three servers', async (line) => {
   expect(await ask(line, 2)).toEqual(['ok', 3]);
@@ -46,7 +47,7 @@ test.each([
   '{"KV":{"V\\u0065rb":"set","Key":"a"}}',
   '{"Node":{"Verb":"get-or-create"}}',
 ])('a transaction with %s is never sent twice', async (operation) => {
-  expect(await ask('PUT /v1/txn', 1, Buffer.from(`[${READ},${operation}]`))).toEqual([EOF, 1]);
+  expect(await ask('PUT /v1/txn', 1, Buffer.from(`[${READ},${operation}]`))).toEqual([UNKNOWN, 1]);
 });
 
 test.each([
@@ -54,5 +55,5 @@ test.each([
   ['DELETE /v1/kv/v1/session/renew/', undefined],
   ['PUT /v1/kv/v1/txn', Buffer.from('[]')],
 ])('%s is never sent twice', async (line, body) => {
-  expect(await ask(line, 1, body)).toEqual([EOF, 1]);
+  expect(await ask(line, 1, body)).toEqual([UNKNOWN, 1]);
 });

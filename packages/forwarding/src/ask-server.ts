@@ -5,6 +5,7 @@ import {
   encodeShortRequest,
   httpErrorOfRpc,
   TunnelAgent,
+  unknownOutcome,
   type ResponseListener,
   type ShortResponse,
 } from '@tribune/protocol';
@@ -44,6 +45,11 @@ export function isRepeatable({ method, path, body }: Question): boolean {
   return Buffer.isBuffer(body) && path.split('?')[0] === TRANSACTION && !MAY_WRITE.test(body.toString('latin1'));
 }
 
+const EOF = 'rpc error making call: EOF';
+
+/** The error for a request that was sent, and whose response is missing or incomplete. */
+export const connectionLost = (mayWrite: boolean): HttpError => serverError(mayWrite ? unknownOutcome(EOF) : EOF);
+
 /** Asks a server. The result ends the question, also on the server. */
 export function askServer(agent: Agent, question: Question, listener: Listener): () => void {
   let cancel: () => void;
@@ -65,7 +71,7 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
         // The next turn knows which other connections were lost at the same time.
         if (repeats && !unreachable) return void setImmediate(() => isOver || attempt(count + 1));
         isOver = true;
-        listener.failed(unreachable ?? serverError('rpc error making call: EOF'));
+        listener.failed(unreachable ?? connectionLost(!isRepeatable(question)));
       },
     });
   };

@@ -4,7 +4,7 @@ import { announcesBody, endBody, headerText, headerValue, inviteBody } from '@tr
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
 import { KEY_LIMITS_HEADER, type Sender } from '@tribune/protocol';
-import { askServer, isRepeatable, type Question } from './ask-server';
+import { askServer, connectionLost, isRepeatable, type Question } from './ask-server';
 import { senderHeaders } from './origin';
 import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
 import { bodyOf, SharedQuestions } from './shared-questions';
@@ -191,14 +191,14 @@ export class RequestRelay {
       if (answer.complete) return this.give(relayed, { head: answer, body: Buffer.concat(chunks) });
       if (relayed.response.closed) return;
       if (isRepeatable(question) && !isRepeated) this.ask(relayed, question, true);
-      else relayed.failed(serverError('rpc error making call: EOF'));
+      else relayed.failed(connectionLost(!isRepeatable(question)));
     });
   }
 
   private async rewritten(relayed: RelayedRequest, answer: IncomingMessage): Promise<void> {
     const body = await bodyOf(answer, REWRITTEN_BYTES_MAX);
     if (body) this.give(relayed, { head: answer, body });
-    else if (!relayed.response.closed) relayed.failed(serverError('rpc error making call: EOF'));
+    else if (!relayed.response.closed) relayed.failed(connectionLost(relayed.request.method !== 'GET'));
   }
 
   /** Sends an answer that has arrived completely. */

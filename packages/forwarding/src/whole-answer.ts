@@ -8,6 +8,8 @@ export interface WholeQuestion {
   readonly headers: Readonly<Record<string, string | undefined>>;
   readonly body?: string | Buffer;
   readonly signal?: AbortSignal;
+  /** Is called when the request has a connection, so that a server may get it. */
+  readonly onSent?: () => void;
 }
 
 export interface WholeAnswer {
@@ -20,11 +22,13 @@ export interface WholeAnswer {
 /** Asks a server, and waits for the end of its answer. Rejects if there is none. */
 export async function askForWhole(
   agent: Agent,
-  { body, ...question }: WholeQuestion,
+  { body, onSent = () => undefined, ...question }: WholeQuestion,
   bytesMax: number,
 ): Promise<WholeAnswer> {
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-    sendRequest({ agent, ...question }, body, resolve).on('error', reject);
+    sendRequest({ agent, ...question }, body, resolve)
+      .once('socket', onSent)
+      .on('error', reject);
   });
   return { status: answer.statusCode ?? 500, headers: answer.headers, body: await bodyOf(answer, bytesMax) };
 }

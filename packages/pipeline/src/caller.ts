@@ -14,6 +14,7 @@ import { chain } from './chain';
 
 /** Who asks: the token of a request, what it may do, and where the request comes from. */
 export class Caller implements Requester {
+  hasWritten = false;
   private granted: Grant | Promise<Grant> | undefined;
   private found: Pick<Grant, 'tenant'> | { readonly error: unknown } | undefined;
 

@@ -79,7 +79,7 @@ export {
   type ServiceSelector,
 } from './api/agent';
 export { proxyOf } from '@tribune/http-api';
-export { ApiError, invalidArgument, type ApiErrorDetail } from './api/api-error';
+export { ApiError, invalidArgument, unknownOutcome, type ApiErrorDetail } from './api/api-error';
 export {
   type CatalogApi,
   type CatalogDeregistration,

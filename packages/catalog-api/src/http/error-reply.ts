@@ -1,12 +1,18 @@
 import { messageOf, type Logger } from '@tribune/platform';
+import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
 import { text, type Reply } from './reply';
 
+/** Clients repeat a write after these errors. */
+const NOT_EXECUTED = /^No (?:cluster leader|known Consul servers)$/;
+
 /** Returns the response to a failed request, and logs an error that was not expected. */
 export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
   const known = httpErrorOf(error);
+  if (known && call.caller.hasWritten && NOT_EXECUTED.test(known.message))
+    return text(500, unknownOutcome('the servers were lost before the response was complete'));
   if (known) {
     const { retryAfterS, headers = [] } = known.detail;
     return text(

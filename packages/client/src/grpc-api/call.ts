@@ -55,10 +55,24 @@ async function answered(
       signal?.addEventListener('abort', cancel);
     });
   } catch (error) {
-    throw signal?.aborted ? signal.reason : explained(error);
+    throw signal?.aborted ? signal.reason : explained(WRITES.test(path) ? ofWrite(error as ServiceError) : error);
   } finally {
     signal?.removeEventListener('abort', cancel);
   }
+}
+
+const WRITES = /\/(?:Put|Delete|Txn|Register|Deregister|Release)$/;
+/** These texts of `@grpc/grpc-js` say that a request was not sent. */
+const NEVER_SENT = /^(?:No connection established|Name resolution failed)/;
+/** Agents add this trailer to their own errors. */
+const AGENT_TRAILER = 'tribune-answered';
+
+/** `UNAVAILABLE` promises that a write was not executed, but `@grpc/grpc-js` also says it when the connection breaks later. */
+function ofWrite(error: ServiceError): ServiceError {
+  if (error.code !== status.UNAVAILABLE || error.metadata.get(AGENT_TRAILER).length > 0) return error;
+  if (NEVER_SENT.test(error.details)) return error;
+  const details = `the write may or may not have been executed: ${error.details}`;
+  return Object.assign(error, { code: status.UNKNOWN, details, message: `${status.UNKNOWN} UNKNOWN: ${details}` });
 }
 
 async function* streamed(

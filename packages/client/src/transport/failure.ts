@@ -21,9 +21,12 @@ export function refusal({ status, text }: Answer): TribuneError {
 /** The error for a request without an answer. */
 export function disconnection(address: string, error: unknown): TribuneError {
   const { name, message, cause } = error as Error;
-  const reason = (cause as NodeJS.ErrnoException | undefined)?.code ?? (error as NodeJS.ErrnoException).code;
+  const inner = cause as NodeJS.ErrnoException | undefined;
+  const { code: reason, syscall } = inner?.code ? inner : (error as NodeJS.ErrnoException);
   if (name === 'TimeoutError') return new TribuneError('TIMEOUT', `${address} did not answer in time`);
-  const code = NOT_CONNECTED.test(reason ?? '') ? 'UNREACHABLE' : 'INTERRUPTED';
+  // A host can also become unreachable while a connection waits for its answer.
+  const wasConnected = syscall === 'read' || syscall === 'write';
+  const code = NOT_CONNECTED.test(reason ?? '') && !wasConnected ? 'UNREACHABLE' : 'INTERRUPTED';
   return new TribuneError(code, `No answer from ${address}: ${reason ?? message}`, undefined, { cause: error });
 }
 

@@ -79,6 +79,21 @@ test('a change that may have been made is not repeated', async () => {
   expect(requests).toEqual([]);
 });
 
+test.each([
+  ['connect', 2],
+  ['read', 1],
+])('a host that is unreachable during %s gets a change %i times', async (syscall, count) => {
+  const cause = Object.assign(new Error('unreachable'), { code: 'EHOSTUNREACH', syscall });
+  const fetch = jest
+    .fn()
+    .mockRejectedValueOnce(new TypeError('fetch failed', { cause }))
+    .mockResolvedValue(new Response());
+  await transportTo([NOWHERE, NOWHERE], { fetch })
+    .send('/', { method: 'PUT' })
+    .catch(() => undefined);
+  expect(fetch).toHaveBeenCalledTimes(count);
+});
+
 test('a change that nobody has got is repeated', async () => {
   const { address, requests } = await serve(answer(200, 'true'));
   await transportTo([NOWHERE, address]).send('/', { method: 'PUT' });

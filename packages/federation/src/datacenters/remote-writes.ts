@@ -2,6 +2,7 @@ import type { Agent } from 'node:http';
 import {
   askForWhole,
   chosenHeaders,
+  connectionLost,
   FROM_DATACENTER,
   passedBy,
   senderHeaders,
@@ -42,8 +43,10 @@ export class RemoteWrites {
       ...tenantHeaders(call),
       ...(token !== '' && { 'X-Consul-Token': token }),
     };
+    let mayHaveWritten = false;
     try {
-      const question = { method: call.method, path: url, headers, body, signal: call.signal };
+      const onSent = (): void => void (mayHaveWritten = call.method !== 'GET');
+      const question = { method: call.method, path: url, headers, body, signal: call.signal, onSent };
       const answer = await askForWhole(agent, question, ANSWER_BYTES_MAX);
       if (!answer.body) throw new Error('the answer is too long or incomplete');
       const type = answer.headers['content-type'] ?? 'text/plain; charset=utf-8';
@@ -54,7 +57,7 @@ export class RemoteWrites {
         body: { kind: 'bytes', bytes: answer.body },
       };
     } catch (error) {
-      throw httpErrorOfRpc(error) ?? serverError('rpc error making call: EOF');
+      throw mayHaveWritten ? connectionLost(true) : (httpErrorOfRpc(error) ?? connectionLost(false));
     }
   }
 }

@@ -22,3 +22,9 @@ export class ApiError extends CodedError<ApiErrorDetail> {}
 
 export const invalidArgument = (field: string, rule: string): ApiError =>
   new ApiError({ code: 'INVALID_ARGUMENT', field }, `${field}: ${rule}`);
+
+const UNKNOWN_OUTCOME = 'the write may or may not have been executed: ';
+
+/** Returns the message for a write without a result. The reason stays at the end, where Consul's clients look for `EOF`. */
+export const unknownOutcome = (reason: string): string =>
+  reason.startsWith(UNKNOWN_OUTCOME) ? reason : UNKNOWN_OUTCOME + reason;

@@ -1,4 +1,5 @@
-import { messageOf, type Clock, type Timer } from '@tribune/platform';
+import type { ServiceError } from '@grpc/grpc-js';
+import type { Clock, Timer } from '@tribune/platform';
 import type { Origin } from '../api/origin';
 import type { ProposeResult } from '../api/state';
 import { callDirectly } from '../grpc/direct-stream';
@@ -57,7 +58,8 @@ export class ProposeStream {
       if (closing) this.events.leaving();
     });
     this.call.on('drain', () => this.events.drained());
-    this.call.on('error', (error) => this.close(messageOf(error)));
+    // The text of the error begins with a status code, and `UNAVAILABLE` would say that nothing was executed.
+    this.call.on('error', ({ details }: ServiceError) => this.close(`the server was lost: ${details}`));
     this.call.on('end', () => this.close('the server ended the stream'));
   }
 

@@ -147,7 +147,7 @@ describe('the state client', () => {
     const result = propose('a');
     await until(() => first.received.length === 1);
     first.breakStreams();
-    expect(await result).toMatchObject({ kind: 'unknown' });
+    expect(await result).toEqual({ kind: 'unknown', reason: expect.stringMatching(/^the server (?!.*UNAVAILABLE)/) });
     expect((await propose('b')).kind).toBe('applied');
     expect([...first.received, ...second.received].filter((text) => text === 'a')).toHaveLength(1);
   });

@@ -1,6 +1,7 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { FenceResult, OperatorResult, SessionRenewal, StateApi } from '../api/state';
+import { unknownOutcome } from '../api/api-error';
 import { callUnary } from '../grpc/channel';
 import type { Ask, Received, StateProto } from '../grpc/messages';
 import { permissionDenied, permissionDeniedReason, PRINTABLE, withToken } from '../grpc/permission';
@@ -76,7 +77,9 @@ export function connectState(options: StateClientOptions): StateClient {
       return wire.operatorResultFromWire(await answer);
     } catch (error) {
       const denied = permissionDeniedReason(error) !== undefined;
-      return { ok: false, reason: messageOf(error), ...(denied && { denied }) };
+      const isLost = isUnreachable(error) && !(error instanceof RpcError);
+      const reason = isLost ? unknownOutcome('the server was lost') : messageOf(error);
+      return { ok: false, reason, ...(denied && { denied }) };
     }
   };
   const renewAndRead = async (id: string, token = ''): Promise<SessionRenewal> => {

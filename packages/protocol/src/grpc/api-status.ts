@@ -1,7 +1,7 @@
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
 import { withLocalNames } from '@tribune/tenancy';
-import { ApiError, type ApiErrorDetail } from '../api/api-error';
+import { ApiError, unknownOutcome, type ApiErrorDetail } from '../api/api-error';
 import { RpcError, toServiceError } from './server';
 
 const STATUS: Record<ApiErrorDetail['code'], status> = {
@@ -30,7 +30,10 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
   if (thrown instanceof ApiError || thrown instanceof RpcError) return thrown;
   const { code, details, metadata } = thrown as Partial<ServiceError>;
   const message = details ?? messageOf(thrown);
-  const fail = (detail: ApiErrorDetail): ApiError => new ApiError(detail, message, { cause: thrown });
+  const fail = (detail: ApiErrorDetail): ApiError =>
+    new ApiError(detail, detail.code === 'UNKNOWN' && !isFromServer(metadata) ? unknownOutcome(message) : message, {
+      cause: thrown,
+    });
   switch (code) {
     case status.INVALID_ARGUMENT:
       return fail({

@@ -1,5 +1,5 @@
 import { CodedError } from '@tribune/platform';
-import type { ProposeResult } from '@tribune/protocol';
+import { unknownOutcome, type ProposeResult } from '@tribune/protocol';
 
 export type StateErrorDetail =
   /** The request was not executed. */
@@ -29,6 +29,6 @@ export function proposalError(result: Exclude<ProposeResult, { kind: 'applied' }
       if (result.invalid) return new StateError({ code: 'INVALID' }, result.reason);
       return new StateError({ code: result.retryable ? 'OVERLOADED' : 'REFUSED' }, result.reason);
     case 'unknown':
-      return new StateError({ code: 'OUTCOME_UNKNOWN' }, result.reason);
+      return new StateError({ code: 'OUTCOME_UNKNOWN' }, unknownOutcome(result.reason));
   }
 }

@@ -23,6 +23,8 @@ export interface Requester {
   /** The secret of the access token; '' for the anonymous one. */
   readonly token: string;
   readonly origin: Origin;
+  /** This is set when a write has changed something. A later failure of the request must not say that it was not executed. */
+  hasWritten?: boolean;
 }
 
 /** All writes of the state. A command is proposed again only if it was certainly not applied. */
@@ -33,13 +35,14 @@ export class Writes {
   ) {}
 
   /** Throws a {@link StateError} unless the command was applied. The servers check what the token may do. */
-  async commit(command: Command, { token, origin }: Requester): Promise<Committed> {
+  async commit(command: Command, by: Requester): Promise<Committed> {
     const bytes = encodeCommand(command);
-    const result = await this.hold.answer(() => this.state.propose(bytes, token, origin));
+    const result = await this.hold.answer(() => this.state.propose(bytes, by.token, by.origin));
     if (result.kind !== 'applied') throw proposalError(result);
     const outcome = outcomeOf(result);
     if (outcome.kind === 'error')
       throw new StateError({ code: 'REFUSED' }, (REFUSAL_PREFIXES[command.type] ?? '') + outcome.message);
+    if (succeeded(outcome)) by.hasWritten = true;
     return { revision: result.revision, outcome };
   }
 

@@ -77,7 +77,8 @@ test.each([
   const refusing = Object.assign(Object.create(state) as LocalState, { propose: async () => result });
   const writes = new Writes(refusing, new LeaderHold(clock, seededRandom(1), { leaderHoldMs: 0 }));
   const error: unknown = await writes.ask(set, BY).catch((thrown: unknown) => thrown);
-  const message = result.kind === 'noLeader' ? 'No cluster leader' : result.reason;
+  const outcome = result.kind === 'unknown' ? 'the write may or may not have been executed: ' : '';
+  const message = result.kind === 'noLeader' ? 'No cluster leader' : outcome + result.reason;
   const retryAfterS = status === 503 ? 1 : undefined;
   expect(httpErrorOf(error)).toMatchObject({ message, detail: { status, retryAfterS } });
   await expect(withApiErrors(() => writes.commit(set, BY))).rejects.toMatchObject({ code });
