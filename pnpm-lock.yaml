@@ -203,6 +203,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1101,6 +1104,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1152,6 +1158,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
 
   packages/tooling:
     dependencies:

@@ -22,7 +22,7 @@ import {
   type LeafRequest,
 } from '@tribune/protocol';
 import { hasTenants, namespaceOf, type View } from '@tribune/state-store';
-import { displayName, isQualified, localName, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { displayName, isQualified, localName, qualify, tenantOf } from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { isRoot } from './root-id';
@@ -136,7 +136,7 @@ export class CertificateSigner {
   ): Promise<string> {
     const key = keyIn(publicKey);
     const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
-    return this.limits.run(this.settings.rates, () => issue(content, key, authority), qualifyLike(name, ''));
+    return this.limits.run(this.settings.rates, () => issue(content, key, authority), qualify(tenantOf(name), ''));
   }
 
   private withChain(issued: string, chain: IssuingChain): string {

@@ -1,6 +1,6 @@
 import type { Type } from '@tribune/http-api';
 import { namedPort, partitionOfName, portNameOf, referredName } from '@tribune/model';
-import { localName, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, qualify, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { proxyDefaultsFor } from './kinds/proxy-defaults';
 import {
@@ -44,7 +44,7 @@ const ALL = '*';
  * The registration of a proxy with everything that it leaves open filled in from `proxy-defaults` and from the
  * `service-defaults` of its service. `service` is the one that the proxy stands for.
  */
-export function withCentralConfig(service: string, proxy: Proxy, entries: Entries): Proxy {
+export function withCentralConfig(service: StoredName, proxy: Proxy, entries: Entries): Proxy {
   const globals = proxyDefaultsFor(entries, service);
   const defaults = entries.get(serviceDefaults, service);
   const both = [defaults, globals].filter((entry) => entry !== undefined);
@@ -74,17 +74,19 @@ export function upstreamName(
   owner: string,
   upstream: Pick<ProxyUpstream, 'DestinationName' | 'DestinationNamespace' | 'DestinationPartition'>,
   entries: Entries,
-): string {
+): StoredName {
   const { DestinationName: name = '', DestinationNamespace: Namespace, DestinationPartition: Partition } = upstream;
-  return entries.hasTenants === false ? name : referredName(owner, name, { Namespace, Partition });
+  return entries.hasTenants === false
+    ? qualify(DEFAULT_TENANT, name)
+    : referredName(owner, name, { Namespace, Partition });
 }
 
 /** Whether connections without a certificate of the mesh are allowed, too (`permissive`). */
-export const mutualTlsMode = (service: string, entries: Entries): string =>
+export const mutualTlsMode = (service: StoredName, entries: Entries): string =>
   entries.get(serviceDefaults, service)?.MutualTLSMode || (proxyDefaultsFor(entries, service)?.MutualTLSMode ?? '');
 
 /** How many requests each instance of the service accepts. */
-export const rateLimitsOf = (service: string, entries: Entries): InstanceRateLimits | undefined =>
+export const rateLimitsOf = (service: StoredName, entries: Entries): InstanceRateLimits | undefined =>
   defaultsOf(entries, service)?.RateLimits?.InstanceLevel;
 
 const firstText = (texts: readonly string[]): string => texts.find((text) => text !== '') ?? '';
@@ -152,7 +154,7 @@ class Upstreams {
 
   constructor(
     private readonly entries: Entries,
-    private readonly owner: string,
+    private readonly owner: StoredName,
     private readonly proxy: Proxy,
     private readonly isTransparent: boolean,
   ) {
@@ -189,7 +191,7 @@ class Upstreams {
   }
 
   /** The later ones win. */
-  private settings(name: string, peer: string): Record<string, unknown> {
+  private settings(name: StoredName, peer: string): Record<string, unknown> {
     const port = namedPort(name);
     const override = this.overrides.get(idOf(name, peer)) ?? (port && this.overrides.get(idOf(port.service, peer)));
     const protocol = defaultsOf(this.entries, name)?.Protocol || undefined;

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import { inPartitionOf, isWildcard, partitionOfName } from '@tribune/model';
-import { displayName, localName } from '@tribune/tenancy';
+import { displayName, localName, type StoredName } from '@tribune/tenancy';
 import { ChainError, type DiscoveryChain } from './chain/chain';
 import { compileChain } from './chain/compile';
 import { isHttpLike } from './settings/protocol';
@@ -23,7 +23,7 @@ import { terminatingGateway } from './kinds/terminating-gateway';
 /** An entry that is about to be written, or deleted: undefined. */
 export interface Change {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   readonly entry: Entry | undefined;
 }
 
@@ -75,7 +75,7 @@ function* chainProblems(change: Change, entries: Entries): Generator<Problem> {
 }
 
 const withEntry = (entries: Entries, { kind: changed, name: changedName, entry }: Change): Entries => ({
-  get: <E extends Entry>(kind: Kind<E>, name: string) =>
+  get: <E extends Entry>(kind: Kind<E>, name: StoredName) =>
     kind.kind === changed && isSameName(name, changedName) ? (entry as E | undefined) : entries.get(kind, name),
   ofKind<E extends Entry>(kind: Kind<E>) {
     if (kind.kind !== changed) return entries.ofKind(kind);
@@ -103,13 +103,13 @@ class Chains {
   }
 
   /** Returns the chain as proxies get it. */
-  of(service: string): DiscoveryChain | ChainError {
+  of(service: StoredName): DiscoveryChain | ChainError {
     if (!this.compiled.has(service)) this.compiled.set(service, this.compile(service, false));
     return this.compiled.get(service)!;
   }
 
   /** A misfit with another namespace can hide a problem that breaks the chain, so both are reported. */
-  *problemsOf(service: string): Generator<Problem> {
+  *problemsOf(service: StoredName): Generator<Problem> {
     const checked = this.compile(service, true);
     if (!(checked instanceof ChainError)) return void this.compiled.set(service, checked);
     yield [`namespaces ${nameKey(service)}`, checked.message];
@@ -117,7 +117,7 @@ class Chains {
     if (served instanceof ChainError) yield [`chain ${nameKey(service)}`, served.message];
   }
 
-  private compile(service: string, checksNamespaces: boolean): DiscoveryChain | ChainError {
+  private compile(service: StoredName, checksNamespaces: boolean): DiscoveryChain | ChainError {
     // Where the chain is used does not matter for what is checked here.
     const place = { partition: this.partition, datacenter: 'dc1', trustDomain: 'consul' };
     try {
@@ -178,7 +178,7 @@ function usedProvider({ kind, name, entry }: Change, entries: Entries): string |
 
 /** Entries refer only to sameness groups that exist, and a partition has at most one default group. */
 function samenessProblem({ kind, name, entry }: Change, entries: Entries): string | undefined {
-  const groupsOf = (one: Entry): readonly string[] =>
+  const groupsOf = (one: Entry): readonly StoredName[] =>
     (kindNamed(one.Kind)!.relatedGroups?.(one) ?? []).flatMap((group) => (group ? inPartitionOf(one.Name, group) : []));
   const missing = entry && groupsOf(entry).find((group) => !entries.get(samenessGroup, group));
   if (missing) return `sameness group ${quoteGo(localName(missing))} does not exist`;
@@ -199,7 +199,7 @@ const defaultGroupsProblem = (entries: Entries): string | undefined =>
     : undefined;
 
 /** Services whose chains the change can alter. */
-function changedServices({ kind, name }: Change, entries: Entries): readonly string[] {
+function changedServices({ kind, name }: Change, entries: Entries): readonly StoredName[] {
   if (kind === proxyDefaults.kind) return ROUTING_KINDS.flatMap((one) => entries.ofKind(one)).map(({ Name }) => Name);
   const isOfService = kind === serviceDefaults.kind || ROUTING_KINDS.some((one) => one.kind === kind);
   return isOfService ? servicesLinkedTo(name, entries) : [];

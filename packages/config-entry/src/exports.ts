@@ -1,5 +1,5 @@
 import { CONSUL_SERVICE_NAME, isCoveredBy, isWildcard, namedPort, partitionOfName } from '@tribune/model';
-import { inPartition } from '@tribune/tenancy';
+import { inPartition, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { exportedServices, type ExportedServices } from './kinds/exported-services';
 import type { ServiceIntentions } from './kinds/service-intentions';
@@ -8,7 +8,7 @@ import { groupNamed, memberOf, type GroupMember } from './sameness';
 
 /** A service with the peers and partitions that may use it, as `/v1/exported-services` shows it. */
 export interface ResolvedExport {
-  readonly Service: string;
+  readonly Service: StoredName;
   readonly Consumers: { readonly Peers?: readonly string[]; readonly Partitions?: readonly string[] };
 }
 
@@ -28,7 +28,7 @@ export function isExported(entries: Entries, service: string, { peer, partition 
 }
 
 /** A partition uses its own services and those that are exported to it. The export of a service includes its named ports. */
-export function isUsableIn(entries: Entries, service: string, partition: string): boolean {
+export function isUsableIn(entries: Entries, service: StoredName, partition: string): boolean {
   if (partitionOfName(service) === partition || isExported(entries, service, { partition })) return true;
   const port = namedPort(service);
   return port !== undefined && isExported(entries, port.service, { partition });
@@ -46,9 +46,9 @@ const consumersOf = ({ Name, Consumers }: Exported, entries: Entries): readonly 
 export function resolvedExports(
   entries: Entries,
   partition: string,
-  services: readonly string[],
+  services: readonly StoredName[],
 ): readonly ResolvedExport[] {
-  const byName = new Map<string, { readonly name: string; readonly consumers: GroupMember[] }>();
+  const byName = new Map<string, { readonly name: StoredName; readonly consumers: GroupMember[] }>();
   for (const exported of exportsOf(entries, partition)?.Services ?? []) {
     const { Name } = exported;
     const consumers = consumersOf(exported, entries);

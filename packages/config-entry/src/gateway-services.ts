@@ -12,9 +12,10 @@ import {
   type ValueOf,
 } from '@tribune/http-api';
 import { isCoveredBy, isWildcard, namedPort } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { boundRoutes, servicesOfRoute } from './api-gateway/services-of-route';
-import { type Stored } from './kind';
+import { nameText, type Stored } from './kind';
 import type { ApiGateway } from './kinds/api-gateway';
 import { boundApiGateway } from './kinds/bound-api-gateway';
 import type { IngressGateway } from './kinds/ingress-gateway';
@@ -24,7 +25,7 @@ import { serviceDefaults } from './kinds/service-defaults';
 import type { TerminatingGateway } from './kinds/terminating-gateway';
 import { nameKey } from './name';
 
-export const serviceNameRecord = record('ServiceName', { Name: localText, ...tenantFields('Name') });
+export const serviceNameRecord = record('ServiceName', { Name: localText as typeof nameText, ...tenantFields('Name') });
 
 /** A service behind a gateway, as `/v1/catalog/gateway-services` shows it. */
 export const gatewayServiceRecord = record('GatewayService', {
@@ -49,7 +50,7 @@ export type GatewayService = ValueOf<typeof gatewayServiceRecord>;
 
 /** A service of the catalog that is neither a proxy nor a gateway. */
 export interface RegisteredService {
-  readonly name: string;
+  readonly name: StoredName;
   /** Has an instance with a proxy, or one that needs none. */
   readonly isInMesh: boolean;
   /** Has an instance that does not speak the mesh's protocol by itself. */
@@ -89,7 +90,7 @@ function rowsOf(
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Whether this is one of the services, or a named port of one. */
-const isAmong = (services: ReadonlySet<string>, name: string): boolean =>
+const isAmong = (services: ReadonlySet<string>, name: StoredName): boolean =>
   services.has(nameKey(name)) || services.has(nameKey(namedPort(name)?.service ?? name));
 
 const rowOf = ({ entry, modifyIndex }: Stored, given: Partial<GatewayService>): GatewayService => ({
@@ -125,7 +126,7 @@ function apiRows(
   const registered = new Set(services.map(({ name }) => nameKey(name)));
   const bound = entries.get(boundApiGateway, gateway.entry.Name)?.Listeners ?? [];
   return (gateway.entry.Listeners ?? []).flatMap(({ Name: listener, Port, Protocol }) => {
-    const hostsOf = new Map<string, readonly string[]>();
+    const hostsOf = new Map<StoredName, readonly string[]>();
     for (const route of boundRoutes(bound.find((one) => one.Name === listener)?.Routes, entries)) {
       const hosts = 'Rules' in route ? (route.Hostnames ?? []) : [];
       for (const service of servicesOfRoute(route))
@@ -138,7 +139,7 @@ function apiRows(
 }
 
 /** The protocol that a service speaks. Defaults of the service count even if they name none. */
-export function protocolOf(entries: Entries, service: string): string {
+export function protocolOf(entries: Entries, service: StoredName): string {
   const defaults = defaultsOf(entries, service);
   const proxies = proxyDefaultsFor(entries, service);
   return (defaults ? defaults.Protocol : proxies && defaultProtocol(proxies))?.toLowerCase() || 'tcp';
@@ -150,7 +151,7 @@ function terminatingRows(
   services: readonly RegisteredService[],
 ): readonly GatewayService[] {
   const registered = new Set(services.map(({ name }) => nameKey(name)));
-  const kindOf = (name: string): string => {
+  const kindOf = (name: StoredName): string => {
     if (isAmong(registered, name)) return 'service';
     return entries.get(serviceDefaults, name)?.Destination ? 'destination' : '';
   };

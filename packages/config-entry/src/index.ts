@@ -72,7 +72,7 @@ export {
 } from './intentions/match';
 export { decidingIntentions, type DecidingIntention } from './intentions/sources';
 export { locationProblem, namespaceProblem, parseQualifiedName, type QualifiedName } from './intentions/qualified-name';
-export type { Entry, FilterProblem, Kind, Stored } from './kind';
+export { nameText, type Entry, type FilterProblem, type Kind, type Stored } from './kind';
 export { isSameName, nameKey, oneNamed } from './name';
 export { KIND_NAMES, kindNamed, relatedServices } from './kinds';
 export { limitRules, LIMIT_KINDS, type LimitRule } from './limit-rules';

@@ -1,10 +1,11 @@
 import { map, omitEmpty, text, type Type } from '@tribune/http-api';
+import type { StoredName } from '@tribune/tenancy';
 
 /** Members that every entry has. */
 export interface Entry {
   readonly Kind: string;
   /** Of the service or gateway that the entry configures, or of the entry itself. */
-  readonly Name: string;
+  readonly Name: StoredName;
   readonly Meta?: Readonly<Record<string, string>> | null;
 }
 
@@ -35,13 +36,16 @@ export interface Kind<E extends Entry = Entry> {
   /** Sameness groups of its partition that the entry refers to. Empty names mean none. */
   relatedGroups?(entry: E): readonly string[];
   /** Services that the entry refers to. */
-  relatedServices?(entry: E): readonly string[];
+  relatedServices?(entry: E): readonly StoredName[];
 }
 
 /** What is wrong with a filter expression. */
 export type FilterProblem = (expression: string) => string | undefined;
 
-export const head = { Kind: text, Name: text };
+/** The name of an entry, or a reference to one. `qualifiedEntry` adds the tenant as the last step of decoding. */
+export const nameText = text as Type<StoredName, string>;
+
+export const head = { Kind: text, Name: nameText };
 export const meta = { Meta: omitEmpty(map(text)) };
 
 /** Stands for all services. */

@@ -1,16 +1,17 @@
 import { namedPort, portNameOf } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { serviceDefaults, type ServiceDefaults } from './kinds/service-defaults';
 import { serviceResolver, type Failover, type ServiceResolver } from './kinds/service-resolver';
 
 /** Named ports without an entry of their own follow that of their service. */
-export function defaultsOf(entries: Entries, name: string): ServiceDefaults | undefined {
+export function defaultsOf(entries: Entries, name: StoredName): ServiceDefaults | undefined {
   const port = namedPort(name);
   return entries.get(serviceDefaults, name) ?? (port && entries.get(serviceDefaults, port.service));
 }
 
 /** The same. Services that the entry leads to are reached at the same port there. */
-export function resolverOf(entries: Entries, name: string): ServiceResolver | undefined {
+export function resolverOf(entries: Entries, name: StoredName): ServiceResolver | undefined {
   const own = entries.get(serviceResolver, name);
   const port = own ? undefined : namedPort(name);
   const shared = port && entries.get(serviceResolver, port.service);
@@ -18,7 +19,7 @@ export function resolverOf(entries: Entries, name: string): ServiceResolver | un
 }
 
 function atPort(entry: ServiceResolver, port: string): ServiceResolver {
-  const there = <T extends { readonly Service: string }>(one: T): T => ({
+  const there = <T extends { readonly Service: StoredName }>(one: T): T => ({
     ...one,
     Service: one.Service === '' || namedPort(one.Service) ? one.Service : portNameOf(one.Service, port),
   });

@@ -1,4 +1,5 @@
 import { hasTenants, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { entryOf, storedOf, unsetMembers } from './stored-rows';
 import { hash64 } from './hash';
 import { isSameName } from './name';
@@ -37,19 +38,19 @@ export class StoredEntries implements Entries {
     return hasTenants(this.tables);
   }
 
-  get<E extends Entry>({ kind }: Kind<E>, name: string): E | undefined {
+  get<E extends Entry>({ kind }: Kind<E>, name: StoredName): E | undefined {
     if (this.change?.kind === kind && isSameName(this.change.name, name)) return this.change.entry as E | undefined;
     const row = this.row({ kind }, name);
     return row && (entryOf(row) as E);
   }
 
   /** The stored row, without the change. Its name can differ in letter case. */
-  row({ kind }: Pick<Kind, 'kind'>, name: string): EntryRow | undefined {
+  row({ kind }: Pick<Kind, 'kind'>, name: StoredName): EntryRow | undefined {
     return this.tables.entries.named(kind, name);
   }
 
   /** How many entries have this name. Earlier versions could store several that differ in letter case. */
-  spellings({ kind }: Kind, name: string): number {
+  spellings({ kind }: Kind, name: StoredName): number {
     return this.tables.entries.spellings(kind, name).length;
   }
 
@@ -59,7 +60,7 @@ export class StoredEntries implements Entries {
   }
 
   /** Returns the stored intention entries that decide connections to this destination, without reading the others. */
-  intentionsTo(destination: string): readonly Stored<ServiceIntentions>[] {
+  intentionsTo(destination: StoredName): readonly Stored<ServiceIntentions>[] {
     const rows = coveringNames(destination).flatMap((name) => this.row(serviceIntentions, name) ?? []);
     return [...new Set(rows)].map(storedOf<ServiceIntentions>);
   }
@@ -84,7 +85,7 @@ export const samenessMembers = (tables: ReadTables, partition: string, group: st
   groupNamed(new StoredEntries(tables), partition, group);
 
 /** Whether a partition may use a service: it is its own, or the service's partition exports it there. */
-export const isExportedTo = (tables: ReadTables, service: string, partition: string): boolean =>
+export const isExportedTo = (tables: ReadTables, service: StoredName, partition: string): boolean =>
   isUsableIn(new StoredEntries(tables), service, partition);
 
 /** The two functions above read entries of these kinds. */

@@ -1,6 +1,6 @@
 import { MapReading } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
-import { isQualified, QUALIFIED_RANGE } from '@tribune/tenancy';
+import { isQualified, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import type { Entry, Kind, Stored } from './kind';
 import { kindNamed } from './kinds';
@@ -72,13 +72,13 @@ export function unsetMembers(kind: string): Readonly<Record<string, unknown>> {
 /** The entries of a table. */
 export const entriesIn = (
   rows: {
-    get(kind: string, name: string): EntryText | undefined;
+    get(kind: string, name: StoredName): EntryText | undefined;
     ofKind(kind: string): readonly EntryText[];
   },
   hasTenants = rows.get(TENANCY.kind, TENANCY.name) !== undefined,
 ): Entries => ({
   hasTenants,
-  get: <E extends Entry>({ kind }: Kind<E>, name: string) => {
+  get: <E extends Entry>({ kind }: Kind<E>, name: StoredName) => {
     const row = rows.get(kind, name);
     return row && (entryOf(row) as E);
   },

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { Clock, Logger, Random, Startable } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi, type QueryResult } from '@tribune/protocol';
-import { isDefaultTenant, tenant, type Tenancy, type Tenant } from '@tribune/tenancy';
+import { decodedName, isDefaultTenant, tenant, type Tenancy, type Tenant } from '@tribune/tenancy';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
 import { WHOLE_CATALOG } from './catalog/catalog-reader';
@@ -171,7 +171,10 @@ function noneIfMissing(error: unknown): { readonly value: readonly CheckServiceN
 }
 
 /** `<peer>/<service>` */
-const ofPeer = (key: string) => ({ peer: key.slice(0, key.indexOf('/')), service: key.slice(key.indexOf('/') + 1) });
+const ofPeer = (key: string) => ({
+  peer: key.slice(0, key.indexOf('/')),
+  service: decodedName(key.slice(key.indexOf('/') + 1)),
+});
 
 function domainsOf({ domain, altDomain }: Pick<DnsGatewayOptions, 'domain' | 'altDomain'>): Name[] {
   return [domain, altDomain].filter((text) => text !== '').map((text) => nameFromText(text)!);

@@ -18,7 +18,7 @@ import type {
   Origin,
 } from '@tribune/protocol';
 import { hasTenants } from '@tribune/state-store';
-import { inPartition } from '@tribune/tenancy';
+import { inPartition, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners, type Report } from './checks/check-runners';
 import { LeasedChecks } from './leased/leased-checks';
@@ -257,7 +257,7 @@ export class HealthRunner implements AgentApi, Startable {
     );
   }
 
-  deregisterService(id: string, origin?: Origin): Promise<AgentOutcome> {
+  deregisterService(id: StoredName, origin?: Origin): Promise<AgentOutcome> {
     return this.asked(serviceSubject(id), origin, () => this.registrar.deregisterService(id));
   }
 
@@ -269,7 +269,7 @@ export class HealthRunner implements AgentApi, Startable {
     );
   }
 
-  deregisterCheck(id: string, origin?: Origin): Promise<AgentOutcome> {
+  deregisterCheck(id: StoredName, origin?: Origin): Promise<AgentOutcome> {
     return this.asked(checkSubject(id), origin, () => this.registrar.deregisterCheck(id));
   }
 
@@ -281,7 +281,7 @@ export class HealthRunner implements AgentApi, Startable {
     return this.maintained('', enable, by, (token) => this.maintenance.node(enable, { reason, token }));
   }
 
-  serviceMaintenance(serviceId: string, enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {
+  serviceMaintenance(serviceId: StoredName, enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {
     return this.maintained(serviceId, enable, by, (token) =>
       this.maintenance.service(serviceId, enable, { reason, token }),
     );
@@ -289,7 +289,7 @@ export class HealthRunner implements AgentApi, Startable {
 
   /** What somebody decides here replaces an earlier decision of the servers. */
   private maintained(
-    serviceId: string,
+    serviceId: StoredName,
     enable: boolean,
     { token = '', origin }: AskedBy,
     work: (token: string) => Promise<AgentOutcome>,
@@ -369,7 +369,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   /** The name of the node in the catalog, which includes its partition. */
-  private get storedName(): string {
+  private get storedName(): StoredName {
     return inPartition(this.settings.partition, this.localNode.node);
   }
 

@@ -1,7 +1,7 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
 import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, qualify } from '@tribune/tenancy';
 import type { Database } from './database/database';
 import { journalMetrics } from './metrics';
 import { assertJournalOptions, type JournalOptions } from './options';
@@ -145,7 +145,10 @@ export class Journal implements JournalApi, Startable {
     const count = versions.count.bind(versions);
     const { excludedPrefixes = [] } = this.options;
     const isExcluded = (key: string): boolean => excludedPrefixes.some((prefix) => localName(key).startsWith(prefix));
-    const exclusions = excludedPrefixes.map((prefix) => ({ prefix, throughRevision: Infinity }));
+    const exclusions = excludedPrefixes.map((prefix) => ({
+      prefix: qualify(DEFAULT_TENANT, prefix),
+      throughRevision: Infinity,
+    }));
     const purges = (): readonly Purge[] => [...exclusions, ...(this.collaborators.purges?.() ?? [])];
     return {
       store,

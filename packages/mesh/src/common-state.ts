@@ -1,5 +1,6 @@
 import { extensionsFor, jwtProvider, meshOf, type Extension, type Mesh } from '@tribune/config-entry';
 import type { Locality, ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { ownHosts, type OwnHosts } from './own-hosts';
 import type { AccessLogs, Registration } from './registration/registration';
 import type { ProxySettings } from './registration/settings';
@@ -11,7 +12,7 @@ export interface CommonState extends Trust {
   /** Proxies have the same object here while they differ in nothing else here but `address` and `port`. */
   readonly revision: object;
   /** The service that its certificate names. */
-  readonly identity: string;
+  readonly identity: StoredName;
   readonly datacenter: string;
   /** Whether namespaces and admin partitions are enabled. */
   readonly hasTenants: boolean;

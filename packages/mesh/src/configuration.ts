@@ -27,7 +27,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { DEFAULT_NAME } from '@tribune/tenancy';
+import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
 import { Recorder, SharedResults, type Condition, type ReadSources, type ResultKey } from './results';
 import type { ProxyAccess } from './sources';
 
@@ -74,7 +74,7 @@ export class Configuration {
   }
 
   /** Whether the token may read a service, or the service of a named port. It has no say in another partition, whose exports decide. */
-  mayRead(service: string): boolean {
+  mayRead(service: StoredName): boolean {
     if (!this.access || !this.isOwn(service) || this.access.readsCatalog('service', service)) return true;
     const port = namedPort(service);
     return port !== undefined && this.mayRead(port.service);
@@ -95,7 +95,7 @@ export class Configuration {
     return this.once(`value ${JSON.stringify(value)}`, () => value);
   }
 
-  row(kind: string, name: string): EntryRow | undefined {
+  row(kind: string, name: StoredName): EntryRow | undefined {
     return this.recorder.read(entryWatch(kind, name), rowIn(this.tables, kind, name));
   }
 
@@ -105,9 +105,9 @@ export class Configuration {
   }
 
   /** The names of the entries of a service and of its named ports. Entries of other services do not count as read. */
-  namesAround(kind: string, service: string): readonly string[] {
+  namesAround(kind: string, service: string): readonly StoredName[] {
     const watch = entryWatch(kind, service);
-    return JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as string[];
+    return JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as StoredName[];
   }
 
   /** The entries that can have an intention from this source. Entries for other sources do not count as read. */
@@ -121,7 +121,7 @@ export class Configuration {
     return this.once(`stored ${kind.kind}`, () => this.rows(kind.kind).map((row) => storedOf<E>(row)));
   }
 
-  storedNamed<E extends Entry>({ kind }: Kind<E>, name: string): Stored<E> | undefined {
+  storedNamed<E extends Entry>({ kind }: Kind<E>, name: StoredName): Stored<E> | undefined {
     const row = this.row(kind, name);
     return row && this.once([row, 'stored'], () => storedOf<E>(row));
   }
@@ -129,7 +129,7 @@ export class Configuration {
 
 // Results keep these functions, which therefore refer to nothing but the tables.
 const gatesIn = (tables: ReadTables) => () => tables.settings.get(FEATURE_GATE_SETTING)?.value;
-const rowIn = (tables: ReadTables, kind: string, name: string) => () => tables.entries.named(kind, name);
+const rowIn = (tables: ReadTables, kind: string, name: StoredName) => () => tables.entries.named(kind, name);
 const indexIn = (tables: ReadTables, kind: string) => () => latestEntryIndex(tables, [kind]);
 const namesIn = (tables: ReadTables, kind: string, watch: string) => () =>
   JSON.stringify(namesByWatch(tables, kind).get(watch) ?? []);

@@ -11,18 +11,20 @@ import {
 } from '@tribune/config-entry';
 import { intentionRecord } from '@tribune/http-api';
 import { namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
+import { DEFAULT_TENANT, qualify, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
 import type { Surroundings } from './surroundings';
 
 /** Who may connect to a service. The first one that matches decides. */
 export function intentionsFor(
-  service: string,
+  service: StoredName,
   { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
 ): readonly Intention[] {
   const intentions = configuration.once(`intentions for ${service}`, () => {
-    const entries = [...withService(service), ...(configuration.hasTenants ? wildcardsOf(service) : ['*'])].flatMap(
-      (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
-    );
+    const entries = [
+      ...withService(service),
+      ...(configuration.hasTenants ? wildcardsOf(service) : [qualify(DEFAULT_TENANT, '*')]),
+    ].flatMap((name) => configuration.storedNamed(serviceIntentions, name) ?? []);
     return matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
   });
   // Another partition needs an export, whatever the intentions and their default say.
@@ -35,6 +37,7 @@ export function intentionsFor(
 const denialOf = (partition: string): Intention => ({
   ...intentionRecord.zero,
   SourceName: partitionWildcard(partition),
+  DestinationName: '',
   Action: 'deny',
 });
 
@@ -42,7 +45,7 @@ export const groupsIn = ({ entries }: Configuration): MatchOptions => ({
   membersOf: (partition, group) => groupNamed(entries, partition, group)?.members,
 });
 
-function withService(name: string): readonly string[] {
+function withService(name: StoredName): readonly StoredName[] {
   const port = namedPort(name);
   return port ? [name, ...withService(port.service)] : [name];
 }

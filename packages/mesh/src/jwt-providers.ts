@@ -1,5 +1,5 @@
 import { jwtProvider, type JwtProvider } from '@tribune/config-entry';
-import { isQualified, localName } from '@tribune/tenancy';
+import { isQualified, localName, unscoped } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
 
 /** Returns the providers of the proxy's partition with local names, by which intentions and routes refer to them. */
@@ -7,4 +7,4 @@ export const jwtProvidersIn = (configuration: Configuration): readonly JwtProvid
   configuration.entries
     .ofKind(jwtProvider)
     .filter(({ Name }) => configuration.isOwn(Name))
-    .map((one) => (isQualified(one.Name) ? { ...one, Name: localName(one.Name) } : one));
+    .map((one) => (isQualified(one.Name) ? { ...one, Name: unscoped(localName(one.Name)) } : one));

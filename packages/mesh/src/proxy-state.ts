@@ -1,5 +1,6 @@
 import { partitionOfName, type ServiceInstance } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { apiGatewayState, type ApiGatewayState } from './api-gateway/api-gateway';
 import { readingOf } from './configuration';
 import { ingressGatewayState, type IngressGatewayState } from './ingress/ingress-gateway';
@@ -26,7 +27,7 @@ export interface ProxyResult {
 }
 
 /** @param id of the instance that is the proxy: `web-sidecar-proxy` */
-export function proxyState(sources: Sources, node: string, id: string): ProxyResult {
+export function proxyState(sources: Sources, node: StoredName, id: StoredName): ProxyResult {
   const { recorder, configuration } = readingOf(sources, partitionOfName(node));
   const catalog = new RecordedCatalog(sources, recorder, configuration.partition);
   const instance = catalog.instance(node, id);

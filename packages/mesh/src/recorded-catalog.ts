@@ -16,6 +16,7 @@ import {
   serviceKindWatch,
   type ReadTables,
 } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { registeredServices } from './gateway/registered-services';
 import type { Recorder } from './results';
 import { GATEWAYS, type RemoteQuestion, type Sources } from './sources';
@@ -43,24 +44,24 @@ export class RecordedCatalog {
     return partition === this.partition ? this.tables : this.allTables;
   }
 
-  instance(node: string, id: string): ServiceInstance | undefined {
+  instance(node: StoredName, id: StoredName): ServiceInstance | undefined {
     return this.recorder.read(instanceWatch(node, id), instanceIn(this.tables, node, id));
   }
 
-  node(name: string): Node | undefined {
+  node(name: StoredName): Node | undefined {
     return this.recorder.read(nodeRowWatch(name), nodeIn(this.tables, name));
   }
 
   /** Instances that accept mesh traffic for a service: its proxies, and those that need none. */
-  meshInstances(service: string): readonly CheckServiceNode[] {
+  meshInstances(service: StoredName): readonly CheckServiceNode[] {
     return this.health(service, true);
   }
 
-  instances(service: string): readonly CheckServiceNode[] {
+  instances(service: StoredName): readonly CheckServiceNode[] {
     return this.health(service, false);
   }
 
-  private health(service: string, connect: boolean): readonly CheckServiceNode[] {
+  private health(service: StoredName, connect: boolean): readonly CheckServiceNode[] {
     const tables = this.tablesFor(partitionOfName(service));
     const { value, watch } = serviceHealth(tables, service, { connect, withoutGateways: true });
     for (const key of watch) this.recorder.read(key, healthIndexIn(tables, service, connect));
@@ -68,11 +69,11 @@ export class RecordedCatalog {
   }
 
   /** The service with this name, unless it is a proxy or a gateway. */
-  registeredService(name: string): readonly RegisteredService[] {
+  registeredService(name: StoredName): readonly RegisteredService[] {
     return this.registered(name, this.instances(name));
   }
 
-  private registered(name: string, instances: readonly CheckServiceNode[]): readonly RegisteredService[] {
+  private registered(name: StoredName, instances: readonly CheckServiceNode[]): readonly RegisteredService[] {
     this.recorder.read(`connect/${name.toLowerCase()}`, isInMeshIn(this.tables, name));
     return registeredServices(
       instances.map(({ service }) => service),
@@ -89,7 +90,7 @@ export class RecordedCatalog {
   meshGateways(partition = this.partition): readonly CheckServiceNode[] {
     const names = JSON.parse(
       this.recorder.read(serviceKindWatch(MESH_GATEWAY), gatewayNamesIn(this.tablesFor(partition))),
-    ) as string[];
+    ) as StoredName[];
     return names
       .filter((name) => partitionOfName(name) === partition)
       .flatMap((name) => this.instances(name))
@@ -101,13 +102,13 @@ export class RecordedCatalog {
     return this.tables.services.byName();
   }
 
-  remoteInstances(datacenter: string, service: string): readonly CheckServiceNode[] | undefined {
+  remoteInstances(datacenter: string, service: StoredName): readonly CheckServiceNode[] | undefined {
     return withoutGateways(this.ask({ datacenter, service }));
   }
 
   /** The services of another datacenter themselves. They have no instances until it has answered. */
   servicesIn(datacenter: string): KnownServices {
-    const instances = (service: string) => this.ask({ datacenter, service, isDirect: true }) ?? [];
+    const instances = (service: StoredName) => this.ask({ datacenter, service, isDirect: true }) ?? [];
     return { instances, registeredService: (name) => this.registered(name, instances(name)) };
   }
 
@@ -115,7 +116,7 @@ export class RecordedCatalog {
     return this.ask({ datacenter, service: GATEWAYS })?.filter(({ service }) => connectsDatacenters(service));
   }
 
-  queriedInstances(datacenter: string, query: string): readonly CheckServiceNode[] | undefined {
+  queriedInstances(datacenter: string, query: StoredName): readonly CheckServiceNode[] | undefined {
     return withoutGateways(this.ask({ datacenter, service: query, isQuery: true }));
   }
 
@@ -129,11 +130,11 @@ const withoutGateways = (instances: readonly CheckServiceNode[] | undefined): re
   instances?.filter(({ service }) => service.kind !== 'terminating-gateway');
 
 // Results keep these functions, which therefore refer to nothing but the tables.
-const instanceIn = (tables: ReadTables, node: string, id: string) => () => tables.services.get(node, id);
-const nodeIn = (tables: ReadTables, name: string) => () => tables.nodes.get(name);
-const isInMeshIn = (tables: ReadTables, service: string) => () => tables.services.hasConnectFor(service);
+const instanceIn = (tables: ReadTables, node: StoredName, id: StoredName) => () => tables.services.get(node, id);
+const nodeIn = (tables: ReadTables, name: StoredName) => () => tables.nodes.get(name);
+const isInMeshIn = (tables: ReadTables, service: StoredName) => () => tables.services.hasConnectFor(service);
 const servicesIndexIn = (tables: ReadTables) => () => maxIndex(tables, 'services');
-const healthIndexIn = (tables: ReadTables, service: string, connect: boolean) => () =>
+const healthIndexIn = (tables: ReadTables, service: StoredName, connect: boolean) => () =>
   serviceIndex(tables, service, { connect, checks: true });
 
 const knownGateways = new WeakMap<ReadTables, { readonly index: number; readonly names: string }>();

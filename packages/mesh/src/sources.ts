@@ -1,5 +1,6 @@
 import type { CheckServiceNode } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /** What the state of a proxy is made from. */
 export interface Sources {
@@ -33,7 +34,7 @@ export interface ProxyAccess {
   /** Shared results depend on this. For the proxy's partition, it must be the same in all sources with the same `tables`. */
   readsCatalog(resource: 'service' | 'node', name: string): boolean;
   /** Proxies with the same `tables` can differ in this, so it must be a part of the key of a result that depends on it. */
-  readsEntry(kind: string, name: string): boolean;
+  readsEntry(kind: string, name: StoredName): boolean;
 }
 
 /** What the other datacenters have answered, and prepared queries. */
@@ -46,7 +47,7 @@ export interface RemoteDatacenters {
 /** Which instances there accept mesh traffic for a service, or are found by a prepared query, or which mesh gateways there are. */
 export interface RemoteQuestion {
   readonly datacenter: string;
-  readonly service: string | typeof GATEWAYS;
+  readonly service: StoredName | typeof GATEWAYS;
   /** `service` is the name of a prepared query. Also the own datacenter can be asked then. @default false */
   readonly isQuery?: boolean;
   /** The instances of the service themselves. @default what accepts mesh traffic for it */

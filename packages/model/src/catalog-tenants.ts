@@ -6,6 +6,9 @@ import {
   qualifyLike,
   tenant,
   tenantOf,
+  unscoped,
+  type Local,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import type { HealthCheck, JsonObject, JsonValue, ServiceInstance } from './catalog';
@@ -17,16 +20,17 @@ import type { CheckDefinition, ServiceDefinition } from './service-definition';
  */
 
 type Proxied = Pick<ServiceInstance, 'service' | 'proxy'>;
+type InstanceNames = Pick<ServiceInstance, 'id' | 'service'>;
 type CheckNames = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceName'>;
 
 /** An empty name means that there is none, in every tenant. */
-const nameIn = (of: Tenant, name: string): string => name && qualify(of, name);
-const nodeIn = ({ partition }: Tenant, name: string): string => name && inPartition(partition, name);
-const nameLike = (other: string, name: JsonValue | undefined): string =>
+const nameIn = (of: Tenant, name: string): StoredName => name && qualify(of, name);
+const nodeIn = ({ partition }: Tenant, name: string): StoredName => name && inPartition(partition, name);
+const nameLike = (other: StoredName, name: JsonValue | undefined): StoredName =>
   typeof name === 'string' && name !== '' ? qualifyLike(other, name) : '';
 
 /** Returns the stored name of the service that a proxy stands for, or '' if it names none. */
-export const proxyDestination = ({ service, proxy }: Proxied): string =>
+export const proxyDestination = ({ service, proxy }: Proxied): StoredName =>
   nameLike(service, proxy?.DestinationServiceName);
 
 /** Returns the stored ID of the instance that a sidecar proxy stands for, or '' if it names none. */
@@ -52,44 +56,49 @@ export function dnsTenantLabels(name: string): readonly string[] {
   ];
 }
 
-export const instanceIn = <Instance extends Pick<ServiceInstance, 'id' | 'service'>>(
+export const instanceIn = <Instance extends Local<InstanceNames>>(
   of: Tenant,
   instance: Instance,
-): Instance => ({
+): Instance & InstanceNames => ({
   ...instance,
   id: nameIn(of, instance.id),
   service: nameIn(of, instance.service),
 });
 
-export const checkIn = <Check extends CheckNames>(of: Tenant, check: Check): Check => ({
+export const checkIn = <Check extends Local<CheckNames>>(of: Tenant, check: Check): Check & CheckNames => ({
   ...check,
   node: nodeIn(of, check.node),
-  checkId: check.serviceId === '' ? check.checkId : nameIn(of, check.checkId),
+  checkId: check.serviceId === '' ? unscoped(check.checkId) : nameIn(of, check.checkId),
   serviceId: nameIn(of, check.serviceId),
   serviceName: nameIn(of, check.serviceName),
 });
 
-export const serviceDefinitionIn = (of: Tenant, definition: ServiceDefinition): ServiceDefinition => ({
+export const serviceDefinitionIn = (
+  of: Tenant,
+  { sidecar, ...definition }: Local<ServiceDefinition>,
+): ServiceDefinition => ({
   ...definition,
   service: instanceIn(of, definition.service),
-  checks: definition.checks.map((check) => withAliasIn(of, { ...check, checkId: nameIn(of, check.checkId) })),
-  ...(definition.sidecar && { sidecar: serviceDefinitionIn(of, definition.sidecar) }),
+  checks: definition.checks.map((check) => withNamesIn(of, check, nameIn(of, check.checkId))),
+  ...(sidecar && { sidecar: serviceDefinitionIn(of, sidecar) }),
 });
 
 /** Qualifies a check that is not a part of a service definition. Its name is its ID if it has none. */
-export function checkDefinitionIn(of: Tenant, check: CheckDefinition): CheckDefinition {
-  const checkId = check.serviceId === '' ? check.checkId : nameIn(of, check.checkId || check.name);
-  return withAliasIn(of, { ...check, checkId, serviceId: nameIn(of, check.serviceId) });
+export function checkDefinitionIn(of: Tenant, check: Local<CheckDefinition>): CheckDefinition {
+  const checkId = check.serviceId === '' ? unscoped(check.checkId) : nameIn(of, check.checkId || check.name);
+  return withNamesIn(of, check, checkId);
 }
 
-const withAliasIn = (of: Tenant, check: CheckDefinition): CheckDefinition => ({
+const withNamesIn = (of: Tenant, check: Local<CheckDefinition>, checkId: StoredName): CheckDefinition => ({
   ...check,
+  checkId,
+  serviceId: nameIn(of, check.serviceId),
   aliasNode: nodeIn(of, check.aliasNode),
   aliasService: nameIn(of, check.aliasService),
 });
 
 /** Returns the instances and checks of a definition, for {@link markedNameOf}. */
-export const recordsOf = ({ service, checks, sidecar }: ServiceDefinition): readonly object[] => [
+export const recordsOf = ({ service, checks, sidecar }: Local<ServiceDefinition>): readonly object[] => [
   service,
   ...checks,
   ...(sidecar ? recordsOf(sidecar) : []),

@@ -1,5 +1,5 @@
 import { type JsonObject } from '@tribune/http-api';
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, qualifyLike, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Lease } from './lease';
 
 /**
@@ -9,7 +9,7 @@ import type { Lease } from './lease';
 export interface Node {
   /** UUID text, or '' for a node registered without one. */
   readonly id: string;
-  readonly node: string;
+  readonly node: StoredName;
   readonly address: string;
   readonly datacenter: string;
   readonly taggedAddresses: Readonly<Record<string, string>> | null;
@@ -48,9 +48,9 @@ export type { JsonObject, JsonValue } from '@tribune/http-api';
 
 /** One instance of a service on one node. `id` is unique on its node only. */
 export interface ServiceInstance {
-  readonly node: string;
-  readonly id: string;
-  readonly service: string;
+  readonly node: StoredName;
+  readonly id: StoredName;
+  readonly service: StoredName;
   /** '' typical, or connect-proxy, mesh-gateway, terminating-gateway, ingress-gateway. */
   readonly kind: string;
   readonly tags: readonly string[] | null;
@@ -83,15 +83,15 @@ export interface ServiceInstance {
 export type CheckStatus = string;
 
 export interface HealthCheck {
-  readonly node: string;
-  readonly checkId: string;
+  readonly node: StoredName;
+  readonly checkId: StoredName;
   readonly name: string;
   readonly status: CheckStatus;
   readonly notes: string;
   readonly output: string;
   /** '' for a check of the node itself. */
-  readonly serviceId: string;
-  readonly serviceName: string;
+  readonly serviceId: StoredName;
+  readonly serviceName: StoredName;
   readonly serviceTags: readonly string[] | null;
   /** http, tcp, ttl …, or ''. */
   readonly type: string;
@@ -130,16 +130,16 @@ export function aggregatedStatus(checks: readonly HealthCheck[]): 'passing' | 'w
   return worst;
 }
 
-export const SERF_HEALTH_CHECK_ID = 'serfHealth';
-export const NODE_MAINTENANCE_CHECK_ID = '_node_maintenance';
+export const SERF_HEALTH_CHECK_ID = unscoped('serfHealth');
+export const NODE_MAINTENANCE_CHECK_ID = unscoped('_node_maintenance');
 export const SERVICE_MAINTENANCE_CHECK_PREFIX = '_service_maintenance:';
 
 /** Whether a check stands for the maintenance mode of its node or instance. */
-export const isMaintenance = ({ checkId }: Pick<HealthCheck, 'checkId'>): boolean =>
+export const isMaintenance = ({ checkId }: { readonly checkId: string }): boolean =>
   checkId === NODE_MAINTENANCE_CHECK_ID || localName(checkId).startsWith(SERVICE_MAINTENANCE_CHECK_PREFIX);
 
 /** Returns the ID of a check that is made from the ID of its instance, in the same tenant. */
-export const derivedCheckId = (prefix: string, serviceId: string): string =>
-  qualifyLike(serviceId, prefix + localName(serviceId));
+export const derivedCheckId = (prefix: string, serviceId: StoredName, suffix = ''): StoredName =>
+  qualifyLike(serviceId, prefix + localName(serviceId) + suffix);
 
-export const CONSUL_SERVICE_NAME = 'consul';
+export const CONSUL_SERVICE_NAME = unscoped('consul');

@@ -1,3 +1,5 @@
+import { unscoped } from '@tribune/tenancy';
+
 /** Entries of this kind are the roots that services trust, named by their id. Their value is a {@link CertificateRoot}. */
 export const CERTIFICATE_ROOT = 'connect-ca-root';
 
@@ -29,7 +31,7 @@ export interface CertificateRoot {
 }
 
 /** The entry with the private key. Only servers hold it: client agents subscribe to no entries of this kind. */
-export const SIGNING_AUTHORITY = { kind: 'connect-ca', name: 'consul' } as const;
+export const SIGNING_AUTHORITY = { kind: 'connect-ca', name: unscoped('consul') } as const;
 
 /** Who has the key of the root certificate. */
 export const AUTHORITY_PROVIDERS = ['consul', 'vault', 'aws-pca'] as const;
@@ -49,7 +51,7 @@ export interface SigningAuthority {
 }
 
 /** The entry with the {@link AuthorityConfiguration}. It may contain a private key. */
-export const AUTHORITY_CONFIGURATION = { kind: 'connect-ca', name: 'configuration' } as const;
+export const AUTHORITY_CONFIGURATION = { kind: 'connect-ca', name: unscoped('configuration') } as const;
 
 export interface AuthorityConfiguration {
   readonly provider: string;

@@ -1,5 +1,14 @@
 // Not from the index of the package: each sidecar without Envoy is a process that loads this file.
-import { DEFAULT_NAME, isQualified, localName, qualify, tenant, tenantNameProblem, tenantOf } from '@tribune/tenancy';
+import {
+  DEFAULT_NAME,
+  isQualified,
+  localName,
+  qualify,
+  tenant,
+  tenantNameProblem,
+  tenantOf,
+  type StoredName,
+} from '@tribune/tenancy';
 
 /** The name in the certificate of a service of the mesh (SPIFFE). `service` is its stored name. */
 export function serviceIdentity(trustDomain: string, datacenter: string, service: string): string {
@@ -60,13 +69,13 @@ export function readIdentity(uri: string): SpiffeId | undefined {
 }
 
 /** Returns the stored name of the identity's service or node, or undefined if its tenant or name cannot exist. */
-export function identifiedName({ partition, namespace, name }: SpiffeId): string | undefined {
+export function identifiedName({ partition, namespace, name }: SpiffeId): StoredName | undefined {
   const isValid = !isQualified(name) && [partition, namespace].every((one) => tenantNameProblem(one) === undefined);
   return isValid ? qualify(tenant(partition, namespace), name) : undefined;
 }
 
 /** The stored name of the service that an identity names; '' for the identity of something else. Undefined if the text is no identity of the mesh. */
-export function identifiedService(uri: string): string | undefined {
+export function identifiedService(uri: string): StoredName | undefined {
   const identity = readIdentity(uri);
   return identity?.kind === 'service' ? identifiedName(identity) : identity && '';
 }

@@ -189,7 +189,13 @@ export {
   type ServerTags,
 } from './member';
 export { EMPTY_CHECK_DEFINITION } from './check-definition';
-export { LEASE_TTL_MAX_MS, LEASE_TTL_MIN_MS, LEASE_TTL_MS, type LeaseRegistration } from './lease-registration';
+export {
+  leaseRegistrationIn,
+  LEASE_TTL_MAX_MS,
+  LEASE_TTL_MIN_MS,
+  LEASE_TTL_MS,
+  type LeaseRegistration,
+} from './lease-registration';
 export { type CheckDefinition, type ServiceDefinition } from './service-definition';
 export {
   checkDefinitionIn,

@@ -1,3 +1,5 @@
+import type { StoredName } from '@tribune/tenancy';
+
 /**
  * Changes of keys that do not hold for everybody yet. They are entries, named by the key: of this kind while they wait for approval, and of
  * {@link STAGED_KEY} while only some clients have the value.
@@ -31,7 +33,7 @@ export interface KeyChange {
   /** How long only they have it. Then it goes back, unless it was released. */
   readonly ForMs?: number;
   /** It also goes back as soon as more instances of this service fail. */
-  readonly Service?: string;
+  readonly Service?: StoredName;
   /** The accessor of the second token. */
   readonly ApprovedBy?: string;
   /** Only of staged ones: when they go back. */

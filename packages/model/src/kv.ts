@@ -1,5 +1,7 @@
+import type { StoredName } from '@tribune/tenancy';
+
 export interface KvEntry {
-  readonly key: string;
+  readonly key: StoredName;
   readonly value: Uint8Array;
   /** Opaque unsigned 64-bit number of the client; exact to the last digit. */
   readonly flags: bigint;

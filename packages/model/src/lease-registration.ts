@@ -1,3 +1,5 @@
+import { inDefaultTenant, type Local, type Tenant } from '@tribune/tenancy';
+import { instanceIn } from './catalog-tenants';
 import type { InstanceDraft } from './definitions/instance-rules';
 import type { CheckDefinition } from './service-definition';
 
@@ -17,3 +19,9 @@ export interface LeaseRegistration {
   /** Of the holder who changes its registration. Without it, the registration takes the instance over. */
   readonly lease?: string;
 }
+
+/** The IDs of its checks are only suffixes of that of the instance, so they get no tenant. */
+export const leaseRegistrationIn = (of: Tenant, given: Local<LeaseRegistration>): LeaseRegistration => ({
+  ...inDefaultTenant<LeaseRegistration>(given),
+  service: instanceIn(of, given.service),
+});

@@ -1,4 +1,4 @@
-import { inPartition, localName, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { derivedCheckId, type HealthCheck, type Node, type Unindexed } from './catalog';
 
 /**
@@ -18,7 +18,7 @@ export interface Lease {
 /** A lease as its holder names it. */
 export interface LeaseKey {
   /** Id of the instance. */
-  readonly instance: string;
+  readonly instance: StoredName;
   readonly lease: string;
 }
 
@@ -34,18 +34,18 @@ export const LEASED_NODE = 'leased';
 export const isLeasedNode = (name: string): boolean => localName(name).toLowerCase() === LEASED_NODE;
 
 /** Returns the stored name of that node in the partition of another stored name, such as the ID of an instance. */
-export const leasedNodeOf = (name: string): string => inPartition(tenantOf(name).partition, LEASED_NODE);
+export const leasedNodeOf = (name: string): StoredName => inPartition(tenantOf(name).partition, LEASED_NODE);
 
 /** The critical check of an instance whose lease was not renewed, and that stays for a while because its service is guarded. */
 export const expiredLeaseCheck = (
-  serviceId: string,
+  serviceId: StoredName,
 ): Pick<HealthCheck, 'checkId' | 'name' | 'notes' | 'output' | 'type'> => ({
   ...{ checkId: derivedCheckId('_lease:', serviceId), name: 'Lease', notes: '', type: 'lease' },
   output: 'The lease was not renewed',
 });
 
 /** Every instance on it has an address of its own. */
-export const leasedNode = (datacenter: string, node = LEASED_NODE): Unindexed<Node> => ({
+export const leasedNode = (datacenter: string, node = inPartition(DEFAULT_NAME, LEASED_NODE)): Unindexed<Node> => ({
   id: '',
   node,
   address: '0.0.0.0',

@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, isQualified, localName, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, isQualified, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { hostNameOf } from './discovery/named-port';
 
 /*
@@ -26,8 +26,8 @@ export function serviceServerName({ service, subset, datacenter }: MeshDestinati
 }
 
 /** A peered cluster asks for a service by this server name. All arguments are those of the exporting cluster. */
-export const peeredServerName = (service: string, peer: string, trustDomain: string): string =>
-  `${hostNameOf(localName(service))}.${tenantLabels(service)}.${peer}.external.${trustDomain}`;
+export const peeredServerName = (service: StoredName, peer: string, trustDomain: string): string =>
+  `${hostNameOf(service)}.${tenantLabels(service)}.${peer}.external.${trustDomain}`;
 
 /** Returns the name of the peer in a {@link peeredServerName}. */
 export function peerInServerName(name: string): string {
@@ -65,9 +65,9 @@ export function resourceName(name: string): string {
 }
 
 /** An ingress gateway serves a service for these hosts unless its entry names others. */
-export function ingressHost(service: string): string {
+export function ingressHost(service: StoredName): string {
   const { namespace } = tenantOf(service);
-  return `${hostNameOf(localName(service))}.ingress.${namespace === DEFAULT_NAME ? '' : `${namespace}.`}*`;
+  return `${hostNameOf(service)}.ingress.${namespace === DEFAULT_NAME ? '' : `${namespace}.`}*`;
 }
 
 const withSubset = (service: string, subset: string): string =>

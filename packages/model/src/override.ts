@@ -1,4 +1,4 @@
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, lowerCased, qualifyLike, unscoped, type StoredName } from '@tribune/tenancy';
 import {
   derivedCheckId,
   isMaintenance,
@@ -16,7 +16,7 @@ import {
  */
 export interface Override {
   /** As the user wrote it. */
-  readonly node: string;
+  readonly node: StoredName;
   /** In maintenance, or not, whatever the agent says. Absent: as the agent says. */
   readonly maintenance?: boolean;
   readonly drain?: true;
@@ -29,7 +29,7 @@ export interface Override {
   /** Removed from the catalog, until the agent registers it again. */
   readonly removed?: true;
   /** Of the instance that was removed. */
-  readonly service?: string;
+  readonly service?: StoredName;
   /** The agent's own maintenance check, which is not in the catalog while `maintenance` is set here. */
   readonly own?: OwnCheck;
 }
@@ -39,9 +39,9 @@ export type OwnCheck = Pick<HealthCheck, 'name' | 'status' | 'notes' | 'output' 
 export const OVERRIDE_KINDS = 'override/';
 /** Names of nodes and ids of instances are compared without regard to case. */
 export const overrideKind = (node: string): string => OVERRIDE_KINDS + node.toLowerCase();
-export const overrideName = (serviceId: string): string => serviceId.toLowerCase();
+export const overrideName = (serviceId: StoredName): StoredName => lowerCased(serviceId);
 
-const NODE_DRAIN = '_node_drain';
+const NODE_DRAIN = unscoped('_node_drain');
 const SERVICE_DRAIN_PREFIX = '_service_drain:';
 
 /** Whether a check stands for a drain of its node or instance. */
@@ -53,17 +53,17 @@ export const isOverrideCheck = (check: Pick<HealthCheck, 'checkId'>): boolean =>
 
 /** What a check is about: a node, or an instance on it. */
 export interface CheckSubject {
-  readonly node: string;
+  readonly node: StoredName;
   /** '' for the node itself. */
-  readonly serviceId: string;
-  readonly serviceName: string;
+  readonly serviceId: StoredName;
+  readonly serviceName: StoredName;
   readonly serviceTags: readonly string[] | null;
 }
 
 type OverridingCheck = Pick<HealthCheck, 'checkId' | 'name' | 'notes' | 'type'>;
 
 /** The critical check that puts a node or an instance in maintenance, with Consul's texts. */
-export function maintenanceCheck(serviceId: string, reason = ''): OverridingCheck {
+export function maintenanceCheck(serviceId: StoredName, reason = ''): OverridingCheck {
   const [what, Name] = serviceId === '' ? ['node', 'Node'] : ['service', 'Service'];
   return {
     checkId: serviceId === '' ? NODE_MAINTENANCE_CHECK_ID : derivedCheckId(SERVICE_MAINTENANCE_CHECK_PREFIX, serviceId),
@@ -75,7 +75,7 @@ export function maintenanceCheck(serviceId: string, reason = ''): OverridingChec
 }
 
 /** The critical check of a node or an instance that gets no new requests. */
-export function drainCheck(serviceId: string, reason = ''): OverridingCheck {
+export function drainCheck(serviceId: StoredName, reason = ''): OverridingCheck {
   const what = serviceId === '' ? 'Node' : 'Service';
   return {
     checkId: serviceId === '' ? NODE_DRAIN : derivedCheckId(SERVICE_DRAIN_PREFIX, serviceId),
@@ -97,8 +97,8 @@ export function overridingChecks(subject: CheckSubject, override: Override): Uni
 
 /** Whether the id is that of a maintenance or drain check, and of which instance ('' for the node). */
 export function overridingCheckOf(
-  checkId: string,
-): { readonly field: 'maintenance' | 'drain'; readonly serviceId: string } | undefined {
+  checkId: StoredName,
+): { readonly field: 'maintenance' | 'drain'; readonly serviceId: StoredName } | undefined {
   // Called for every check that is registered.
   const local = localName(checkId);
   if (!local.startsWith('_')) return undefined;
@@ -106,7 +106,7 @@ export function overridingCheckOf(
   if (id === NODE_MAINTENANCE_CHECK_ID) return { field: 'maintenance', serviceId: '' };
   if (id === NODE_DRAIN) return { field: 'drain', serviceId: '' };
   const hasPrefix = (prefix: string): boolean => localName(id).startsWith(prefix);
-  const behind = (prefix: string): string => qualifyLike(checkId, local.slice(prefix.length));
+  const behind = (prefix: string): StoredName => qualifyLike(checkId, local.slice(prefix.length));
   if (hasPrefix(SERVICE_MAINTENANCE_CHECK_PREFIX))
     return { field: 'maintenance', serviceId: behind(SERVICE_MAINTENANCE_CHECK_PREFIX) };
   if (hasPrefix(SERVICE_DRAIN_PREFIX)) return { field: 'drain', serviceId: behind(SERVICE_DRAIN_PREFIX) };

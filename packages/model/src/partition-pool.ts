@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
 import type { Member } from './member';
 
 /** A client agent outside the default partition has its partition in this gossip tag. */
@@ -16,5 +16,5 @@ export const partitionOfPool = (pool: string): string | undefined =>
 export const partitionOfMember = ({ tags }: Pick<Member, 'tags'>): string => tags[PARTITION_TAG] || DEFAULT_NAME;
 
 /** Returns the stored name of a member's node. */
-export const nodeOfMember = (member: Pick<Member, 'name' | 'tags'>): string =>
+export const nodeOfMember = (member: Pick<Member, 'name' | 'tags'>): StoredName =>
   inPartition(partitionOfMember(member), member.name);

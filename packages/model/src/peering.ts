@@ -1,3 +1,4 @@
+import { unscoped, type StoredName } from '@tribune/tenancy';
 import type { Locality } from './catalog';
 import { PEER_ADDRESS } from './virtual-address';
 
@@ -14,7 +15,7 @@ export const PEER_MESH = 'peer-mesh';
  * Created by the leader once every server knows it. From then on, this cluster speaks Consul's protocol with its peers, if they
  * can, and stores what it imports: {@link PEER_EXPORTS} and {@link peerInstances}.
  */
-export const PEER_STREAMS = { kind: 'peer-streams', name: 'consul' } as const;
+export const PEER_STREAMS = { kind: 'peer-streams', name: unscoped('consul') } as const;
 
 /** The kind of the entries with the names of the services that a peered cluster exports, as a JSON list by the name of the peering. */
 export const PEER_EXPORTS = 'peer-exports';
@@ -66,7 +67,7 @@ export interface PeerGateway {
 
 /** A service that a peered cluster exports. */
 export interface PeerService {
-  readonly name: string;
+  readonly name: StoredName;
   readonly protocol: string;
   /** Other services whose instances can answer, as they present themselves. */
   readonly others?: readonly string[];

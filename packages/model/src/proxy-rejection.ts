@@ -1,10 +1,12 @@
+import { unscoped, type StoredName } from '@tribune/tenancy';
+
 /** Entries of this kind say what an Envoy has rejected of its configuration, named by {@link rejectionName}. */
 export const PROXY_REJECTION = 'proxy-rejection';
 
 export interface ProxyRejection {
-  readonly node: string;
+  readonly node: StoredName;
   /** Id of the instance that is the proxy. */
-  readonly proxy: string;
+  readonly proxy: StoredName;
   readonly resources: readonly RejectedResource[];
 }
 
@@ -17,5 +19,5 @@ export interface RejectedResource {
   readonly reason: string;
 }
 
-export const rejectionName = ({ node, proxy }: Pick<ProxyRejection, 'node' | 'proxy'>): string =>
-  JSON.stringify([node, proxy]).toLowerCase();
+export const rejectionName = ({ node, proxy }: Pick<ProxyRejection, 'node' | 'proxy'>): StoredName =>
+  unscoped(JSON.stringify([node, proxy]).toLowerCase());

@@ -2,6 +2,7 @@
  * Compatibility with the releases of levels 1 to 3, which know no level. They announce a version and one gossip tag for each
  * feature, and store one mark for each feature that all servers know. They look for those tags and marks, so this build keeps both.
  */
+import { unscoped, type StoredName } from '@tribune/tenancy';
 import { ANY_CASE, KEY_RULES } from './config-entry';
 import { PEER_STREAMS } from './peering';
 
@@ -26,15 +27,15 @@ export function releasedLevelOf(tags: Readonly<Record<string, string>>): number 
 export interface LevelMark {
   readonly level: number;
   readonly kind?: string;
-  readonly name: string;
+  readonly name: StoredName;
   readonly value: string;
 }
 
-export const KEY_RULES_OBEYED = { kind: 'obeyed-entries', name: KEY_RULES } as const;
+export const KEY_RULES_OBEYED = { kind: 'obeyed-entries', name: unscoped(KEY_RULES) } as const;
 
 /** The marks are in the order of their levels. The state machine reads `ANY_CASE`, and peering reads `PEER_STREAMS`. */
 export const LEVEL_MARKS: readonly LevelMark[] = [
-  { level: 2, name: 'commands', value: '"1.22"' },
+  { level: 2, name: unscoped('commands'), value: '"1.22"' },
   { level: 3, ...ANY_CASE, value: '{}' },
   { level: 3, ...PEER_STREAMS, value: '{}' },
   { level: 3, ...KEY_RULES_OBEYED, value: '{}' },

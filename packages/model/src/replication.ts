@@ -1,8 +1,10 @@
+import { unscoped } from '@tribune/tenancy';
+
 /** The entry of this kind and name holds when keys were changed: pairs of an index and the time of the wall clock. */
-export const CHANGE_TIMES = { kind: 'change-times', name: 'kv' } as const;
+export const CHANGE_TIMES = { kind: 'change-times', name: unscoped('kv') } as const;
 
 /** The entry of this kind and name tells which keys this datacenter copies from others, so that loops are noticed. */
-export const COPIED_KEYS = { kind: 'copied-keys', name: 'kv' } as const;
+export const COPIED_KEYS = { kind: 'copied-keys', name: unscoped('kv') } as const;
 
 /** Entries of this kind hold what keys were when this datacenter and another one were last the same. */
 export const SYNCED_KEYS = 'synced-keys';

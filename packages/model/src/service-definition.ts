@@ -1,13 +1,14 @@
+import type { StoredName } from '@tribune/tenancy';
 import type { ServiceInstance, Unindexed } from './catalog';
 
 /** How a check is run. Exactly one kind of target is set; durations in nanoseconds, 0 for "the default". */
 export interface CheckDefinition {
-  readonly checkId: string;
+  readonly checkId: StoredName;
   readonly name: string;
   readonly notes: string;
   /** Initial status; '' means critical. */
   readonly status: string;
-  readonly serviceId: string;
+  readonly serviceId: StoredName;
   readonly token: string;
   readonly args: readonly string[];
   readonly http: string;
@@ -24,8 +25,8 @@ export interface CheckDefinition {
   readonly h2ping: string;
   readonly h2pingUseTls: boolean;
   readonly ttlNs: number;
-  readonly aliasNode: string;
-  readonly aliasService: string;
+  readonly aliasNode: StoredName;
+  readonly aliasService: StoredName;
   readonly dockerContainerId: string;
   readonly shell: string;
   readonly osService: string;

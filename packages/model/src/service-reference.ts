@@ -1,6 +1,7 @@
 import {
   ANY_NAMESPACE,
   DEFAULT_NAME,
+  DEFAULT_TENANT,
   inPartition,
   isInTenant,
   isQualified,
@@ -9,6 +10,9 @@ import {
   qualifyLike,
   tenant,
   tenantOf,
+  unscoped,
+  type LocalName,
+  type StoredName,
 } from '@tribune/tenancy';
 
 /** The tenant that a reference names. An empty part is that of the object which contains the reference. */
@@ -18,7 +22,7 @@ export interface ReferredTenant {
 }
 
 /** Returns the stored name that a reference means. `owner` is the stored name of the object that contains it. */
-export function referredName(owner: string, name: string, { Partition, Namespace }: ReferredTenant): string {
+export function referredName(owner: string, name: string, { Partition, Namespace }: ReferredTenant): StoredName {
   const own = tenantOf(owner);
   const namespace = Namespace || (own.namespace === ANY_NAMESPACE ? DEFAULT_NAME : own.namespace);
   return qualify(tenant(Partition || own.partition, namespace), name);
@@ -27,11 +31,11 @@ export function referredName(owner: string, name: string, { Partition, Namespace
 export const partitionOfName = (name: string): string => tenantOf(name).partition;
 
 /** Returns the stored name of an object that holds for the whole partition of `other`, such as `proxy-defaults`. */
-export const inPartitionOf = (other: string, name: string): string =>
-  isQualified(other) ? inPartition(partitionOfName(other), name) : name;
+export const inPartitionOf = (other: StoredName, name: LocalName): StoredName =>
+  isQualified(other) ? inPartition(partitionOfName(other), name) : unscoped(name);
 
 /** Returns the name with the same namespace in another partition. */
-export const movedTo = (partition: string, name: string): string =>
+export const movedTo = (partition: string, name: string): StoredName =>
   qualify({ partition, namespace: tenantOf(name).namespace }, localName(name));
 
 const WILDCARD = '*';
@@ -42,11 +46,11 @@ export const isWildcard = (name: string): boolean => localName(name) === WILDCAR
 export const isCoveredBy = (pattern: string, name: string): boolean =>
   isWildcard(pattern) && isInTenant(tenantOf(pattern), name);
 
-export const partitionWildcard = (partition: string): string =>
+export const partitionWildcard = (partition: string): StoredName =>
   qualify({ partition, namespace: ANY_NAMESPACE }, WILDCARD);
 
-const DEFAULT_WILDCARDS = [WILDCARD, partitionWildcard(DEFAULT_NAME)];
+const DEFAULT_WILDCARDS = [qualify(DEFAULT_TENANT, WILDCARD), partitionWildcard(DEFAULT_NAME)];
 
 /** Returns the wildcards that cover a name, the more exact one first. */
-export const wildcardsOf = (name: string): readonly string[] =>
+export const wildcardsOf = (name: StoredName): readonly StoredName[] =>
   isQualified(name) ? [qualifyLike(name, WILDCARD), partitionWildcard(partitionOfName(name))] : DEFAULT_WILDCARDS;

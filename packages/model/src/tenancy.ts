@@ -1,7 +1,7 @@
-import { inPartition, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { inPartition, localName, tenantOf, unscoped, type StoredName, type Tenant } from '@tribune/tenancy';
 
 /** Namespaces and admin partitions are on while this entry exists. */
-export const TENANCY = { kind: 'tenancy', name: 'enabled' } as const;
+export const TENANCY = { kind: 'tenancy', name: unscoped('enabled') } as const;
 /** The cluster level from which the switch can be turned on. */
 export const TENANCY_LEVEL = 5;
 
@@ -10,7 +10,7 @@ export const NAMESPACE = 'namespace';
 /** The value of an entry of this kind is a {@link Partition}. The partition `default` exists without an entry. */
 export const PARTITION = 'partition';
 
-export const namespaceEntryName = ({ partition, namespace }: Tenant): string => inPartition(partition, namespace);
+export const namespaceEntryName = ({ partition, namespace }: Tenant): StoredName => inPartition(partition, namespace);
 
 export const namespaceOfEntry = (name: string): Tenant => ({
   partition: tenantOf(name).partition,

@@ -2,7 +2,7 @@ import type { Grant, Requirement } from '@tribune/acl';
 import type { KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { Indexed, ReadTables } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import type { Freshness, GrantedRead } from './read';
 
 /** What a handler wants to read from the state. */
@@ -13,7 +13,7 @@ interface QueryScope<Response> {
   readonly topics: readonly Topic[];
   readonly access: ReadAccess;
   /** The prefix of the keys that are read. Some callers can get canary values of them. */
-  readonly keys?: string | undefined;
+  readonly keys?: StoredName | undefined;
   /** @default that of the operation */
   readonly tenant?: Tenant | undefined;
   /** The query lists the rows of all tenants, and chooses among them itself. */

@@ -82,6 +82,7 @@ export { proxyOf } from '@tribune/http-api';
 export { ApiError, invalidArgument, unknownOutcome, type ApiErrorDetail } from './api/api-error';
 export {
   type CatalogApi,
+  type LocalCalls,
   type CatalogDeregistration,
   type CatalogRegistration,
   type InstanceKey,

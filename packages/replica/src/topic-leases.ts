@@ -1,6 +1,7 @@
 import { BoundedMap, CodedError, type Clock } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type WatchKey } from '@tribune/state-store';
+import { decodedName } from '@tribune/tenancy';
 
 export class ReplicaError extends CodedError<{ code: 'REPLICA_UNREACHABLE' } | { code: 'REPLICA_STOPPED' }> {}
 
@@ -119,12 +120,12 @@ export function* topicKeysCovering(key: WatchKey, prefixLengths: Iterable<number
   const [table, name] = slash < 0 ? [key, ''] : [key.slice(0, slash), key.slice(slash + 1)];
   if (CATALOG_KEYS.has(table)) yield topicKey({ kind: 'catalog' });
   if (SESSION_KEYS.has(table)) yield topicKey({ kind: 'sessions' });
-  if (table === 'node') yield topicKey({ kind: 'node', node: name });
-  if (table === 'service' || table === 'connect') yield topicKey({ kind: 'service', service: name });
+  if (table === 'node') yield topicKey({ kind: 'node', node: decodedName(name) });
+  if (table === 'service' || table === 'connect') yield topicKey({ kind: 'service', service: decodedName(name) });
   if (table === 'entries') yield topicKey({ kind: 'entries', of: name });
   if (table !== 'kv' && table !== 'kv-prefix') return;
   for (const length of prefixLengths) {
-    if (length <= name.length) yield topicKey({ kind: 'kvPrefix', prefix: name.slice(0, length) });
+    if (length <= name.length) yield topicKey({ kind: 'kvPrefix', prefix: decodedName(name.slice(0, length)) });
   }
 }
 

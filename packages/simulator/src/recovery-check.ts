@@ -1,4 +1,5 @@
 import { encodeCommand } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { journalDifference } from './checkers/journal-replay';
 import { Client, KEYS, NODE, type ClientWorld } from './workload/client';
 import type { SimServer } from './world/sim-server';
@@ -129,7 +130,14 @@ export class RecoveryCheck {
 
 const REGISTER = encodeCommand({
   type: 'register',
-  node: { id: '', node: NODE, address: '127.0.0.1', datacenter: 'dc1', taggedAddresses: null, meta: null },
+  node: {
+    id: '',
+    node: inDefaultTenant(NODE),
+    address: '127.0.0.1',
+    datacenter: 'dc1',
+    taggedAddresses: null,
+    meta: null,
+  },
   skipNodeUpdate: true,
   checks: [],
 });

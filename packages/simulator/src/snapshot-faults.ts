@@ -1,5 +1,6 @@
 /** Sends a snapshot to a server without data, with a fault at a selected chunk, and verifies the result. */
 import { encodeCommand } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { noFaults } from './faults/profiles';
 import { worldOf } from './simulate';
 import type { SimServer } from './world/sim-server';
@@ -66,7 +67,10 @@ async function clusterWithNewServer(world: World): Promise<{ leader: SimServer; 
   newServer.crash();
   for (let key = 0; key < KEYS; key++) {
     const value = Buffer.alloc(VALUE_BYTES, `${key} `);
-    const command = encodeCommand({ type: 'kv', operation: { verb: 'set', key: `key${key}`, value, flags: 0n } });
+    const command = encodeCommand({
+      type: 'kv',
+      operation: { verb: 'set', key: inDefaultTenant(`key${key}`), value, flags: 0n },
+    });
     void leader.node!.propose(command);
   }
   // Written, and compacted after a snapshot.

@@ -15,6 +15,26 @@ export interface Tenancy {
   readonly hasTenants: boolean;
 }
 
+declare const STORED: unique symbol;
+
+/** The compiler tells such a string from others. At run time there is no difference. */
+export type Stored = string & { readonly [STORED]: true };
+
+/** A name together with its tenant. Only the functions of this file produce one, except for '', which stands for no name. */
+export type StoredName = Stored | '';
+
+/** Any string that is not known to be a {@link StoredName}, so that qualifying a name twice does not compile. */
+export type LocalName = string & { readonly [STORED]?: never };
+
+/** A record as a client gives it, before its names are qualified. */
+export type Local<T> = T extends StoredName
+  ? string
+  : T extends Uint8Array | Function
+    ? T
+    : string extends keyof T
+      ? T
+      : { [Field in keyof T]: Local<T[Field]> };
+
 /** The name of the built-in partition, and of the built-in namespace of each partition. */
 export const DEFAULT_NAME = 'default';
 /** In place of a namespace, this stands for all namespaces of the partition. */
@@ -49,21 +69,43 @@ export const isSameTenant = (a: Tenant, b: Tenant): boolean =>
 export const isDefaultTenant = (of: Tenant): boolean => isSameTenant(of, DEFAULT_TENANT);
 
 /** Returns the stored form of a name. The caller has validated the tenant, and rejected names that {@link isQualified}. */
-export const qualify = (of: Tenant, name: string): string =>
-  isDefaultTenant(of) ? name : `${MARKER}${of.partition}${MARKER}${of.namespace}${MARKER}${name}`;
+export const qualify = (of: Tenant, name: LocalName): StoredName =>
+  (isDefaultTenant(of) ? name : `${MARKER}${of.partition}${MARKER}${of.namespace}${MARKER}${name}`) as StoredName;
 
 /** Returns the stored name of an object that belongs to a whole partition, such as a node. */
-export const inPartition = (partition: string, name: string): string =>
+export const inPartition = (partition: string, name: LocalName): StoredName =>
   qualify({ partition, namespace: DEFAULT_NAME }, name);
 
 /** Returns the stored form of `name` in the tenant of the stored name `other`. */
-export const qualifyLike = (other: string, name: string): string => other.slice(0, localStart(other)) + name;
+export const qualifyLike = (other: StoredName, name: LocalName): StoredName =>
+  (other.slice(0, localStart(other)) + name) as StoredName;
+
+/** Returns the stored name of an object that no tenant's name qualifies, such as a CA root, a token's hash or a node's own check. */
+export const unscoped = (name: LocalName): StoredName => name as StoredName;
+
+/** Returns a client's record as the default tenant stores it, which is unchanged. All names are there while tenants are off. */
+export const inDefaultTenant = <T>(given: NoInfer<Local<T>>): T => given as T;
+
+/** Returns a name that was a {@link StoredName} when Tribune encoded it. The linter allows this only in decoders. */
+export const decodedName = (name: string): StoredName => name as StoredName;
+
+/** The same for all names in a record. */
+export const decodedNames = <T>(decoded: NoInfer<Local<T>>): T => decoded as T;
+
+/** Returns a longer name in the same tenant, such as that of a sidecar or of a key below a prefix. */
+export const withSuffix = (name: StoredName, suffix: LocalName): StoredName => (name + suffix) as StoredName;
+
+/** Returns the first `length` characters of a name, such as a folder of a key. */
+export const truncated = (name: StoredName, length: number): StoredName => name.slice(0, length) as StoredName;
+
+/** Names of tenants are in lower case already, so the result is in the same tenant. */
+export const lowerCased = (name: StoredName): StoredName => name.toLowerCase() as StoredName;
 
 /** All qualified names of a partition begin with this. Names of the default tenant are not among them. */
-export const partitionPrefix = (partition: string): string => `${MARKER}${partition}${MARKER}`;
+export const partitionPrefix = (partition: string): StoredName => `${MARKER}${partition}${MARKER}` as StoredName;
 
 /** Qualified names sort together: from the first of these strings up to, but not including, the second. */
-export const QUALIFIED_RANGE = [MARKER, String.fromCharCode(MARKER_CODE + 1)] as const;
+export const QUALIFIED_RANGE = [MARKER as StoredName, String.fromCharCode(MARKER_CODE + 1)] as const;
 
 /** Whether a name begins with the marker. A user's name that does would pose as a name of another tenant. */
 export const isQualified = (name: string): boolean => name.charCodeAt(0) === MARKER_CODE;

@@ -16,6 +16,7 @@ import type {
   LeafRequest,
   ShownConfiguration,
 } from '@tribune/protocol';
+import { unscoped } from '@tribune/tenancy';
 import type { LocalState } from './local-state/local-state';
 
 const CLUSTER_ID = '11111111-2222-3333-4444-555555555555';
@@ -93,7 +94,7 @@ export class LocalAuthority implements AuthorityApi {
       isActive,
       certificate: this.issuer!.certificate,
     };
-    this.state.apply({ type: 'entry-set', kind: CERTIFICATE_ROOT, name: id, value: JSON.stringify(root) });
+    this.state.apply({ type: 'entry-set', kind: CERTIFICATE_ROOT, name: unscoped(id), value: JSON.stringify(root) });
   }
 
   private validFor(ttlMs: number) {

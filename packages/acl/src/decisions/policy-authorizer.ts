@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { namedPort } from '@tribune/model';
+import { unscoped } from '@tribune/tenancy';
 import {
   UNLIMITED,
   type Authorizer,
@@ -97,7 +98,7 @@ export class PolicyAuthorizer implements Authorizer {
 
 /** A named port (`api:admin`) belongs to its service, unless a rule is for exactly this name. */
 function deciderOfPort(name: string, table: RuleTable, found: Decider | undefined): Decider | undefined {
-  const port = namedPort(name);
+  const port = namedPort(unscoped(name));
   if (!port || (found && !found.rule.isPrefix)) return found;
   const ofService = table.find(port.service);
   return ofService && !ofService.rule.isPrefix ? ofService : found;

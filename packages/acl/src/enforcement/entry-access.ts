@@ -1,6 +1,6 @@
 import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, PARTITION, type EntryKind } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName, qualify, qualifyLike, tenant, tenantOf } from '@tribune/tenancy';
+import { ANY_NAMESPACE, localName, qualify, qualifyLike, tenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
@@ -12,7 +12,7 @@ import { canReadNamespace, enforceNamespace } from './tenant-access';
 /** An entry that is written, or deleted if it has no value. */
 export interface GivenEntry {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   /** JSON text. */
   readonly value?: string;
 }

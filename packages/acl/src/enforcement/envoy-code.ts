@@ -1,4 +1,4 @@
-import { qualifyLike } from '@tribune/tenancy';
+import { qualifyLike, type StoredName } from '@tribune/tenancy';
 import { AccessError, denied } from '../access-error';
 import type { Grant } from '../grant';
 import { write } from './requirement';
@@ -16,7 +16,7 @@ const DEPTH_MAX = 16;
  * @param settings a proxy as it is registered, or the configuration entry of a service
  * @param service its qualified name, which tells the partition
  */
-export function enforceEnvoyCode(grant: Grant, settings: unknown, service = ''): void {
+export function enforceEnvoyCode(grant: Grant, settings: unknown, service: StoredName = ''): void {
   const { authorizer } = grant;
   const partition = qualifyLike(service, '');
   if (authorizer.servicesConfigureEnvoy || authorizer.allows('mesh', 'write', partition)) return;

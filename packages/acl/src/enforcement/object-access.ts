@@ -1,6 +1,14 @@
 import { ACL_KINDS } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
-import { isDefaultTenant, isSameTenant, qualify, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
+import {
+  isDefaultTenant,
+  isSameTenant,
+  qualify,
+  tenantNameProblem,
+  tenantOf,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import { isUuid } from '../changes/ids';
 import { enforce, type Grant } from '../grant';
@@ -16,7 +24,7 @@ type Members = Readonly<Record<string, unknown>>;
 
 interface GivenObject {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   /** The parsed value, or undefined for a deletion. */
   readonly members: object | undefined;
 }

@@ -1,4 +1,5 @@
 import type { Delta, EntryRow, ReadTables, View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 
 type Entries = ReadTables['entries'];
@@ -15,7 +16,7 @@ const OUTDATED_MAX = 10_000;
  */
 export class AccessorIndex {
   /** Accessor in lower case → name of the entry, which may have been deleted since. */
-  private names: Map<string, string> | undefined;
+  private names: Map<string, StoredName> | undefined;
   private outdated = 0;
   private entries: Entries | undefined;
 

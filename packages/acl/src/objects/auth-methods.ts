@@ -1,6 +1,6 @@
 import type { JsonObject } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { qualify, tenant } from '@tribune/tenancy';
+import { qualify, tenant, type StoredName } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import type { Owned, TemplateVariables, Token } from './objects';
 import { ownerOf } from './ownership';
@@ -43,7 +43,7 @@ export const methodOf = (row: EntryRow): AuthMethod => JSON.parse(row.value) as 
 export const ruleOf = (row: EntryRow): BindingRule => JSON.parse(row.value) as BindingRule;
 
 /** Names are compared without regard to case, as in Consul. */
-export const authMethodNamed = ({ entries }: ReadTables, name: string): EntryRow | undefined =>
+export const authMethodNamed = ({ entries }: ReadTables, name: StoredName): EntryRow | undefined =>
   entries.named(ACL_KINDS.authMethod, name);
 
 /** @param method name of its entry */
@@ -51,10 +51,10 @@ export const rulesOf = (tables: ReadTables, method: string): readonly EntryRow[]
   tables.entries.ofKind(ACL_KINDS.bindingRule).filter((row) => isOfMethod(tables, methodOfRule(ruleOf(row)), method));
 
 /** Returns the qualified name of the method of a binding rule. */
-export const methodOfRule = (rule: BindingRule): string => qualify(ownerOf(rule), rule.AuthMethod);
+export const methodOfRule = (rule: BindingRule): StoredName => qualify(ownerOf(rule), rule.AuthMethod);
 
 /** Returns the qualified name of the method that created a token, or '' if none did. */
-export const methodOfToken = ({ AuthMethod, AuthMethodNamespace, Partition, Namespace }: Partial<Token>): string =>
+export const methodOfToken = ({ AuthMethod, AuthMethodNamespace, Partition, Namespace }: Partial<Token>): StoredName =>
   AuthMethod ? qualify(tenant(Partition, AuthMethodNamespace || Namespace), AuthMethod) : '';
 
 /**
@@ -64,7 +64,7 @@ export const methodOfToken = ({ AuthMethod, AuthMethodNamespace, Partition, Name
  * @param named the qualified name that the token or rule has for its method
  * @param method name of its entry
  */
-export function isOfMethod({ entries }: ReadTables, named: string, method: string): boolean {
+export function isOfMethod({ entries }: ReadTables, named: StoredName, method: string): boolean {
   if (named === method) return true;
   return named.toLowerCase() === method.toLowerCase() && !entries.get(ACL_KINDS.authMethod, named);
 }

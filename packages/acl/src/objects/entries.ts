@@ -1,4 +1,5 @@
 import type { EntrySetCommand } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { policyHash, roleHash, tokenHash } from './content-hashes';
 import { secretName } from './hash';
@@ -16,13 +17,13 @@ export const tokenEntry = (token: Omit<Token, 'Hash'>, Hash = tokenHash(token)):
 
 export const roleEntry = (role: Omit<Role, 'Hash'>, Hash = roleHash(role)): ObjectEntry => ({
   kind: ACL_KINDS.role,
-  name: role.ID.toLowerCase(),
+  name: unscoped(role.ID.toLowerCase()),
   value: JSON.stringify({ ...withoutEmpty(role), Hash }),
 });
 
 export const policyEntry = (policy: Omit<Policy, 'Hash'>, Hash = policyHash(policy)): ObjectEntry => ({
   kind: ACL_KINDS.policy,
-  name: policy.ID.toLowerCase(),
+  name: unscoped(policy.ID.toLowerCase()),
   value: JSON.stringify({ ...withoutEmpty(policy), Hash }),
 });
 

@@ -1,5 +1,5 @@
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { DEFAULT_TENANT, unscoped } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { AccessorIndex } from './accessor-index';
 import { secretName } from './hash';
@@ -19,9 +19,10 @@ export function tokenWithAccessor(tables: ReadTables, accessor: string): Found {
 }
 
 export const policyWithId = ({ entries }: ReadTables, id: string): Found =>
-  entries.get(ACL_KINDS.policy, id.toLowerCase());
+  entries.get(ACL_KINDS.policy, unscoped(id.toLowerCase()));
 
-export const roleWithId = ({ entries }: ReadTables, id: string): Found => entries.get(ACL_KINDS.role, id.toLowerCase());
+export const roleWithId = ({ entries }: ReadTables, id: string): Found =>
+  entries.get(ACL_KINDS.role, unscoped(id.toLowerCase()));
 
 /** Names are unique in a tenant, and are compared without regard to case, as in Consul. */
 export function policyNamed({ entries }: ReadTables, name: string, tenant = DEFAULT_TENANT): Found {

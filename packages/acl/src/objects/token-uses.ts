@@ -1,5 +1,6 @@
 import { TOKEN_USES } from '@tribune/model';
 import type { EntryRow, EntrySetCommand, ReadTables } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import type { Place } from '../grant';
 import { tokenWithAccessor } from './lookup';
 
@@ -54,7 +55,7 @@ function read({ since, places, uses }: StoredUses): KnownUses {
 }
 
 const rowOf = ({ entries }: ReadTables, accessor: string): EntryRow | undefined =>
-  entries.get(TOKEN_USES, accessor.charAt(0).toLowerCase());
+  entries.get(TOKEN_USES, unscoped(accessor.charAt(0).toLowerCase()));
 
 /** Undefined if no use is known. */
 export function lastUse(tables: ReadTables, accessor: string): LastUse | undefined {
@@ -72,7 +73,7 @@ export function unusedSinceMs(tables: ReadTables, accessor: string, createdMs: n
 
 /** What is to be stored about these uses; nothing while what is stored is exact enough. */
 export function useCommands(tables: ReadTables, uses: Uses, nowMs: number): readonly EntrySetCommand[] {
-  return DIGITS.flatMap((digit) => {
+  return DIGITS.map(unscoped).flatMap((digit) => {
     const row = tables.entries.get(TOKEN_USES, digit);
     const known: KnownUses = row ? usesIn(row) : { sinceMs: nowMs, uses: new Map() };
     const own = [...uses].filter(([accessor]) => accessor.startsWith(digit));

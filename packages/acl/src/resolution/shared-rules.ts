@@ -1,5 +1,6 @@
 import { BoundedMap, messageOf } from '@tribune/platform';
 import { hasTenants, latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import { decodedName } from '@tribune/tenancy';
 import { AccessError } from '../access-error';
 import type { Authorizer } from '../authorizer';
 import { createAuthorizer, type AuthorizerOptions } from '../decisions/create-authorizer';
@@ -108,7 +109,7 @@ const hashesOf = ({ policies, defaults }: PolicySet): string =>
 function lastChange(tables: ReadTables, entryKeys: ReadonlySet<string>): number {
   const revisions = [...entryKeys].map((key) => {
     const [kind, name] = entryNamed(key);
-    return tables.entries.get(kind, name)?.modifyIndex ?? latestEntryIndex(tables, [kind]);
+    return tables.entries.get(kind, decodedName(name))?.modifyIndex ?? latestEntryIndex(tables, [kind]);
   });
   return Math.max(0, ...revisions);
 }

@@ -1,5 +1,6 @@
 import { ownChange, type ProposeResult, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { writeOf } from '../load/target';
 
 const ORIGIN = ownChange('bench');
@@ -7,7 +8,11 @@ const ORIGIN = ownChange('bench');
 /** Sends write number `n` as a Tribune command. */
 export function putOnState(state: StateApi, n: number): Promise<ProposeResult> {
   const { key, value } = writeOf(n);
-  return state.propose(encodeCommand({ type: 'kv', operation: { verb: 'set', key, value, flags: 0n } }), '', ORIGIN);
+  return state.propose(
+    encodeCommand({ type: 'kv', operation: { verb: 'set', key: inDefaultTenant(key), value, flags: 0n } }),
+    '',
+    ORIGIN,
+  );
 }
 
 /** In one process all answers are equal, so only the first is checked. */

@@ -3,6 +3,7 @@ import { serviceDefinitionFromJson } from '@tribune/model';
 import { CONSUL_VERSION, joinHostPort, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { connectState, ownChange, type LocalNode } from '@tribune/protocol';
 import { encodeCommand, type Command } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { inParallel } from './api';
 import { clientSecurity } from './client-security';
 import { zoneHost } from './gossip/pool-members';
@@ -62,21 +63,23 @@ function tokens(plan: Plan): readonly Command[] {
 
 function registrations(plan: Plan, member: number): readonly Command[] {
   const node = localNodeOf(plan, member);
-  return Array.from({ length: plan.instancesPerAgent }, (_, place) => {
-    const { service } = serviceDefinitionFromJson(instanceOf(plan, member, place)).definition;
-    const check = {
-      node: node.node,
-      checkId: `service:${service.id}`,
-      name: `Service '${service.service}' check`,
-      status: 'passing',
-      notes: '',
-      output: '',
-      serviceId: service.id,
-      serviceName: service.service,
-      serviceTags: service.tags,
-      type: 'ttl',
-      definition: {},
-    };
-    return { type: 'register', node, skipNodeUpdate: true, service, checks: [check] };
-  });
+  return inDefaultTenant(
+    Array.from({ length: plan.instancesPerAgent }, (_, place) => {
+      const { service } = serviceDefinitionFromJson(instanceOf(plan, member, place)).definition;
+      const check = {
+        node: node.node,
+        checkId: `service:${service.id}`,
+        name: `Service '${service.service}' check`,
+        status: 'passing',
+        notes: '',
+        output: '',
+        serviceId: service.id,
+        serviceName: service.service,
+        serviceTags: service.tags,
+        type: 'ttl',
+        definition: {},
+      };
+      return { type: 'register', node, skipNodeUpdate: true, service, checks: [check] };
+    }),
+  );
 }

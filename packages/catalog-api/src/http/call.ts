@@ -5,7 +5,16 @@ import type { Caller, Operation, Outcome, Query as ReadQuery, Reader, ReadOption
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
-import { DEFAULT_TENANT, inPartition, isQualified, qualify, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  inDefaultTenant,
+  inPartition,
+  isQualified,
+  qualify,
+  type LocalName,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { readBody } from './body';
 import { atAgent, needsServers, sharedIn } from './placement';
 import type { Reply } from './reply';
@@ -130,13 +139,13 @@ export class Call implements Operation<Reply> {
   }
 
   /** Returns the stored form of a name that the client has given. */
-  qualify(name: string, tenant?: Tenant): string {
-    return this.hasTenants ? qualify(tenant ?? this.tenant, unqualified(name)) : name;
+  qualify(name: LocalName, tenant?: Tenant): StoredName {
+    return this.hasTenants ? qualify(tenant ?? this.tenant, unqualified(name)) : inDefaultTenant(name);
   }
 
   /** The same for a node, or another object that belongs to a whole partition. */
-  qualifyNode(name: string, tenant?: Tenant): string {
-    return this.hasTenants ? inPartition((tenant ?? this.tenant).partition, unqualified(name)) : name;
+  qualifyNode(name: LocalName, tenant?: Tenant): StoredName {
+    return this.hasTenants ? inPartition((tenant ?? this.tenant).partition, unqualified(name)) : inDefaultTenant(name);
   }
 
   /** The pattern of the route. */

@@ -1,5 +1,5 @@
 import { badRequest } from '@tribune/platform/http-error';
-import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from './call';
 import type { CatalogApiOptions } from './options';
 import { namedTenant, type NamedTenant } from './request-tenant';
@@ -20,5 +20,5 @@ export function localTenant(
 }
 
 /** Returns the stored form of the ID or name in the path of such a request. */
-export const storedTail = (call: Call, agent: Pick<CatalogApiOptions, 'partition'>): string =>
+export const storedTail = (call: Call, agent: Pick<CatalogApiOptions, 'partition'>): StoredName =>
   call.qualify(call.tail, localTenant(call, agent));

@@ -1,5 +1,6 @@
 import type { CheckServiceNode, HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { rowAfter, rowBefore, type Delta, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { RevisionChanges } from './recent-changes';
 
 type RowsOfNode<Row> = Map<string, Row | undefined>;
@@ -31,17 +32,17 @@ export class PastRows {
     for (const delta of deltas) this.set(delta, rowAfter);
   }
 
-  instance(node: string, id: string): ServiceInstance | undefined {
+  instance(node: StoredName, id: StoredName): ServiceInstance | undefined {
     const changed = this.services.get(idOf(node));
     return changed?.has(idOf(id)) ? changed.get(idOf(id)) : this.tables.services.get(node, id);
   }
 
-  instancesOn(node: string): readonly ServiceInstance[] {
+  instancesOn(node: StoredName): readonly ServiceInstance[] {
     return withChanged(this.tables.services.onNode(node), this.services.get(idOf(node)), ({ id }) => id);
   }
 
   /** Whether one of the instances with this name fits. */
-  someInstance(name: string, fits: (instance: ServiceInstance) => boolean): boolean {
+  someInstance(name: StoredName, fits: (instance: ServiceInstance) => boolean): boolean {
     for (const rows of this.services.values())
       for (const row of rows.values()) if (row && idOf(row.service) === idOf(name) && fits(row)) return true;
     const isUnchanged = ({ node, id }: ServiceInstance): boolean => !this.services.get(idOf(node))?.has(idOf(id));
@@ -58,7 +59,7 @@ export class PastRows {
     return { node, service, checks: ofNode.length === 0 ? own : [...ofNode, ...own] };
   }
 
-  private checksOf(node: string, serviceId: string): readonly HealthCheck[] {
+  private checksOf(node: StoredName, serviceId: StoredName): readonly HealthCheck[] {
     const checks = withChanged(
       this.tables.checks.ofInstance(node, serviceId),
       this.checks.get(idOf(node)),

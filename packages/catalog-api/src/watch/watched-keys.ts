@@ -1,6 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
 import { hasStaged, latestEntryIndex, type KeyReader, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { keyProjection } from './projections/keys';
 import type { Watches } from './watches';
 
@@ -8,7 +9,7 @@ import type { Watches } from './watches';
  * The entries below a prefix, to be watched by this client. All share them, unless some clients have other values. When that begins or ends, the
  * watch has to be opened again: see `GrantedWaits`.
  */
-export const watchedKeys = (watches: Watches, prefix: string, rules: Authorizer, reader: KeyReader) =>
+export const watchedKeys = (watches: Watches, prefix: StoredName, rules: Authorizer, reader: KeyReader) =>
   hasStaged(watches.view.tables, prefix)
     ? watches.rows(`kv/${prefix}%${JSON.stringify(reader)}`, rules, (own) => keyProjection(prefix, own, reader))
     : watches.rows(`kv/${prefix}`, rules, (own) => keyProjection(prefix, own));

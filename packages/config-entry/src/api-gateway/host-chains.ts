@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { withSuffix, type StoredName } from '@tribune/tenancy';
 import { keyOf, type ChainNode, type ChainRoute, type DiscoveryChain } from '../chain/chain';
 import { compileChain, type ChainRequest } from '../chain/compile';
 import type { Entries } from '../entries';
@@ -20,7 +21,7 @@ export interface HostChain {
 }
 
 export interface ListenerRoutes {
-  readonly gateway: string;
+  readonly gateway: StoredName;
   readonly listener: ApiListener;
   readonly routes: readonly HttpRoute[];
   /** Whether the routers of the services apply. */
@@ -37,7 +38,7 @@ export const hostChains = (
   entries: Entries,
 ): readonly HostChain[] =>
   [...hostRules(listener, routes)].map(([host, rules]) => {
-    const service = `${gateway}-${listener.Name}-${crc32(host).toString(16)}`;
+    const service = withSuffix(gateway, `-${listener.Name}-${crc32(host).toString(16)}`);
     const own = ruleEntries(service, rules)
       .map(entryFrom)
       .map((one) => (isRouter(one) ? withTokens(one, listener, rules) : one));
@@ -64,7 +65,7 @@ const isRouter = (entry: Entry): entry is ServiceRouter => entry.Kind === servic
 /** Gateways speak the protocol of their listener with all services that see single requests. */
 const inOneProtocol = (entries: Entries): Entries => ({
   ofKind: (kind) => entries.ofKind(kind),
-  get<E extends Entry>(kind: Kind<E>, name: string) {
+  get<E extends Entry>(kind: Kind<E>, name: StoredName) {
     const entry = entries.get(kind, name);
     const isOther = kind.kind === serviceDefaults.kind && ['http2', 'grpc'].includes(protocolOf(entries, name));
     return isOther ? ({ ...(entry ?? kind.type.zero), Name: name, Protocol: 'http' } as E) : entry;
@@ -78,7 +79,7 @@ function entryFrom(given: Readonly<Record<string, unknown>>): Entry {
 }
 
 const withEntries = (entries: Entries, added: readonly Entry[]): Entries => ({
-  get: <E extends Entry>(kind: Kind<E>, name: string) =>
+  get: <E extends Entry>(kind: Kind<E>, name: StoredName) =>
     (added.find((one) => one.Kind === kind.kind && one.Name === name) as E | undefined) ?? entries.get(kind, name),
   ofKind: <E extends Entry>(kind: Kind<E>) => [
     ...entries.ofKind(kind),

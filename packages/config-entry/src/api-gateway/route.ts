@@ -1,4 +1,4 @@
-import { qualifyLike } from '@tribune/tenancy';
+import { qualifyLike, type StoredName } from '@tribune/tenancy';
 import { ChainError } from '../chain/chain';
 import { compileChain } from '../chain/compile';
 import type { Entries } from '../entries';
@@ -31,7 +31,7 @@ export function acceptanceOf(route: Route, entries: Entries): Finding {
   return findings.includes(VALID) ? VALID : (findings.at(-1) ?? WITHOUT_SERVICES);
 }
 
-function acceptanceBy(service: string, route: Route, entries: Entries): Finding {
+function acceptanceBy(service: StoredName, route: Route, entries: Entries): Finding {
   try {
     // Where the chain is used does not matter here.
     const { protocol } = compileChain({ service, datacenter: 'dc1', trustDomain: 'consul.domain' }, entries);

@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { httpRoute, type HttpRoute } from '../kinds/http-route';
 import { tcpRoute, type TcpRoute } from '../kinds/tcp-route';
@@ -12,7 +13,7 @@ export const boundRoutes = (references: readonly Reference[] | null | undefined,
     ({ Kind, Name }) => (Kind === httpRoute.kind ? entries.get(httpRoute, Name) : entries.get(tcpRoute, Name)) ?? [],
   );
 
-export const servicesOfRoute = (route: Route): readonly string[] =>
+export const servicesOfRoute = (route: Route): readonly StoredName[] =>
   ('Rules' in route ? (route.Rules ?? []).flatMap(({ Services }) => Services ?? []) : (route.Services ?? [])).map(
     ({ Name }) => Name,
   );

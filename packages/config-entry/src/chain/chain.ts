@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import type { EnvoyExtension } from '../kinds/proxy-settings';
 import type { FailoverPolicy, LoadBalancer } from '../kinds/service-resolver';
 import type { Route } from '../kinds/service-router';
@@ -53,7 +54,7 @@ export const keyOf = ({ type, name }: ChainNode): string => `${type}:${name}`;
 
 /** How requests for a service find its instances. */
 export interface DiscoveryChain {
-  readonly service: string;
+  readonly service: StoredName;
   readonly datacenter: string;
   readonly protocol: string;
   readonly isDefault: boolean;

@@ -1,6 +1,6 @@
 import { MapReading } from '@tribune/http-api';
 import { chainNodeName, movedTo, partitionOfName } from '@tribune/model';
-import { isSameTenant, tenantOf } from '@tribune/tenancy';
+import { isSameTenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { isHashBased } from '../kinds/load-balancer';
 import { protocolOf } from '../gateway-services';
 import { isHttpLike } from '../settings/protocol';
@@ -21,7 +21,7 @@ import { flattenSplitters, reachableFrom, refuseCycles } from './graph';
 import { createTarget, idOf, type Destination, type Target } from './target';
 
 export interface ChainRequest {
-  readonly service: string;
+  readonly service: StoredName;
   /** Where the chain will be used. */
   readonly datacenter: string;
   /** The partition of the callers. @default that of the service */
@@ -108,7 +108,7 @@ class Compilation {
   }
 
   /** The entries of a service in another partition count only if it is exported to the callers. */
-  private isHidden(service: string): boolean {
+  private isHidden(service: StoredName): boolean {
     return !isUsableIn(this.allEntries, service, this.request.partition ?? partitionOfName(this.request.service));
   }
 
@@ -161,11 +161,11 @@ class Compilation {
   }
 
   /** A subset is resolved at once; a whole service may be split first. */
-  private next(service: string, subset: string): ChainNode {
+  private next(service: StoredName, subset: string): ChainNode {
     return (subset === '' ? this.splitter(service) : undefined) ?? this.resolver(this.target({ service, subset }));
   }
 
-  private splitter(service: string): SplitterNode | undefined {
+  private splitter(service: StoredName): SplitterNode | undefined {
     const name = chainNodeName(service);
     const known = this.nodes.get(`splitter:${name}`);
     if (known) return known as SplitterNode;
@@ -220,7 +220,7 @@ class Compilation {
     node.failover = node.skipsTarget ? ids : ids.filter((id) => id !== target.id);
   }
 
-  private memberTarget(own: Target, service: string, { partition, peer }: GroupMember): string {
+  private memberTarget(own: Target, service: StoredName, { partition, peer }: GroupMember): string {
     if (peer !== undefined) return this.resolverNode(this.target({ service, peer }), serviceResolver.type.zero).target;
     return this.failoverTarget(this.rewritten(own, movedTo(partition, service), '', '', ''));
   }
@@ -256,7 +256,7 @@ class Compilation {
   }
 
   /** The target with the parts that are given. A subset belongs to its service. */
-  private rewritten(target: Target, service: string, subset: string, datacenter: string, peer: string): Target {
+  private rewritten(target: Target, service: StoredName, subset: string, datacenter: string, peer: string): Target {
     const isOther = service !== '' && service !== target.service;
     return this.target({
       service: service || target.service,
@@ -328,7 +328,7 @@ class Compilation {
   }
 
   /** All services of a chain speak the same protocol. Other partitions write their own entries, which must not break it. */
-  private checkProtocol(service: string): void {
+  private checkProtocol(service: StoredName): void {
     const { service: start } = this.request;
     const isForeign =
       partitionOfName(service) !== partitionOfName(start) || this.isHidden(service) || this.isOfOtherNamespace(service);

@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { serviceResolver, type Failover, type ServiceResolver } from '../kinds/service-resolver';
 import { defaultsOf } from '../named-ports';
@@ -12,7 +13,7 @@ export const failoverOf = ({ subset }: Target, { Failover }: ServiceResolver): F
 
 /** Requests for a target go to `service` in the members of a sameness group. */
 export interface Sameness {
-  readonly service: string;
+  readonly service: StoredName;
   readonly members: readonly GroupMember[];
   /** The target itself counts only if it is a member. Otherwise it comes first. */
   readonly isRedirect: boolean;
@@ -42,7 +43,7 @@ export function samenessOf(
 }
 
 /** A caller that names another partition gets that partition's instances only. */
-function defaultSameness(service: string, caller: Caller, entries: Entries): Sameness | undefined {
+function defaultSameness(service: StoredName, caller: Caller, entries: Entries): Sameness | undefined {
   const partition = caller.partition ?? partitionOfName(caller.service);
   const group = partitionOfName(service) === partition ? defaultGroup(entries, partition) : undefined;
   if (!group || defaultsOf(entries, service)?.ExternalSNI) return undefined;

@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import {
@@ -9,13 +10,13 @@ import {
 
 /** The entry of the service decides, then that of all proxies. */
 export const localityPriority = (
-  service: string,
+  service: StoredName,
   { PrioritizeByLocality: own }: ServiceResolver,
   entries: Entries,
 ): PrioritizeByLocality | null => own ?? proxyDefaultsFor(entries, service)?.PrioritizeByLocality ?? null;
 
 /** Whether proxies use the instances of a service that are near them first. */
-export const isNearestFirstFor = (service: string, entries: Entries): boolean =>
+export const isNearestFirstFor = (service: StoredName, entries: Entries): boolean =>
   isNearestFirst(
     localityPriority(service, entries.get(serviceResolver, service) ?? serviceResolver.type.zero, entries),
   );

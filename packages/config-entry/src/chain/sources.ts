@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import type { Kind } from '../kind';
 import { isSameName, nameKey } from '../name';
@@ -10,8 +11,8 @@ import { compileChain } from './compile';
 export const ROUTING_KINDS: readonly Kind[] = [serviceRouter, serviceSplitter, serviceResolver];
 
 /** The service, and all whose entries mention it, also by way of others. Their chains may lead to it. */
-export function servicesLinkedTo(service: string, entries: Entries): readonly string[] {
-  const mentioned = new Map<string, string[]>();
+export function servicesLinkedTo(service: StoredName, entries: Entries): readonly StoredName[] {
+  const mentioned = new Map<string, StoredName[]>();
   for (const kind of ROUTING_KINDS)
     for (const entry of entries.ofKind(kind))
       for (const name of kind.relatedServices!(entry).map(nameKey)) {
@@ -27,7 +28,7 @@ export function servicesLinkedTo(service: string, entries: Entries): readonly st
 }
 
 /** Whether requests for `name` can reach instances of `service`. */
-export function leadsTo(name: string, service: string, datacenter: string, entries: Entries): boolean {
+export function leadsTo(name: StoredName, service: string, datacenter: string, entries: Entries): boolean {
   const { targets } = compileChain({ service: name, datacenter, trustDomain: 'consul', ignoresGroups: true }, entries);
   return [...targets.values()].some((target) => isSameName(target.service, service) && target.peer === '');
 }

@@ -1,10 +1,11 @@
 import type { ValueOf } from '@tribune/http-api';
 import { chainTargetId, serviceServerName } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { PrioritizeByLocality, subset } from '../kinds/service-resolver';
 
 /** Which instances are meant. Empty parts have not been decided yet. */
 export interface Destination {
-  readonly service: string;
+  readonly service: StoredName;
   readonly subset: string;
   /** Empty for services of a peer. */
   readonly datacenter: string;

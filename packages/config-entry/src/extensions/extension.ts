@@ -1,5 +1,6 @@
 import { MapReading, type ValueOf } from '@tribune/http-api';
 import { CONSUL_VERSION } from '@tribune/platform';
+import type { StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { proxyDefaultsFor } from '../kinds/proxy-defaults';
 import type { EnvoyExtension } from '../kinds/proxy-settings';
@@ -39,7 +40,7 @@ export interface ExtensionNamed<N extends Name> {
 export type Extension = { readonly [N in Name]: ExtensionNamed<N> }[Name];
 
 /** For the proxies of a service: first the extensions of all services, then its own. */
-export function extensionsFor(service: string, entries: Entries): readonly Extension[] {
+export function extensionsFor(service: StoredName, entries: Entries): readonly Extension[] {
   const globals = proxyDefaultsFor(entries, service)?.EnvoyExtensions ?? [];
   const own = entries.get(serviceDefaults, service)?.EnvoyExtensions ?? [];
   return [...globals, ...own].flatMap((one) => extensionOf(one) ?? []);

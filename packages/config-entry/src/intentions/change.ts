@@ -1,4 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
+import type { StoredName } from '@tribune/tenancy';
 import { listOf, META_VALUE_LENGTH_MAX, metaProblems, type Entry } from '../kind';
 import {
   emptySource,
@@ -16,7 +17,7 @@ import type { Intention } from './intention';
 export type IntentionChange =
   | { readonly type: 'write'; readonly entry: ServiceIntentions }
   /** The entry has lost its last source. */
-  | { readonly type: 'delete'; readonly name: string }
+  | { readonly type: 'delete'; readonly name: StoredName }
   | { readonly type: 'none' }
   | { readonly type: 'refused'; readonly problem: string };
 
@@ -25,7 +26,7 @@ const NONE: IntentionChange = { type: 'none' };
 
 const PEER_PROBLEM = 'SourcePeer field is not supported on this endpoint. Use config entries instead';
 
-const emptyEntry = (name: string): ServiceIntentions => ({
+const emptyEntry = (name: StoredName): ServiceIntentions => ({
   ...serviceIntentions.type.zero,
   Kind: serviceIntentions.kind,
   Name: name,
@@ -74,7 +75,7 @@ function written(changed: ServiceIntentions): IntentionChange {
 }
 
 /** Removes the intention of a pair. Nothing happens when there is none. */
-export function deleteIntention(previous: ServiceIntentions | undefined, source: string): IntentionChange {
+export function deleteIntention(previous: ServiceIntentions | undefined, source: StoredName): IntentionChange {
   const sources = previous?.Sources ?? [];
   const left = sources.filter((one) => !isSame(one, { ...emptySource, Name: source }));
   if (!previous || left.length === sources.length) return NONE;

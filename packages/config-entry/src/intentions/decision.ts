@@ -1,4 +1,5 @@
 import { isWildcard, namedPort, wildcardsOf } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { nameKey } from '../name';
 import type { Intention } from './intention';
 
@@ -36,7 +37,7 @@ export class Decisions {
     }
   }
 
-  with(other: string): Decision {
+  with(other: StoredName): Decision {
     const found = this.intentionWith(other);
     const isRequestBased = (found?.Permissions ?? []).length > 0;
     return {
@@ -49,13 +50,13 @@ export class Decisions {
   }
 
   /** Whether at least some requests are allowed. */
-  mayConnect(other: string): boolean {
+  mayConnect(other: StoredName): boolean {
     const { Allowed, HasPermissions } = this.with(other);
     return Allowed || HasPermissions;
   }
 
   /** The first one decides: they are in the order of their precedence. */
-  private intentionWith(other: string): Intention | undefined {
+  private intentionWith(other: StoredName): Intention | undefined {
     const port = namedPort(other);
     const exact =
       this.places.get(this.keyOf(other)) ??

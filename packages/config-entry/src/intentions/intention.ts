@@ -1,15 +1,28 @@
 import { createHash } from 'node:crypto';
 import { intentionRecord, MapReading, type ValueOf } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
-import { DEFAULT_NAME, displayName, isQualified, localName, tenantOf } from '@tribune/tenancy';
+import {
+  DEFAULT_NAME,
+  displayName,
+  isQualified,
+  localName,
+  tenantOf,
+  type Local,
+  type StoredName,
+} from '@tribune/tenancy';
 import type { Stored } from '../kind';
 import type { ServiceIntentions, Source } from '../kinds/service-intentions';
 
 /** A single source and destination. Both names are qualified; {@link shownIntention} makes them local. */
-export type Intention = ValueOf<typeof intentionRecord>;
+export type Intention = Omit<ValueOf<typeof intentionRecord>, keyof Ends> & Ends;
+
+interface Ends {
+  readonly SourceName: StoredName;
+  readonly DestinationName: StoredName;
+}
 
 /** Reads the body of a request. Unknown members are ignored. A text is the problem. */
-export function decodeIntention(given: unknown): Intention | string {
+export function decodeIntention(given: unknown): Local<Intention> | string {
   const reading = new MapReading(false);
   const intention = intentionRecord.read(given, reading);
   return reading.summary ?? intention;
@@ -29,7 +42,7 @@ export function intentionText(intention: Intention): string {
 const pathOf = (name: string): string => (isQualified(name) ? displayName(name) : `${DEFAULT_NAME}/${name}`);
 
 /** Returns the intention as clients see it. */
-export function shownIntention(intention: Intention, hasTenants: boolean): Intention {
+export function shownIntention(intention: Intention, hasTenants: boolean): Local<Intention> {
   if (!hasTenants) return intention;
   const { SourceName, DestinationName, SourcePeer, SourceSamenessGroup } = intention;
   return {

@@ -1,4 +1,5 @@
 import { isCoveredBy, movedTo, namedPort, partitionOfName, wildcardsOf } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { type Stored } from '../kind';
 import type { ServiceIntentions, Source } from '../kinds/service-intentions';
 import { oneNamed } from '../name';
@@ -29,10 +30,10 @@ export const intentionById = (entries: Entries, id: string): Intention | undefin
   id === '' ? undefined : entries.flatMap(intentionsOf).find(({ ID }) => ID === id);
 
 export interface Pair {
-  readonly source: string;
+  readonly source: StoredName;
   /** @default the local cluster */
   readonly sourcePeer?: string;
-  readonly destination: string;
+  readonly destination: StoredName;
 }
 
 const entriesFor = (entries: Entries, destination: string): Entries =>
@@ -51,7 +52,7 @@ export const exactIntention = (
 
 export interface MatchOptions {
   /** Names outside the mesh, as `service-defaults` with a `Destination` define them: a source cannot match them. */
-  isExternal?(service: string): boolean;
+  isExternal?(service: StoredName): boolean;
   /** An intention whose source is a sameness group stands for one intention for each member. */
   readonly membersOf?: MembersOf | undefined;
 }
@@ -63,7 +64,7 @@ export interface MatchOptions {
 export function matchIntentions(
   entries: Entries,
   by: 'source' | 'destination',
-  name: string,
+  name: StoredName,
   { isExternal = () => false, membersOf }: MatchOptions = {},
 ): readonly Intention[] {
   if (by === 'destination') return forMembers(intentionsTo(entries, name), membersOf);
@@ -78,13 +79,13 @@ export function matchIntentions(
 export const coversSource = (pattern: string, name: string): boolean => pattern === name || isCoveredBy(pattern, name);
 
 /** Returns the names of all entries that can have an intention for this destination. */
-export function coveringNames(destination: string): readonly string[] {
+export function coveringNames(destination: StoredName): readonly StoredName[] {
   const port = namedPort(destination);
   return [destination, ...(port ? coveringNames(port.service) : wildcardsOf(destination))];
 }
 
 /** Those of a port come first, then those of its service, then those for all. */
-function intentionsTo(entries: Entries, name: string): readonly Intention[] {
+function intentionsTo(entries: Entries, name: StoredName): readonly Intention[] {
   const port = namedPort(name);
   if (port) return [...listIntentions(entriesFor(entries, name)), ...intentionsTo(entries, port.service)];
   return listIntentions([...new Set([name, ...wildcardsOf(name)].flatMap((one) => entriesFor(entries, one)))]);

@@ -1,4 +1,5 @@
 import { list, map, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
+import { decodedName } from '@tribune/tenancy';
 import { firstProblem, head, meta, type Kind } from '../kind';
 import { reference, type Reference } from '../settings/resource';
 
@@ -29,7 +30,7 @@ export const boundApiGateway: Kind<BoundApiGateway> = {
         () => referencesProblem('route', Routes, ['http-route', 'tcp-route'], "one of 'http-route', or 'tcp-route'"),
       ]),
     ),
-  relatedServices: ({ Services }) => Object.keys(Services ?? {}),
+  relatedServices: ({ Services }) => Object.keys(Services ?? {}).map(decodedName),
 };
 
 function referencesProblem(

@@ -1,7 +1,7 @@
 import { list, omitEmpty, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
 import { localName } from '@tribune/tenancy';
-import { firstProblem, head, listOf, meta, metaProblems, WILDCARD, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, WILDCARD, type Kind } from '../kind';
 import { tenantProblem } from '../tenancy/qualified-entry';
 
 const consumer = record(
@@ -11,7 +11,7 @@ const consumer = record(
 );
 
 const service = record('ExportedService', {
-  Name: text,
+  Name: nameText,
   Namespace: omitEmpty(text),
   Consumers: omitEmpty(list(consumer)),
 });

@@ -16,7 +16,7 @@ import {
   unprinted,
   type ValueOf,
 } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 import { routeSecretProblem, serviceTls } from '../settings/gateway-tls';
 import { isDomainName } from '../settings/host-name';
 import { isHttpMethod } from '../settings/protocol';
@@ -62,7 +62,7 @@ const rule = record('HTTPRouteRule', {
   Matches: list(match),
   Services: list(
     record('HTTPService', {
-      ...{ Name: text, Weight: int, Filters: filters, ResponseFilters: responseFilters },
+      ...{ Name: nameText, Weight: int, Filters: filters, ResponseFilters: responseFilters },
       ...{ TLS: optional(serviceTls), Limits: optional(gatewayLimits) },
     }),
   ),

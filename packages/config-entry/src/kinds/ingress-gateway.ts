@@ -1,13 +1,13 @@
 import { int, list, omitEmpty, optional, quoteGo, record, text, uint32, type ValueOf } from '@tribune/http-api';
 import { isWildcard } from '@tribune/model';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 import { hasInnerWildcard, isDomainName } from '../settings/host-name';
 import { gatewayTls, gatewayTlsProblem, secretDiscovery, serviceTls, type GatewayTls } from '../settings/gateway-tls';
 import { isHttpLike } from '../settings/protocol';
 import { headerModifiers, passiveHealthCheck, type HeaderModifiers } from './proxy-settings';
 
 const service = record('IngressService', {
-  Name: text,
+  Name: nameText,
   Hosts: list(text),
   TLS: optional(serviceTls),
   RequestHeaders: optional(headerModifiers),

@@ -1,5 +1,5 @@
 import { bool, list, omitEmpty, optional, record, text, type Type, type ValueOf } from '@tribune/http-api';
-import { inPartition } from '@tribune/tenancy';
+import { inPartition, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { firstProblem, listOf, meta, metaProblems, type Kind } from '../kind';
 import { tlsProblem, curvesProblem } from '../settings/tls';
@@ -33,15 +33,15 @@ const fields = record('MeshConfigEntry', {
   Peering: optional(record('PeeringMeshConfig', { PeerThroughMeshGateways: bool })),
   ...meta,
 });
-export type Mesh = ValueOf<typeof fields> & { readonly Name: string };
+export type Mesh = ValueOf<typeof fields> & { readonly Name: StoredName };
 
 /** The only entry of this kind. Its name is neither read nor printed. */
 const NAME = 'mesh';
 
 const type: Type<Mesh> = {
   ...fields,
-  zero: { ...fields.zero, Name: NAME },
-  read: (given, reading) => ({ ...fields.read(given, reading), Name: NAME }),
+  zero: { ...fields.zero, Name: unscoped(NAME) },
+  read: (given, reading) => ({ ...fields.read(given, reading), Name: unscoped(NAME) }),
 };
 
 /** Settings of the whole mesh. */

@@ -1,6 +1,6 @@
 import { anything, list, map, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
 import { inPartitionOf } from '@tribune/model';
-import { localName } from '@tribune/tenancy';
+import { localName, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
 import { extensionProblems } from './envoy-extensions';
@@ -47,7 +47,7 @@ export const proxyDefaults: Kind<ProxyDefaults> = {
   kind: 'proxy-defaults',
   scope: 'partition',
   type,
-  normalize: (entry) => ({ ...entry, Name: entry.Name || GLOBAL }),
+  normalize: (entry) => ({ ...entry, Name: entry.Name || unscoped(GLOBAL) }),
   problemOf: (entry) =>
     firstProblem(
       () =>
@@ -74,5 +74,5 @@ export const defaultProtocol = ({ Config }: ProxyDefaults): string =>
   typeof Config?.protocol === 'string' ? Config.protocol : '';
 
 /** Returns the entry of the service's partition. */
-export const proxyDefaultsFor = (entries: Entries, service: string): ProxyDefaults | undefined =>
+export const proxyDefaultsFor = (entries: Entries, service: StoredName): ProxyDefaults | undefined =>
   entries.get(proxyDefaults, inPartitionOf(service, GLOBAL));

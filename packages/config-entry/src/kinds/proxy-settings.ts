@@ -12,7 +12,7 @@ import {
   uint32,
   type ValueOf,
 } from '@tribune/http-api';
-import { firstProblem, listOf } from '../kind';
+import { firstProblem, listOf, nameText } from '../kind';
 
 /** Settings of proxies that several kinds share. */
 export const meshGateway = record('MeshGatewayConfig', { Mode: omitEmpty(text) });
@@ -98,7 +98,7 @@ export const gatewayLimits = record('UpstreamLimits', { ...limits, PassiveHealth
 type GatewayLimits = ValueOf<typeof gatewayLimits>;
 
 export const upstreamConfig = record('UpstreamConfig', {
-  Name: omitEmpty(text),
+  Name: omitEmpty(nameText),
   Peer: text,
   EnvoyListenerJSON: omitEmpty(text),
   EnvoyClusterJSON: omitEmpty(text),

@@ -14,11 +14,21 @@ import {
 } from '@tribune/http-api';
 import { isWildcard } from '@tribune/model';
 import { ANY_NAMESPACE, tenantOf } from '@tribune/tenancy';
-import { firstProblem, head, listOf, meta, META_VALUE_LENGTH_MAX, metaProblems, WILDCARD, type Kind } from '../kind';
+import {
+  firstProblem,
+  head,
+  listOf,
+  meta,
+  META_VALUE_LENGTH_MAX,
+  metaProblems,
+  nameText,
+  WILDCARD,
+  type Kind,
+} from '../kind';
 import { jwtProblem, permissionProblem } from '../settings/permission';
 
 export const source = record('SourceIntention', {
-  Name: text,
+  Name: nameText,
   Action: omitEmpty(text),
   Permissions: omitEmpty(list(permission)),
   Precedence: int,

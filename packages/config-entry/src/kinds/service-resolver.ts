@@ -14,12 +14,12 @@ import {
   type ValueOf,
 } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
-import { DEFAULT_NAME } from '@tribune/tenancy';
-import { firstProblem, head, listOf, meta, metaProblems, type FilterProblem, type Kind } from '../kind';
+import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type FilterProblem, type Kind } from '../kind';
 import { loadBalancerProblem } from './load-balancer';
 
 const target = {
-  Service: omitEmpty(text),
+  Service: omitEmpty(nameText),
   ServiceSubset: omitEmpty(text),
   Namespace: omitEmpty(text),
 };
@@ -124,7 +124,7 @@ export const serviceResolver: Kind<ServiceResolver> = {
 };
 
 /** Nothing is known of the services of a peer. */
-const failoverServices = ({ Service, Targets }: Failover): readonly string[] =>
+const failoverServices = ({ Service, Targets }: Failover): readonly StoredName[] =>
   Targets?.length ? Targets.filter(({ Peer }) => Peer === '').map((one) => one.Service) : [Service];
 
 export const hasSubset = ({ Subsets }: ServiceResolver, name: string): boolean => Subsets?.[name] !== undefined;

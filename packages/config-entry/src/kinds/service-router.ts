@@ -1,5 +1,5 @@
 import { bool, durationText, list, omitEmpty, optional, record, text, uint32, type ValueOf } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 import { methodsProblem } from '../settings/protocol';
 import { headerModifiers } from './proxy-settings';
 
@@ -32,7 +32,7 @@ const httpMatch = record('ServiceRouteHTTPMatch', {
 type HttpMatch = ValueOf<typeof httpMatch>;
 
 const destination = record('ServiceRouteDestination', {
-  Service: omitEmpty(text),
+  Service: omitEmpty(nameText),
   ServiceSubset: omitEmpty(text),
   Namespace: omitEmpty(text),
   Partition: omitEmpty(text),

@@ -1,10 +1,10 @@
 import { float32, list, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 import { headerModifiers } from './proxy-settings';
 
 export const split = record('ServiceSplit', {
   Weight: float32,
-  Service: omitEmpty(text),
+  Service: omitEmpty(nameText),
   ServiceSubset: omitEmpty(text),
   Namespace: omitEmpty(text),
   Partition: omitEmpty(text),

@@ -1,5 +1,5 @@
-import { list, record, text, type ValueOf, optional } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { list, record, type ValueOf, optional } from '@tribune/http-api';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 import { routeSecretProblem, serviceTls } from '../settings/gateway-tls';
 import { parentsOrDefault, parentsProblem, reference, status, withStatusOf } from '../settings/resource';
 import { gatewayLimits, gatewayLimitsProblem } from './proxy-settings';
@@ -7,7 +7,7 @@ import { gatewayLimits, gatewayLimitsProblem } from './proxy-settings';
 const type = record('TCPRouteConfigEntry', {
   ...head,
   Parents: list(reference),
-  Services: list(record('TCPService', { Name: text, TLS: optional(serviceTls), Limits: optional(gatewayLimits) })),
+  Services: list(record('TCPService', { Name: nameText, TLS: optional(serviceTls), Limits: optional(gatewayLimits) })),
   ...meta,
   Status: status,
 });

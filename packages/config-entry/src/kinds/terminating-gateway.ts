@@ -1,8 +1,8 @@
 import { bool, list, omitEmpty, quoteGo, record, text, type ValueOf } from '@tribune/http-api';
-import { firstProblem, head, listOf, meta, metaProblems, type Kind } from '../kind';
+import { firstProblem, head, listOf, meta, metaProblems, nameText, type Kind } from '../kind';
 
 const service = record('LinkedService', {
-  Name: omitEmpty(text),
+  Name: omitEmpty(nameText),
   CAFile: omitEmpty(text),
   CertFile: omitEmpty(text),
   KeyFile: omitEmpty(text),

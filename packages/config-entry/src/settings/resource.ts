@@ -1,7 +1,8 @@
 import { list, nullable, quoteGo, record, text, time, type ValueOf } from '@tribune/http-api';
+import { nameText } from '../kind';
 
 /** Names another entry, or a part of it. */
-export const reference = record('ResourceReference', { Kind: text, Name: text, SectionName: text });
+export const reference = record('ResourceReference', { Kind: text, Name: nameText, SectionName: text });
 export type Reference = ValueOf<typeof reference>;
 
 /** What the controller of gateways found out about an entry. */

@@ -9,6 +9,7 @@ import {
   type ServiceDefinition,
 } from '@tribune/model';
 import type { PlainObject } from '@tribune/platform';
+import { inDefaultTenant, type Local } from '@tribune/tenancy';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { ENTERPRISE } from '../schema/unsupported-fields';
 import type { Report } from './addresses';
@@ -24,8 +25,10 @@ export interface Definitions {
  * the names are the stored ones.
  */
 export function readDefinitions(given: DecodedAgent, report: Report, partition?: string): Definitions {
-  const service: typeof readService = partition ? (value) => serviceOfFile(readService(value), partition) : readService;
-  const check: typeof readCheck = partition ? (value) => checkOfFile(readCheck(value), partition) : readCheck;
+  const service = (value: PlainObject): DecodedDefinition<ServiceDefinition> =>
+    partition ? serviceOfFile(readService(value), partition) : inDefaultTenant(readService(value));
+  const check = (value: PlainObject): DecodedDefinition<CheckDefinition> =>
+    partition ? checkOfFile(readCheck(value), partition) : inDefaultTenant(readCheck(value));
   const services = [
     ...readAll('service', given.service, service, report),
     ...readAll('services', given.services, service, report),
@@ -48,7 +51,7 @@ const membersOf = (value: PlainObject, block: string): readonly string[] =>
     .flatMap(([, given]) => [given].flat())
     .flatMap((given) => Object.keys((given as PlainObject | null) ?? {}));
 
-function readService(value: PlainObject): DecodedDefinition<ServiceDefinition> {
+function readService(value: PlainObject): DecodedDefinition<Local<ServiceDefinition>> {
   const decoded = serviceDefinitionFromJson(serviceBody(value), 'file');
   const { service, socketPath, port, address } = decoded.definition.service;
   if (!socketPath || (port === 0 && address === '')) return decoded;

@@ -11,7 +11,15 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { ANY_NAMESPACE, DEFAULT_NAME, isDefaultTenant, qualify, tenant, type Tenant } from '@tribune/tenancy';
+import {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  inDefaultTenant,
+  isDefaultTenant,
+  qualify,
+  tenant,
+  type Tenant,
+} from '@tribune/tenancy';
 import { communityEntry, namesOtherTenant } from '../forms/community-edition';
 import type { Omission } from './snapshot-record';
 
@@ -50,8 +58,9 @@ const pathOf = ({ partition, namespace }: Tenant): string => `${partition}/${nam
 
 /** The intentions for all namespaces also hold for `default`, and are often the ones that deny everything. */
 function movedEntry({ entries }: ReadTables, row: EntryRow): EntryRow {
-  const isMoved = row.kind === serviceIntentions.kind && row.name === ALL_INTENTIONS && !entries.get(row.kind, '*');
-  return isMoved ? { ...row, name: '*' } : row;
+  const isMoved =
+    row.kind === serviceIntentions.kind && row.name === ALL_INTENTIONS && !entries.get(row.kind, inDefaultTenant('*'));
+  return isMoved ? { ...row, name: inDefaultTenant('*') } : row;
 }
 
 function keptEntry(row: EntryRow, omit: Report): readonly Delta[] {

@@ -11,6 +11,7 @@ import {
 } from '@tribune/acl';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { inDefaultTenant, unscoped } from '@tribune/tenancy';
 import { ACL_OBJECTS } from './consul-acl';
 import { indexOf, membersOf, textOf } from './consul-json';
 
@@ -29,7 +30,7 @@ const WRITTEN: ReadonlyMap<number, string> = new Map([
 type Find = (tables: ReadTables, id: string) => readonly (EntryRow | undefined)[];
 const named =
   (kind: string): Find =>
-  ({ entries }, name) => [entries.get(kind, name)];
+  ({ entries }, name) => [entries.get(kind, unscoped(name))];
 
 /** Where requests that delete objects name them, and what goes with each. */
 const DELETED: ReadonlyMap<number, readonly [string, Find]> = new Map([
@@ -74,7 +75,7 @@ function bootstrap(request: PackedMap, { settings }: ReadTables): readonly (Comm
 
 /** An auth method with its binding rules and the tokens that it created. */
 function withDependants(tables: ReadTables, name: string): readonly EntryRow[] {
-  const method = tables.entries.get(ACL_KINDS.authMethod, name);
+  const method = tables.entries.get(ACL_KINDS.authMethod, inDefaultTenant(name));
   if (!method) return [];
   const isGlobal = methodOf(method).TokenLocality === 'global';
   const tokens = tables.entries.ofKind(ACL_KINDS.token).filter((row) => {

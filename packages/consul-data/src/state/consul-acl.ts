@@ -16,7 +16,7 @@ import {
 import { authMethodRecord, bindingRuleRecord, givenPolicy, givenRole, givenToken, type Type } from '@tribune/http-api';
 import type { SettingRow } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
-import { isDefaultTenant, qualify } from '@tribune/tenancy';
+import { isDefaultTenant, qualify, unscoped } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { bytesOf, indexOf, jsonOf, membersOf, readAs, textOf } from './consul-json';
 import { isOfEnterprise, tenantIn } from './consul-tenants';
@@ -67,7 +67,7 @@ const policy: ReadObject = (members) => {
 
 const bindingRule: ReadObject = (members) => {
   const rule = stored(read(bindingRuleRecord, members, 'ACLBindingRule'), members);
-  return { kind: ACL_KINDS.bindingRule, name: rule.ID.toLowerCase(), value: JSON.stringify(rule) };
+  return { kind: ACL_KINDS.bindingRule, name: unscoped(rule.ID.toLowerCase()), value: JSON.stringify(rule) };
 };
 
 const authMethod: ReadObject = (members) => {

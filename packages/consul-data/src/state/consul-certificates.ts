@@ -12,6 +12,7 @@ import {
 import type { Command, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { unscoped } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { membersOf, textOf, uint64Of } from './consul-json';
 
@@ -46,7 +47,7 @@ function rootOf(members: PackedMap): Entry {
     keyType: textOf(members, 'PrivateKeyType'),
     keyBits: Number(uint64Of(members, 'PrivateKeyBits')),
   };
-  return { kind: CERTIFICATE_ROOT, name: root.id, value: JSON.stringify(root) };
+  return { kind: CERTIFICATE_ROOT, name: unscoped(root.id), value: JSON.stringify(root) };
 }
 
 function authorityOf(members: PackedMap): Entry | undefined {

@@ -5,7 +5,7 @@ import { ArchiveError } from '../archive/archive-error';
 import { unpackFirst } from '../archive/unpack';
 import { namesOtherTenant } from '../forms/community-edition';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
-import { DEFAULT_NAME, isDefaultTenant, qualify, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, isDefaultTenant, localName, qualify, type Tenant } from '@tribune/tenancy';
 import { bytesOf, indexOf, membersOf, textOf } from './consul-json';
 import { isOfEnterprise, OTHER_TENANTS, tenantIn } from './consul-tenants';
 import { textOrTime } from './consul-time';
@@ -66,7 +66,11 @@ function rowOf(name: string, members: PackedMap): EntryRow | undefined {
 
 /** Tribune stores an entry with tenants in the form that Consul Enterprise has, so it is read as a stored one. */
 const qualifiedEntry = ({ Kind: kind, Name }: Entry, json: object, owner: Tenant): Entry =>
-  entryOf({ kind, name: qualify(owner, Name), value: JSON.stringify({ ...json, Partition: owner.partition }) });
+  entryOf({
+    kind,
+    name: qualify(owner, localName(Name)),
+    value: JSON.stringify({ ...json, Partition: owner.partition }),
+  });
 
 /** As parsed JSON. All numbers in entries are floating-point numbers or small. */
 export function plainJson(value: PackedValue): unknown {

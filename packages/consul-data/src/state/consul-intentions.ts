@@ -12,6 +12,7 @@ import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { Command, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedMap } from '@tribune/platform/msgpack';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { textOf } from './consul-json';
 
@@ -56,9 +57,9 @@ export function intentionCommand(request: PackedMap, tables: ReadTables): Comman
 function changeOf(operation: string, mutation: Mutation, entries: StoredEntries): IntentionChange {
   const { ID: id, Destination, Source, Value: value } = mutation;
   const all = entries.ofKind(serviceIntentions);
-  const previous = entries.get(serviceIntentions, Destination.Name);
+  const previous = entries.get(serviceIntentions, inDefaultTenant(Destination.Name));
   if (operation === 'delete') {
-    return id === '' ? deleteIntention(previous, Source.Name) : deleteIntentionById(all, id);
+    return id === '' ? deleteIntention(previous, inDefaultTenant(Source.Name)) : deleteIntentionById(all, id);
   }
   const owner = all.find(({ Sources }) => id !== '' && Sources?.some(({ LegacyID }) => LegacyID === id));
   const given = decodeIntention({
@@ -71,7 +72,11 @@ function changeOf(operation: string, mutation: Mutation, entries: StoredEntries)
     Meta: value?.LegacyMeta,
   });
   if (typeof given === 'string') throw new ArchiveError(`Intention: ${given}`);
-  if (operation === 'upsert') return putIntention(previous, given);
-  if (operation === 'update') return updateIntention(all, given, { id, time: value?.LegacyUpdateTime ?? '' });
-  return createIntention(previous, given, { id: value?.LegacyID ?? '', time: value?.LegacyCreateTime ?? '' });
+  if (operation === 'upsert') return putIntention(previous, inDefaultTenant(given));
+  if (operation === 'update')
+    return updateIntention(all, inDefaultTenant(given), { id, time: value?.LegacyUpdateTime ?? '' });
+  return createIntention(previous, inDefaultTenant(given), {
+    id: value?.LegacyID ?? '',
+    time: value?.LegacyCreateTime ?? '',
+  });
 }

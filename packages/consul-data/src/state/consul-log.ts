@@ -11,6 +11,7 @@ import {
 import { ArchiveError } from '../archive/archive-error';
 import { unpackFirst } from '../archive/unpack';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import { aclCommands, isAclRequest } from './consul-acl-log';
 import { certificateCommands } from './consul-certificates';
 import { configEntryRequestOf, type ConfigEntryRequest } from './consul-config-entry';
@@ -87,7 +88,7 @@ export class ConsulReplay {
   }
 }
 
-function lockedKeys(command: Command): readonly string[] {
+function lockedKeys(command: Command): readonly StoredName[] {
   const operations =
     command.type === 'txn' ? command.operations : command.type === 'kv' ? [{ kind: 'kv' as const, ...command }] : [];
   return operations.flatMap((one) => (one.kind === 'kv' && one.operation.verb === 'lock' ? one.operation.key : []));
@@ -128,9 +129,9 @@ function deregistration(request: PackedMap): Command | string {
   if (textOf(request, 'PeerName') !== '') return FROM_PEERS;
   return {
     type: 'deregister',
-    node: textOf(request, 'Node'),
-    serviceId: textOf(request, 'ServiceID'),
-    checkId: textOf(request, 'CheckID'),
+    node: inDefaultTenant(textOf(request, 'Node')),
+    serviceId: inDefaultTenant(textOf(request, 'ServiceID')),
+    checkId: inDefaultTenant(textOf(request, 'CheckID')),
   };
 }
 
@@ -229,8 +230,10 @@ function kvTxnOperation(members: PackedMap): TxnOperation | string {
   const entry = membersOf(members.get('DirEnt'), 'Txn.KV');
   const key = textOf(entry, 'Key');
   if (KV_READS.has(verb)) return { kind: 'kv', operation: { verb, key } as KvTxnOperation };
-  if (verb === 'check-index') return { kind: 'kv', operation: { verb, key, index: indexOf(entry, 'ModifyIndex') } };
-  if (verb === 'check-session') return { kind: 'kv', operation: { verb, key, session: textOf(entry, 'Session') } };
+  if (verb === 'check-index')
+    return { kind: 'kv', operation: { verb, key: inDefaultTenant(key), index: indexOf(entry, 'ModifyIndex') } };
+  if (verb === 'check-session')
+    return { kind: 'kv', operation: { verb, key: inDefaultTenant(key), session: textOf(entry, 'Session') } };
   const operation = kvOperation(verb, members);
   return typeof operation === 'string' ? operation : { kind: 'kv', operation };
 }
@@ -249,6 +252,13 @@ function catalogOperation(kind: 'Node' | 'Service' | 'Check', members: PackedMap
   const node = kind === 'Service' ? textOf(members, 'Node') : textOf(given, 'Node');
   const command = registrationCommand({ Node: node, [kind]: object });
   if (!command) return FROM_PEERS;
-  if (command.service) return { kind: 'service', verb, node, service: { ...command.service, node }, index };
+  if (command.service)
+    return {
+      kind: 'service',
+      verb,
+      node: inDefaultTenant(node),
+      service: { ...command.service, node: inDefaultTenant(node) },
+      index,
+    };
   return { kind: 'check', verb, check: command.checks[0]!, index };
 }

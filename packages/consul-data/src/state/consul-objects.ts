@@ -24,7 +24,17 @@ import {
 import type { CoordinateRow, EntryRow, SettingRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
-import { inPartition, isDefaultTenant, qualify, tenant, type Tenant } from '@tribune/tenancy';
+import {
+  inDefaultTenant,
+  inPartition,
+  isDefaultTenant,
+  qualify,
+  tenant,
+  unscoped,
+  type Local,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { bytesOf, indexesOf, indexOf, jsonOf, membersOf, objectOf, readAs, textOf, uint64Of } from './consul-json';
 import { isOfEnterprise, tenantIn, validName } from './consul-tenants';
 import { namesOtherTenant } from '../forms/community-edition';
@@ -55,7 +65,7 @@ export function sessionOf(value: PackedValue): Session {
   if (behavior !== 'release' && behavior !== 'delete') throw new ArchiveError(`Session.Behavior is ${behavior}`);
   // A request may mean seconds; this is always nanoseconds.
   const members = membersOf(value, 'Session');
-  const session: Session = {
+  const session: Local<Session> = {
     ...given,
     behavior,
     lockDelayNs: indexOf(members, 'LockDelay'),
@@ -63,10 +73,10 @@ export function sessionOf(value: PackedValue): Session {
   };
   return isOfEnterprise(members) || !isDefaultTenant(tenantIn(members))
     ? sessionIn(tenantIn(members), session)
-    : session;
+    : inDefaultTenant(session);
 }
 
-function sessionIn(own: Tenant, session: Session): Session {
+function sessionIn(own: Tenant, session: Local<Session>): Session {
   const serviceChecks = session.serviceChecks?.map(({ id, namespace }) => ({
     id: qualify(tenant(own.partition, namespace || own.namespace), id),
     namespace,
@@ -74,6 +84,7 @@ function sessionIn(own: Tenant, session: Session): Session {
   return {
     ...session,
     node: inPartition(own.partition, session.node),
+    nodeChecks: session.nodeChecks?.map(unscoped) ?? null,
     serviceChecks: serviceChecks ?? null,
     ...(!isDefaultTenant(own) && { tenant: own }),
   };
@@ -111,7 +122,7 @@ export function queryOf(value: PackedValue): EntryRow {
   const { CreateIndex, ModifyIndex, ...query } = readQuery(objectOf(value, 'PreparedQuery'));
   return {
     kind: PREPARED_QUERY,
-    name: query.ID,
+    name: unscoped(query.ID),
     value: JSON.stringify(query),
     session: query.Session,
     createIndex: Number(CreateIndex),
@@ -132,7 +143,7 @@ export const FROM_PEERS = 'registrations from peerings';
 /** The virtual addresses that were chosen for a service, which is in lower case; a text names one that has no place here. */
 export function chosenAddressesOf(
   members: PackedMap,
-): { readonly service: string; readonly addresses: readonly string[] } | string {
+): { readonly service: StoredName; readonly addresses: readonly string[] } | string {
   const service = membersOf(members.get('Service'), 'ServiceVirtualIP.Service');
   if (textOf(service, 'Peer') !== '') return FROM_PEERS;
   // Before 1.13 the name was not in a structure of its own.

@@ -3,7 +3,7 @@ import { loadService } from '@tribune/protocol';
 import type { Command, Delta, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { inPartition, tenant } from '@tribune/tenancy';
+import { inPartition, tenant, type StoredName } from '@tribune/tenancy';
 import { OTHER_TENANTS, validName } from './consul-tenants';
 
 /** Types of records, and of requests in the log. */
@@ -86,7 +86,7 @@ export class ConsulPeerings {
 
 type Named = Pick<StoredPeering, 'Partition' | 'Name'>;
 
-const entryName = ({ Partition, Name }: Named): string =>
+const entryName = ({ Partition, Name }: Named): StoredName =>
   inPartition(tenant(validName('Partition', Partition)).partition, Name);
 
 const next = (nextSecret = ''): object => (nextSecret === '' ? {} : { nextSecret });
@@ -124,7 +124,7 @@ export function peeringCommands(type: number, content: Buffer, tables: ReadTable
       .ofKind(PEERING)
       .map(({ name, value }) => ({ name, own: JSON.parse(value) as OwnPeering }))
       .find(({ own }) => own.ID === id);
-  const set = (name: string, own: object): Command[] => [
+  const set = (name: StoredName, own: object): Command[] => [
     { type: 'entry-set', kind: PEERING, name, value: JSON.stringify(own) },
   ];
   if (type === DELETE) {

@@ -1,5 +1,13 @@
 import { registerRequest, type ParsedObject } from '@tribune/http-api';
-import { checkIn, indexedCheck, indexedNode, indexedService, instanceIn, type HealthCheck } from '@tribune/model';
+import {
+  checkIn,
+  indexedCheck,
+  indexedNode,
+  indexedService,
+  instanceIn,
+  type HealthCheck,
+  type InstanceDraft,
+} from '@tribune/model';
 import {
   checkOf,
   instanceOf,
@@ -11,7 +19,7 @@ import {
   type Unindexed,
 } from '@tribune/state-store';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { inPartition } from '@tribune/tenancy';
+import { inDefaultTenant, inPartition } from '@tribune/tenancy';
 import { membersOf, objectOf, readAs } from './consul-json';
 import { tenantIn } from './consul-tenants';
 
@@ -31,11 +39,12 @@ function keptIn(value: ParsedObject): Kept {
 const isFromPeer = ({ request, checks }: Kept): boolean =>
   [request, request.service, ...checks].some((record) => Boolean(record?.peerName));
 
-const healthCheckOf = (given: GivenCheck, node: string): Unindexed<HealthCheck> => ({
-  ...checkOf(given, node),
-  // Where requests leave out the type, it is derived; here it is what Consul shows.
-  type: given.type,
-});
+const healthCheckOf = (given: GivenCheck, node: string): Unindexed<HealthCheck> =>
+  inDefaultTenant({
+    ...checkOf(given, node),
+    // Where requests leave out the type, it is derived; here it is what Consul shows.
+    type: given.type,
+  });
 
 /**
  * The rows of a registration in a snapshot: a node is written first, then again with each of its services and checks. Undefined
@@ -81,9 +90,9 @@ export function registrationCommand(value: ParsedObject): RegisterCommand | unde
   const { request, checks } = kept;
   return {
     type: 'register',
-    node: nodeOf(request, ''),
+    node: inDefaultTenant(nodeOf(request, '')),
     skipNodeUpdate: request.skipNodeUpdate,
-    ...(request.service && { service: instanceOf(request.service) }),
+    ...(request.service && { service: inDefaultTenant<InstanceDraft>(instanceOf(request.service)) }),
     checks: checks.map((check) => healthCheckOf(check, request.node)),
   };
 }

@@ -1,6 +1,7 @@
 import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Command, ReadTables } from '@tribune/state-store';
 import type { PackedValue } from '@tribune/platform/msgpack';
+import type { StoredName } from '@tribune/tenancy';
 import { membersOf, textOf } from './consul-json';
 import { chosenAddressesOf } from './consul-objects';
 
@@ -28,7 +29,7 @@ function choiceCommands(value: PackedValue, { entries }: ReadTables): readonly (
   const { service, addresses } = chosen;
   const own = entries.get(VIRTUAL_ADDRESS, service);
   if (!own) return [];
-  const set = (name: string, content: object): Command => ({
+  const set = (name: StoredName, content: object): Command => ({
     ...{ type: 'entry-set', kind: CHOSEN_ADDRESSES, name },
     value: JSON.stringify(content),
   });

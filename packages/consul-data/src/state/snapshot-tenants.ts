@@ -1,7 +1,7 @@
 import { ACL_KINDS, policyOf } from '@tribune/acl';
 import { CONFIG_ENTRY_KINDS, NAMESPACE, namespaceEntryName, PARTITION, PREPARED_QUERY, TENANCY } from '@tribune/model';
 import { tenantOfRow, type Delta, type EntryRow } from '@tribune/state-store';
-import { ANY_NAMESPACE, DEFAULT_NAME, isDefaultTenant, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, DEFAULT_NAME, isDefaultTenant, type StoredName, type Tenant } from '@tribune/tenancy';
 import { ArchiveError } from '../archive/archive-error';
 import type { ConsulRecord } from '../archive/consul-records';
 import { hasMarkedName, namesOtherTenant } from '../forms/community-edition';
@@ -26,7 +26,7 @@ export interface FoundTenants {
 /** Collects the namespaces and partitions of a snapshot of Consul Enterprise, from their own records and from the rows in them. */
 export class SnapshotTenants {
   private readonly byType = new Map<number, TenantRecord[]>();
-  private readonly used = new Map<string, Tenant>();
+  private readonly used = new Map<StoredName, Tenant>();
   private isReferredTo = false;
   private hasMarkedNames = false;
   private lastIndex = 0;

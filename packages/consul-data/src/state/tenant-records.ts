@@ -3,7 +3,7 @@ import { NAMESPACE, namespaceEntryName, PARTITION } from '@tribune/model';
 import type { Namespace, Partition } from '@tribune/model';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import type { EntryRow } from '@tribune/state-store';
-import { DEFAULT_NAME, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, tenant, tenantNameProblem, unscoped, type StoredName, type Tenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { tenantIn } from './consul-tenants';
 
@@ -72,7 +72,7 @@ export function namespaceRow(record: TenantRecord, lastIndex: number): EntryRow 
 
 export function partitionRow(record: TenantRecord, lastIndex: number): EntryRow {
   const value: Partition = { ...commonMembers(record), ...(record.DisableGossip && { DisableGossip: true }) };
-  return rowOf(PARTITION, record.Name.toLowerCase(), value, record, lastIndex);
+  return rowOf(PARTITION, unscoped(record.Name.toLowerCase()), value, record, lastIndex);
 }
 
 const commonMembers = ({ Description, DeletedAt }: TenantRecord): Pick<Partition, 'Description' | 'DeletedAt'> => ({
@@ -80,7 +80,7 @@ const commonMembers = ({ Description, DeletedAt }: TenantRecord): Pick<Partition
   ...(DeletedAt && DeletedAt !== NO_TIME && { DeletedAt }),
 });
 
-const rowOf = (kind: string, name: string, value: object, record: TenantRecord, lastIndex: number): EntryRow => ({
+const rowOf = (kind: string, name: StoredName, value: object, record: TenantRecord, lastIndex: number): EntryRow => ({
   kind,
   name,
   value: JSON.stringify(value),

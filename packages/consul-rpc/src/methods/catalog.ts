@@ -11,6 +11,7 @@ import {
 } from '@tribune/consul-data/forms';
 import { PEER_ADDRESS, peerAddressName, VIRTUAL_ADDRESS, type ServiceInstance } from '@tribune/model';
 import { nodeServices, registeredCheck, nodeChecks } from '@tribune/state-store';
+import { DEFAULT_TENANT, inDefaultTenant, lowerCased, qualify } from '@tribune/tenancy';
 import {
   datacentersRequest,
   dcSpecificRequest,
@@ -44,13 +45,13 @@ function registeredInstance(row: ServiceInstance, entries: Entries): object {
   const record = instanceRecord(row, row.ownWeights);
   if (row.kind === '') return record;
   const service = (row.proxy?.DestinationServiceName as string | undefined) || row.service;
-  return { ...record, Proxy: { ...row.proxy, MutualTLSMode: mutualTlsMode(service, entries) } };
+  return { ...record, Proxy: { ...row.proxy, MutualTLSMode: mutualTlsMode(inDefaultTenant(service), entries) } };
 }
 
 /** What an agent has registered, exactly, for its comparison with what it has itself. */
 const registeredServices = method(nodeSpecificRequest, indexedNodeServiceList, async (request, { state, signal }) => {
   const { value, ...meta } = await state.read(request, signal, (tables) => {
-    const { value: found, ...rest } = nodeServices(tables, request.Node);
+    const { value: found, ...rest } = nodeServices(tables, inDefaultTenant(request.Node));
     const entries = entriesIn(tables.entries);
     const services = found?.services.map((row) => registeredInstance(row, entries));
     return { ...rest, value: found && { Node: nodeRecord(found.node), Services: services?.length ? services : null } };
@@ -59,7 +60,7 @@ const registeredServices = method(nodeSpecificRequest, indexedNodeServiceList, a
 });
 const registeredChecks = method(nodeSpecificRequest, indexedHealthChecks, async (request, { state, signal }) => {
   const { value, ...meta } = await state.read(request, signal, (tables) => {
-    const { value: rows, ...found } = nodeChecks(tables, request.Node);
+    const { value: rows, ...found } = nodeChecks(tables, inDefaultTenant(request.Node));
     return { ...found, value: rows.flatMap((row) => registeredCheck(tables, row.node, row.checkId) ?? []) };
   });
   return { HealthChecks: value.map(checkRecord), ...meta };
@@ -159,12 +160,12 @@ export const catalogMethods: Methods = {
   'Catalog.ServiceNodes': (packed, call) =>
     (serviceSpecificRequest.read(packed).ServiceName === '' ? withAddress : ofService)(packed, call),
   'Catalog.VirtualIPForService': method(serviceSpecificRequest, text, async (request, { state }) => {
-    const { ServiceName: name, PeerName: peer } = request;
+    const [name, peer] = [qualify(DEFAULT_TENANT, request.ServiceName), qualify(DEFAULT_TENANT, request.PeerName)];
     await state.require(request.Token, { resource: 'service', permission: 'read', name });
     const { entries } = state.tables;
     const row = peer
       ? entries.get(PEER_ADDRESS, peerAddressName(peer, name))
-      : entries.get(VIRTUAL_ADDRESS, name.toLowerCase());
+      : entries.get(VIRTUAL_ADDRESS, lowerCased(name));
     return row ? (JSON.parse(row.value) as string) : '';
   }),
   'Catalog.NodeServices': read(

@@ -9,7 +9,7 @@ import {
 import { type Read, sealed } from '@tribune/consul-data/forms';
 import { upstreamService, type JsonObject } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
-import { isQualified } from '@tribune/tenancy';
+import { inDefaultTenant, isQualified } from '@tribune/tenancy';
 import { serviceConfigRequest, serviceConfigResponse } from '../structures/mesh';
 import { method, type Methods } from './method';
 
@@ -30,8 +30,8 @@ function centralConfig(tables: ReadTables, request: Request): Indexed<object> {
   }));
   const registration: Proxy = { Mode, MeshGateway, Upstreams: asked };
   const entries = entriesIn(tables.entries);
-  const { Config, Upstreams, ...proxy } = withCentralConfig(Name, registration, entries);
-  const row = tables.entries.named(serviceDefaults.kind, Name);
+  const { Config, Upstreams, ...proxy } = withCentralConfig(inDefaultTenant(Name), registration, entries);
+  const row = tables.entries.named(serviceDefaults.kind, inDefaultTenant(Name));
   const { Destination, RateLimits, Meta } = (row ? JSON.parse(row.value) : {}) as Json;
   const upstreams = (Upstreams ?? [])
     .filter(isInDefault)
@@ -44,7 +44,7 @@ function centralConfig(tables: ReadTables, request: Request): Indexed<object> {
     watch: WATCHES,
     value: {
       ...{ ...proxy, Destination, RateLimits, Meta, ProxyConfig: Config },
-      MutualTLSMode: mutualTlsMode(Name, entries),
+      MutualTLSMode: mutualTlsMode(inDefaultTenant(Name), entries),
       UpstreamConfigs: upstreams.filter((one) => Object.keys(one.Config).length > 0),
     },
   };

@@ -16,7 +16,7 @@ import { decodeJson, importedHealthRecord, list } from '@tribune/http-api';
 import { FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { AuthorityApi } from '@tribune/protocol';
 import { hasTenants, healthOf, latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { DEFAULT_TENANT, unscoped } from '@tribune/tenancy';
 import { encodeBody } from '../http/request-body';
 import {
   aclPolicyBatchGetRequest,
@@ -86,7 +86,7 @@ export const secondaryMethods = (authority: AuthorityApi): Methods => ({
   'FederationState.Apply': method(federationStateRequest, flag, async ({ Op, State, Token }, { state, agent }) => {
     const { Datacenter: datacenter = '', MeshGateways, UpdatedAt: updatedAt = '' } = State ?? {};
     if (datacenter === '') throw new Error('invalid request: missing federation state datacenter');
-    const entry = { kind: FEDERATION_STATE, name: datacenter };
+    const entry = { kind: FEDERATION_STATE, name: unscoped(datacenter) };
     if (Op === 'delete') return state.write({ type: 'entry-delete', ...entry }, Token, agent);
     const given = decodeJson(encodeBody(MeshGateways), gateways, false) ?? [];
     const value: FederationState = { datacenter, gateways: given.map(healthOf), updatedAt };

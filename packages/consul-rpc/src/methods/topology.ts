@@ -14,6 +14,7 @@ import {
 import { healthRecord } from '@tribune/consul-data/forms';
 import { VIRTUAL_ADDRESS, type CheckServiceNode } from '@tribune/model';
 import { latestEntryIndex, serviceHealth, type Indexed, type ReadTables } from '@tribune/state-store';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import { indexedCheckServiceNodes, indexedServiceList, serviceSpecificRequest } from '../structures/catalog';
 import { entriesOfKind } from './local-state';
 import { method, type Method, type Methods } from './method';
@@ -22,7 +23,7 @@ const KINDS = [...KIND_NAMES, VIRTUAL_ADDRESS];
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 
 /** Whether something outside of the mesh has this name. */
-const isDestination = ({ entries }: ReadTables, name: string): boolean => {
+const isDestination = ({ entries }: ReadTables, name: StoredName): boolean => {
   const row = entries.named(serviceDefaults.kind, name);
   return row !== undefined && Boolean((entryOf(row) as ServiceDefaults).Destination);
 };
@@ -38,8 +39,13 @@ function upstreamsOf(
   const stored = entries
     .ofKind(serviceIntentions.kind)
     .map((row) => ({ ...row, entry: entryOf(row) as ServiceIntentions }));
-  const isExternal = (name: string): boolean => isDestination(tables, name);
-  const intentions = matchIntentions(stored, 'source', service, wantsDestinations ? {} : { isExternal });
+  const isExternal = (name: StoredName): boolean => isDestination(tables, name);
+  const intentions = matchIntentions(
+    stored,
+    'source',
+    inDefaultTenant(service),
+    wantsDestinations ? {} : { isExternal },
+  );
   const decisions = new Decisions(intentions, 'destination', isAllowedByDefault);
   const candidates = wantsDestinations
     ? entriesOfKind(tables, serviceDefaults.kind).map(({ name }) => name)

@@ -19,6 +19,7 @@ import {
 } from '@tribune/http-api';
 import { aggregatedStatus, indexedCheck, indexedNode, type CheckServiceNode } from '@tribune/model';
 import { checkOf, healthOf, nodeOf } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { encodeBody } from '../http/request-body';
 import {
   checksInStateRequest,
@@ -114,7 +115,9 @@ const checks = (method: string, request: Form<unknown>, members: (name: string) 
     ({ name }) => members(name),
     ({ HealthChecks }, { hasTenants }) =>
       encodeJson(
-        rowsOf(txnCheck, HealthChecks).map((row) => checkRecord.print(indexedCheck(checkOf(row, ''), row), hasTenants)),
+        rowsOf(txnCheck, HealthChecks).map((row) =>
+          checkRecord.print(indexedCheck(inDefaultTenant(checkOf(row, '')), row), hasTenants),
+        ),
       ),
   );
 
@@ -152,7 +155,7 @@ const ofNode = (shape: (services: readonly (readonly [string, object])[]) => unk
     ({ NodeServices: found }, { hasTenants }) => {
       if (!found) return 'null';
       const rows = instancesOf(Object.values(found.Services ?? {}).map((Service) => ({ Node: found.Node, Service })));
-      const [node] = rowsOf(txnNode, [found.Node]).map((row) => indexedNode(nodeOf(row, ''), row));
+      const [node] = rowsOf(txnNode, [found.Node]).map((row) => indexedNode(inDefaultTenant(nodeOf(row, '')), row));
       const services = rows.map(({ service }) => [service.id, instanceRecord.print(service, hasTenants)] as const);
       return encodeJson({ Node: nodeRecord.print(node!, hasTenants), Services: shape(services) });
     },
@@ -216,7 +219,11 @@ export const reads: Readonly<Partial<Record<OperationName | Inner, Read>>> = {
     indexedNodes,
     () => ({}),
     ({ Nodes }, { hasTenants }) =>
-      encodeJson(rowsOf(txnNode, Nodes).map((row) => nodeRecord.print(indexedNode(nodeOf(row, ''), row), hasTenants))),
+      encodeJson(
+        rowsOf(txnNode, Nodes).map((row) =>
+          nodeRecord.print(indexedNode(inDefaultTenant(nodeOf(row, '')), row), hasTenants),
+        ),
+      ),
   ),
   'GET /v1/catalog/services': read(
     'Catalog.ListServices',

@@ -4,6 +4,7 @@ import { encodeJson, parseJson, serviceHealthRecord } from '@tribune/http-api';
 import { FEDERATION_STATE, type CertificateRoot, type FederationState } from '@tribune/model';
 import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import type { EntryRow } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import * as acl from '../structures/access';
 import { dcSpecificRequest } from '../structures/catalog';
 import { caSignRequest, configEntryListAllRequest } from '../structures/mesh';
@@ -136,7 +137,7 @@ export const replicationOperations: Readonly<Record<string, Read>> = {
         const { Datacenter: name, MeshGateways, UpdatedAt: updatedAt, CreateIndex, ModifyIndex } = state!;
         const value = JSON.stringify({ datacenter: name, gateways: instancesOf(MeshGateways), updatedAt });
         const indexes = { createIndex: Number(CreateIndex), modifyIndex: Number(ModifyIndex) };
-        return { kind: FEDERATION_STATE, name, value, session: '', ...indexes };
+        return { kind: FEDERATION_STATE, name: unscoped(name), value, session: '', ...indexes };
       });
       return JSON.stringify(rows.map(itemOf));
     },

@@ -2,7 +2,7 @@ import { VisibleTables, type Grant } from '@tribune/acl';
 import { healthRecord } from '@tribune/consul-data/forms';
 import type { CheckServiceNode } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
-import { isQualified } from '@tribune/tenancy';
+import { inDefaultTenant, isQualified } from '@tribune/tenancy';
 import type { Asker, ServerApi } from '../http/server-api';
 import type { LocalState } from '../methods/local-state';
 import type { InstanceRecord } from './subscription-events';
@@ -65,7 +65,7 @@ export async function* localHealth(
   while (!signal.aborted) {
     const { tables } = state;
     const visible = authorizer.isUnlimited ? tables : new VisibleTables(tables, authorizer);
-    const { index, value, watch } = serviceHealth(visible, service, { connect });
+    const { index, value, watch } = serviceHealth(visible, inDefaultTenant(service), { connect });
     // From now on: who is asked for the next one may come later than the next change.
     const changed = state.change(watch, LOOK_MS, signal);
     // A terminating gateway of another namespace can lead to the service.

@@ -1,5 +1,6 @@
 import type { Startable } from '@tribune/platform';
 import type { CheckServiceNode, Node } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /** The source of an answer: answers are dropped when `dependency` changes, and `touch.used` keeps its watch open. */
 export interface Source {
@@ -18,14 +19,14 @@ export type Lookup<T> =
 
 /** The catalog in memory, for resolvers. Names are case-insensitive. */
 export interface CatalogReader {
-  node(name: string): Lookup<Node | undefined>;
+  node(name: StoredName): Lookup<Node | undefined>;
   /** Whether a node's name ends with a dot and this name: `b` with a node `a.b`. */
   isAboveNode(name: string): Lookup<boolean>;
   nodeWithAddress(address: Uint8Array): Lookup<Node | undefined>;
   /** Regardless of health; undefined if there is no service with this name. */
-  instances(name: string): Lookup<readonly CheckServiceNode[] | undefined>;
+  instances(name: StoredName): Lookup<readonly CheckServiceNode[] | undefined>;
   /** Connect proxies and Connect-native instances of the service. */
-  connectInstances(name: string): Lookup<readonly CheckServiceNode[]>;
+  connectInstances(name: StoredName): Lookup<readonly CheckServiceNode[]>;
 }
 
 /** A reader that follows the changes of the catalog. */

@@ -6,7 +6,7 @@ import {
   type WatchCollaborators,
   type WatchHandler,
 } from '@tribune/protocol';
-import { isQualified } from '@tribune/tenancy';
+import { isQualified, type StoredName } from '@tribune/tenancy';
 import { WHOLE_CATALOG, type CatalogMirror, type Lookup } from './catalog-reader';
 import { Nodes } from './nodes';
 import { ServiceNames } from './service-names';
@@ -67,7 +67,7 @@ export class FullMirror implements CatalogMirror {
     await Promise.all([this.watching, this.pool.stop()]);
   }
 
-  node(name: string): Lookup<Node | undefined> {
+  node(name: StoredName): Lookup<Node | undefined> {
     if (isQualified(name)) {
       const found = this.pool.lookup(nodeItems(this.collaborators.catalog, name));
       return found.kind === 'known' ? { ...found, value: found.value[0] } : found;
@@ -87,17 +87,17 @@ export class FullMirror implements CatalogMirror {
     return { kind: 'known', value: this.nodes.withAddress(address), sources: [] };
   }
 
-  instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
+  instances(name: StoredName): Lookup<readonly CheckServiceNode[] | undefined> {
     if (!this.has(this.namesFirst)) return this.await(this.namesFirst);
     if (isQualified(name) || this.names.has(name)) return this.lookup(name, false);
     return { kind: 'known', value: undefined, sources: [{ dependency: `service/${name.toLowerCase()}` }] };
   }
 
-  connectInstances(name: string): Lookup<readonly CheckServiceNode[]> {
+  connectInstances(name: StoredName): Lookup<readonly CheckServiceNode[]> {
     return this.lookup(name, true);
   }
 
-  private lookup(name: string, connect: boolean): Lookup<readonly CheckServiceNode[]> {
+  private lookup(name: StoredName, connect: boolean): Lookup<readonly CheckServiceNode[]> {
     const found = this.pool.lookup(serviceItems(this.collaborators.catalog, name, connect));
     return found.kind === 'awaited' && !this.isReachable ? { kind: 'unreachable' } : found;
   }
@@ -114,7 +114,7 @@ export class FullMirror implements CatalogMirror {
 
   private watchLists(catalog: CatalogApi, signal: AbortSignal): Promise<unknown> {
     const disconnected = (): void => this.setReachable(false);
-    const nodes: WatchHandler<Node, string> = {
+    const nodes: WatchHandler<Node, StoredName> = {
       name: 'nodes',
       open: (from, abort) => catalog.watchNodes(from, abort),
       apply: (event) => {
@@ -124,7 +124,7 @@ export class FullMirror implements CatalogMirror {
       disconnected,
       denied: (reason) => this.deny(this.nodesFirst, reason),
     };
-    const names: WatchHandler<string, string> = {
+    const names: WatchHandler<StoredName, StoredName> = {
       name: 'service names',
       open: (from, abort) => catalog.watchServices(from, abort),
       apply: (event) => {

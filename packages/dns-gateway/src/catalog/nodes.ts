@@ -1,25 +1,25 @@
 import type { Node } from '@tribune/model';
 import type { NodesWatchEvent } from '@tribune/protocol';
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, lowerCased, qualifyLike, type StoredName } from '@tribune/tenancy';
 import { addressBytes, addressKey } from '../wire/ip-address';
 
 /** The names above one with dots: `b.c` and `c` for `a.b.c`. */
-export function namesAbove(name: string): readonly string[] {
+export function namesAbove(name: StoredName): readonly string[] {
   const labels = localName(name).toLowerCase().split('.');
   return labels.slice(1).map((_, place) => qualifyLike(name, labels.slice(place + 1).join('.')));
 }
 
 /** All nodes by name (case-insensitive) and by address. */
 export class Nodes {
-  private readonly byName = new Map<string, Node>();
-  private readonly byAddress = new Map<string, Set<string>>();
+  private readonly byName = new Map<StoredName, Node>();
+  private readonly byAddress = new Map<string, Set<StoredName>>();
   /** How many nodes are below a name. */
   private readonly above = new Map<string, number>();
 
   constructor(private readonly changed: (nodeKey: string) => void) {}
 
-  get(name: string): Node | undefined {
-    return this.byName.get(name.toLowerCase());
+  get(name: StoredName): Node | undefined {
+    return this.byName.get(lowerCased(name));
   }
 
   isAbove(name: string): boolean {
@@ -38,13 +38,13 @@ export class Nodes {
       for (const name of this.byName.keys()) if (!kept.has(name)) this.remove(name);
       for (const node of event.items) this.put(node);
     } else {
-      for (const name of event.removals) this.remove(name.toLowerCase());
+      for (const name of event.removals) this.remove(lowerCased(name));
       for (const node of event.upserts) this.put(node);
     }
   }
 
   private put(node: Node): void {
-    const name = node.node.toLowerCase();
+    const name = lowerCased(node.node);
     const before = this.byName.get(name);
     if (before && isSame(before, node)) return;
     this.remove(name);
@@ -59,7 +59,7 @@ export class Nodes {
     this.changed(name);
   }
 
-  private remove(name: string): void {
+  private remove(name: StoredName): void {
     const node = this.byName.get(name);
     if (!node) return;
     this.byName.delete(name);

@@ -1,6 +1,6 @@
 import type { CheckServiceNode, Node } from '@tribune/model';
 import type { CatalogApi, ItemsDescription, WatchCollaborators } from '@tribune/protocol';
-import { isQualified, tenant } from '@tribune/tenancy';
+import { isQualified, lowerCased, tenant, type StoredName } from '@tribune/tenancy';
 import { Fetched } from '../cache/fetched';
 import { addressBytes, addressKey } from '../wire/ip-address';
 import type { CatalogMirror, Lookup } from './catalog-reader';
@@ -57,7 +57,7 @@ export class OnDemandMirror implements CatalogMirror {
     await this.pool.stop();
   }
 
-  node(name: string): Lookup<Node | undefined> {
+  node(name: StoredName): Lookup<Node | undefined> {
     const found = this.pool.lookup(nodeItems(this.collaborators.catalog, name));
     return found.kind === 'known' ? { ...found, value: found.value[0] } : found;
   }
@@ -74,13 +74,13 @@ export class OnDemandMirror implements CatalogMirror {
     return { ...list, value: list.value.byAddress.get(addressKey(address)) };
   }
 
-  instances(name: string): Lookup<readonly CheckServiceNode[] | undefined> {
+  instances(name: StoredName): Lookup<readonly CheckServiceNode[] | undefined> {
     const items = serviceItems(this.collaborators.catalog, name, false);
     const found = (this.pool.has(items.name) ? undefined : this.absence(name)) ?? this.pool.lookup(items);
     return found.kind === 'known' && found.value.length === 0 ? { ...found, value: undefined } : found;
   }
 
-  connectInstances(name: string): Lookup<readonly CheckServiceNode[]> {
+  connectInstances(name: StoredName): Lookup<readonly CheckServiceNode[]> {
     return this.pool.lookup(serviceItems(this.collaborators.catalog, name, true));
   }
 
@@ -125,8 +125,11 @@ export class OnDemandMirror implements CatalogMirror {
   }
 }
 
-export function nodeItems(catalog: Pick<CatalogApi, 'watchNodes'>, node: string): ItemsDescription<Node, string> {
-  const key = node.toLowerCase();
+export function nodeItems(
+  catalog: Pick<CatalogApi, 'watchNodes'>,
+  node: StoredName,
+): ItemsDescription<Node, StoredName> {
+  const key = lowerCased(node);
   return {
     name: `node/${key}`,
     open: (from, signal) => catalog.watchNodes({ ...from, node: key }, signal),

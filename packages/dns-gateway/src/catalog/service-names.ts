@@ -1,8 +1,9 @@
 import type { ServiceNamesWatchEvent } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 
 /** The names of all services. DNS names are case-insensitive, so one name may stand for several services (`Web`, `web`). */
 export class ServiceNames {
-  private readonly spellings = new Map<string, Set<string>>();
+  private readonly spellings = new Map<string, Set<StoredName>>();
 
   constructor(private readonly changed: (serviceKey: string) => void) {}
 
@@ -22,7 +23,7 @@ export class ServiceNames {
     }
   }
 
-  private add(name: string): void {
+  private add(name: StoredName): void {
     const key = name.toLowerCase();
     const set = this.spellings.get(key) ?? new Set();
     if (set.has(name)) return;
@@ -30,7 +31,7 @@ export class ServiceNames {
     this.changed(key);
   }
 
-  private remove(name: string): void {
+  private remove(name: StoredName): void {
     const key = name.toLowerCase();
     const set = this.spellings.get(key);
     if (!set?.delete(name)) return;

@@ -9,6 +9,7 @@ import {
   type ItemsDescription,
   type WatchCollaborators,
 } from '@tribune/protocol';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import type { Lookup } from './catalog-reader';
 import { TokenStatus } from './token-status';
 
@@ -212,10 +213,10 @@ export class WatchPool {
 /** The instances of a service; with `connect`, its proxies and Connect-native instances. One watch has all spellings of the name. */
 export function serviceItems(
   catalog: Pick<CatalogApi, 'watch'>,
-  service: string,
+  service: StoredName,
   connect: boolean,
 ): ItemsDescription<CheckServiceNode, InstanceKey> {
-  const key = service.toLowerCase();
+  const key = lowerCased(service);
   return {
     name: `${connect ? 'connect' : 'service'}/${key}`,
     open: (from, signal) => catalog.watch(key, { ...from, connect }, signal),

@@ -7,6 +7,7 @@ import {
   type Watch,
   type WatchCollaborators,
 } from '@tribune/protocol';
+import { decodedName } from '@tribune/tenancy';
 import { CatalogFetch, type FetchLookup } from '../cache/catalog-fetch';
 import type { CatalogReader, Lookup } from '../catalog/catalog-reader';
 import { OnDemandMirror } from '../catalog/on-demand-mirror';
@@ -30,7 +31,7 @@ export interface RemoteOptions extends PoolOptions {
 /** `ingress/<service>` or `api-gateway/<service>` */
 export function behindGateway(key: string): Pick<InstancesQuery, 'service' | 'ingress' | 'apiGateway'> {
   const [kind, service = ''] = key.split('/');
-  return { service, ...(kind === 'ingress' ? { ingress: true } : { apiGateway: true }) };
+  return { service: decodedName(service), ...(kind === 'ingress' ? { ingress: true } : { apiGateway: true }) };
 }
 
 /** The failures that do not come from the datacenter itself. */

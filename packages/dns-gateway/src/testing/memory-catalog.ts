@@ -16,6 +16,7 @@ import type {
   WatchEvent,
   WatchOptions,
 } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 
 /** A catalog in memory behind the public interface: what the gateway is tested against. Its connection can be cut. */
 export class MemoryCatalog implements CatalogApi {
@@ -110,7 +111,7 @@ export class MemoryCatalog implements CatalogApi {
     return this.stream(() => this.instancesOf(service, connect), keyOf, fromRevision, signal);
   }
 
-  watchServices({ fromRevision = 0 }: WatchOptions, signal: AbortSignal): Watch<WatchEvent<string, string>> {
+  watchServices({ fromRevision = 0 }: WatchOptions, signal: AbortSignal): Watch<WatchEvent<StoredName, StoredName>> {
     this.opened.push('services');
     return this.stream(
       () => this.names(),
@@ -123,7 +124,7 @@ export class MemoryCatalog implements CatalogApi {
   watchNodes(
     { fromRevision = 0, node }: WatchOptions & { readonly node?: string },
     signal: AbortSignal,
-  ): Watch<WatchEvent<Node, string>> {
+  ): Watch<WatchEvent<Node, StoredName>> {
     this.opened.push(node === undefined ? 'nodes' : `node/${node}`);
     return this.stream(
       () => [...this.nodes.values()].filter((row) => node === undefined || isSameName(row.node, node)),
@@ -163,7 +164,7 @@ export class MemoryCatalog implements CatalogApi {
     }
   }
 
-  private names(): string[] {
+  private names(): StoredName[] {
     return [...new Set([...this.services.values()].map(({ service }) => service))];
   }
 

@@ -1,5 +1,6 @@
 import type { HealthCheck, JsonObject, ServiceAddress, Unindexed, Weights } from '@tribune/model';
 import type { CatalogRegistration } from '@tribune/protocol';
+import { inDefaultTenant } from '@tribune/tenancy';
 
 export interface Registered {
   readonly node?: string;
@@ -24,8 +25,8 @@ export function registration(service: string, given: Registered = {}): CatalogRe
   return {
     ...nodeRegistration(node, given.nodeAddress ?? '10.0.0.1', given.nodeMeta, given.nodeTaggedAddresses),
     service: {
-      id,
-      service,
+      id: inDefaultTenant(id),
+      service: inDefaultTenant(service),
       kind: proxy ? 'connect-proxy' : '',
       tags: given.tags ?? [],
       address: given.address ?? '',
@@ -47,7 +48,7 @@ export function nodeRegistration(
   meta: Readonly<Record<string, string>> | null = null,
   taggedAddresses: Readonly<Record<string, string>> | null = null,
 ): CatalogRegistration {
-  return { node: { id: '', node, address, datacenter: 'dc1', taggedAddresses, meta } };
+  return { node: { id: '', node: inDefaultTenant(node), address, datacenter: 'dc1', taggedAddresses, meta } };
 }
 
 export function check(
@@ -58,14 +59,14 @@ export function check(
   serviceName: string,
 ): Unindexed<HealthCheck> {
   return {
-    node,
-    checkId,
+    node: inDefaultTenant(node),
+    checkId: inDefaultTenant(checkId),
     name: checkId,
     status,
     notes: '',
     output: '',
-    serviceId,
-    serviceName,
+    serviceId: inDefaultTenant(serviceId),
+    serviceName: inDefaultTenant(serviceName),
     serviceTags: null,
     type: '',
     definition: {},

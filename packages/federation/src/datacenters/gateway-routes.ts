@@ -2,6 +2,7 @@ import { endpointOf } from '@tribune/mesh';
 import { joinHostPort } from '@tribune/platform';
 import { connectsServers, FEDERATION_STATE, type FederationState } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 
 export interface GatewayRoutesOptions {
   readonly datacenter: string;
@@ -39,7 +40,7 @@ export class GatewayRoutes {
   }
 
   private stateOf(datacenter: string): FederationState | undefined {
-    const row = this.tables().entries.get(FEDERATION_STATE, datacenter);
+    const row = this.tables().entries.get(FEDERATION_STATE, unscoped(datacenter));
     if (!row) return undefined;
     const state = this.parsed.get(row) ?? (JSON.parse(row.value) as FederationState);
     this.parsed.set(row, state);

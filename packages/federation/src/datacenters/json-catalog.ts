@@ -19,7 +19,14 @@ import {
   type WatchEvent,
 } from '@tribune/protocol';
 import { healthOf, nodeOf } from '@tribune/state-store';
-import { isDefaultTenant, isQualified } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  inDefaultTenant,
+  isDefaultTenant,
+  isQualified,
+  qualify,
+  type StoredName,
+} from '@tribune/tenancy';
 
 const ANSWER_BYTES_MAX = 64 << 20;
 /** For whoever does not wait for a change. Milliseconds. */
@@ -36,7 +43,7 @@ const nodes = list(txnNode);
 const instancesIn: Decode<readonly CheckServiceNode[]> = (json) =>
   (decodeJson(json, health, false) ?? []).map(healthOf);
 const nodesIn: Decode<readonly Node[]> = (json) =>
-  (decodeJson(json, nodes, false) ?? []).map((row) => indexedNode(nodeOf(row, ''), row));
+  (decodeJson(json, nodes, false) ?? []).map((row) => indexedNode(inDefaultTenant(nodeOf(row, '')), row));
 
 interface Executed {
   readonly Service: string;
@@ -65,7 +72,10 @@ export class JsonCatalog implements CatalogApi {
     requireDefault('', { tenant });
     const { revision, value } = await this.ask('/v1/catalog/services', options(consistency), parseJson);
     const services = value as Readonly<Record<string, readonly string[]>>;
-    return { revision, value: Object.entries(services).map(([service, tags]) => ({ service, tags })) };
+    return {
+      revision,
+      value: Object.entries(services).map(([service, tags]) => ({ service: qualify(DEFAULT_TENANT, service), tags })),
+    };
   }
 
   async listNodes({ consistency, tenant }: ReadOptions & InTenant = {}): Promise<Revisioned<readonly Node[]>> {
@@ -121,9 +131,10 @@ export class JsonCatalog implements CatalogApi {
     return this.follow(kind ? `/v1/internal/instances/${kind}` : path, instancesIn, signal);
   }
 
-  watchServices(options: InTenant, signal: AbortSignal): Watch<WatchEvent<string, never>> {
+  watchServices(options: InTenant, signal: AbortSignal): Watch<WatchEvent<StoredName, never>> {
     requireDefault('', options);
-    return this.follow('/v1/catalog/services', (json) => Object.keys(parseJson(json) as object), signal);
+    const namesIn = (json: string): StoredName[] => inDefaultTenant(Object.keys(parseJson(json) as object));
+    return this.follow('/v1/catalog/services', namesIn, signal);
   }
 
   watchNodes(

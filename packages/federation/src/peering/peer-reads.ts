@@ -9,10 +9,12 @@ import type { View } from '@tribune/state-store';
 import {
   ANY_NAMESPACE,
   DEFAULT_TENANT,
+  inDefaultTenant,
   isDefaultTenant,
   isQualified,
   localName,
   tenantOf,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
@@ -58,7 +60,7 @@ export class PeerReads {
   /** Undefined if no peer is asked for, or it exports nothing to this cluster. */
   answer(call: Read): Promise<PassedAnswer> | undefined {
     if (!asksForPeer(call.reach, call.query)) return undefined;
-    const peer = this.connected(call.query.get('peer'));
+    const peer = this.connected(inDefaultTenant(call.query.get('peer')));
     // A peer of an earlier version has no namespaces, and is known only to the default partition.
     return peer && isDefaultTenant(call.tenant ?? DEFAULT_TENANT) ? this.read(call, peer) : undefined;
   }
@@ -66,7 +68,7 @@ export class PeerReads {
   /** What a peer exports of a service; nothing for an unknown peer. The service is qualified with the partition of the peering. */
   async instances(
     given: string,
-    { service, connect }: { readonly service: string; readonly connect: boolean },
+    { service, connect }: { readonly service: StoredName; readonly connect: boolean },
     caller: Asker,
   ): Promise<readonly CheckServiceNode[]> {
     const name = inPartitionOf(service, localName(given));
@@ -87,7 +89,7 @@ export class PeerReads {
   }
 
   /** Returns the peer if it has an earlier version and must be queried. A peering that began with a stream has no secret for that. */
-  private connected(name: string): Peering | undefined {
+  private connected(name: StoredName): Peering | undefined {
     if (importedNames(this.view.tables, name)) return undefined;
     const peer = peeringNamed(this.view.tables, name);
     return peer?.contact && peer.secret !== '' && peer.State === 'ACTIVE' ? peer : undefined;

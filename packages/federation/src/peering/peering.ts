@@ -1,13 +1,14 @@
 import type { peeringRecord, ValueOf } from '@tribune/http-api';
 import { PEER_STREAMS, PEERING } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { exportedName } from './stream/exported-name';
 
 /** Another cluster that exchanges services with this one. */
 export interface Peering {
   readonly ID: string;
   /** It is qualified with the partition that has the peering. */
-  readonly Name: string;
+  readonly Name: StoredName;
   readonly Meta: Readonly<Record<string, string>> | null;
   /** `TERMINATED`: the other cluster has deleted the peering. */
   readonly State: 'PENDING' | 'ACTIVE' | 'TERMINATED';
@@ -53,7 +54,7 @@ export function stateIn({ State, isFailing }: Pick<Peering, 'State' | 'isFailing
   return State === 'ACTIVE' && isFailing ? 'failing' : State.toLowerCase();
 }
 
-export function peeringNamed({ entries }: ReadTables, name: string): Peering | undefined {
+export function peeringNamed({ entries }: ReadTables, name: StoredName): Peering | undefined {
   const row = entries.named(PEERING, name);
   return row && peeringOf(row);
 }

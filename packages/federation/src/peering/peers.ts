@@ -13,6 +13,7 @@ import {
 import { PEERING, type PeerMesh } from '@tribune/model';
 import { connectTunnel, TunnelAgent, type Tunnel } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { PEER_SECRET } from './peer-secret';
 import { peeringOf, type PeerContact, type Peering, type PeerStatus } from './peering';
 
@@ -57,7 +58,7 @@ const ANSWER_BYTES_MAX = 64 << 20;
  * answer by the latter: they can have an earlier version again.
  */
 export class Peers implements Startable {
-  private readonly links = new Map<string, Link>();
+  private readonly links = new Map<StoredName, Link>();
   private readonly statuses = new Map<string, PeerStatus>();
   /** Whether each was failing when that was last stored. */
   private readonly stored = new Map<string, boolean>();
@@ -159,7 +160,7 @@ export class Peers implements Startable {
     this.changes++;
   }
 
-  private linkTo(name: string, contact: PeerContact): Link {
+  private linkTo(name: StoredName, contact: PeerContact): Link {
     const text = JSON.stringify(contact);
     const known = this.links.get(name);
     if (known?.contact === text) return known;
@@ -174,7 +175,7 @@ export class Peers implements Startable {
     return link;
   }
 
-  private close(name: string): void {
+  private close(name: StoredName): void {
     const link = this.links.get(name);
     link?.agent.destroy();
     link?.tunnel.close();

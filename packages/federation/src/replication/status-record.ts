@@ -2,6 +2,7 @@ import { formatTime, parseTime } from '@tribune/http-api';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { REPLICATION_STATUS } from '@tribune/model';
 import type { ReadTables, View } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import type { ServerWrites } from './server-writes';
 
 export interface ReplicationStatus {
@@ -13,7 +14,7 @@ export interface ReplicationStatus {
 }
 
 export function statusNamed<S extends ReplicationStatus>({ entries }: ReadTables, name: string): S | undefined {
-  const row = entries.get(REPLICATION_STATUS, name);
+  const row = entries.get(REPLICATION_STATUS, unscoped(name));
   return row && (JSON.parse(row.value) as S);
 }
 
@@ -68,7 +69,7 @@ export class StatusRecord<S extends ReplicationStatus> {
     this.writtenAtMs = clock.monotonicMs();
     const value = JSON.stringify(status);
     try {
-      await writes.ask({ type: 'entry-set', kind: REPLICATION_STATUS, name: this.name, value });
+      await writes.ask({ type: 'entry-set', kind: REPLICATION_STATUS, name: unscoped(this.name), value });
     } catch (error) {
       logger.debug('status of replication not written', { reason: messageOf(error) });
     }

@@ -1,5 +1,6 @@
 import type { Clock, Logger, Random } from '@tribune/platform';
 import type { CheckDefinition } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Observation } from '../core/check-state';
 import type { HealthRunnerMetrics } from '../metrics';
 import { TimerQueue } from '../schedule/timer-queue';
@@ -13,7 +14,7 @@ export interface CheckRunnersOptions extends ProbeLimits {
 }
 
 /** Receives the results of checks. Results of probes are subject to the thresholds, others (`direct`) are not. */
-export type Report = (checkId: string, observation: Observation, direct: boolean) => void;
+export type Report = (checkId: StoredName, observation: Observation, direct: boolean) => void;
 
 export interface CheckRunnersCollaborators {
   readonly clock: Clock;

@@ -14,7 +14,7 @@ import {
 } from '@tribune/model';
 import { ownChange, type StateApi, type Topic } from '@tribune/protocol';
 import { encodeCommand, type Delta, type View } from '@tribune/state-store';
-import { inPartition } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
 import type { CheckRunners } from '../checks/check-runners';
 import { initialState, observe, type CheckState, type Observation } from '../core/check-state';
 import { aliveServers, ownerOf } from './check-owner';
@@ -51,8 +51,8 @@ interface Running {
 
 /** Runs the checks of instances without an agent. Each check belongs to one of the servers that are alive. */
 export class LeasedChecks {
-  private readonly running = new Map<string, Running>();
-  private readonly changed = new Set<string>();
+  private readonly running = new Map<StoredName, Running>();
+  private readonly changed = new Set<StoredName>();
   private servers: readonly string[] = [];
   private review: Timer | undefined;
   private fullReview: Timer | undefined;
@@ -110,9 +110,14 @@ export class LeasedChecks {
     }
   }
 
-  private leasedNodes(): readonly string[] {
+  private leasedNodes(): readonly StoredName[] {
     const partitions = this.collaborators.view.tables.entries.ofKind(PARTITION);
-    return [...new Set([LEASED_NODE, ...partitions.map(({ name }) => inPartition(name, LEASED_NODE))])];
+    return [
+      ...new Set([
+        inPartition(DEFAULT_NAME, LEASED_NODE),
+        ...partitions.map(({ name }) => inPartition(name, LEASED_NODE)),
+      ]),
+    ];
   }
 
   private observe(deltas: readonly Delta[]): void {
@@ -123,12 +128,12 @@ export class LeasedChecks {
     }
   }
 
-  private noteInstance(id: string): void {
+  private noteInstance(id: StoredName): void {
     for (const { checkId } of this.collaborators.view.tables.checks.ofInstance(leasedNodeOf(id), id))
       this.note(checkId);
   }
 
-  private note(checkId: string): void {
+  private note(checkId: StoredName): void {
     this.changed.add(checkId);
     this.review ??= this.collaborators.clock.setTimer(REVIEW_MS, () => {
       this.review = undefined;
@@ -153,7 +158,7 @@ export class LeasedChecks {
   }
 
   /** Starts, changes or stops a check, as the catalog says. */
-  private look(checkId: string): void {
+  private look(checkId: StoredName): void {
     const { tables } = this.collaborators.view;
     const { runners, clock, node } = this.collaborators;
     const row = tables.checks.get(leasedNodeOf(checkId), checkId);
@@ -178,7 +183,7 @@ export class LeasedChecks {
   }
 
   /** The result of a run. */
-  readonly report = (checkId: string, seen: Observation): void => {
+  readonly report = (checkId: StoredName, seen: Observation): void => {
     const running = this.running.get(checkId);
     const row = this.collaborators.view.tables.checks.get(leasedNodeOf(checkId), checkId);
     if (!running || !row) return;

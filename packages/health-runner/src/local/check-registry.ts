@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Logger } from '@tribune/platform';
 import type { CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
@@ -125,7 +125,7 @@ export class CheckRegistry {
     });
   }
 
-  async remove(checkId: string): Promise<void> {
+  async remove(checkId: StoredName): Promise<void> {
     const { local, runners, aliases, store } = this.collaborators;
     runners.stop(checkId);
     aliases.remove(checkId);

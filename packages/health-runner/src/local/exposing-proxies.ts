@@ -2,7 +2,7 @@ import { entryOf, nameKey, proxyDefaults, serviceDefaults, type ServiceDefaults 
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import { proxyDestination } from '@tribune/model';
-import { inPartition, tenantOf } from '@tribune/tenancy';
+import { inPartition, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
 
@@ -20,7 +20,7 @@ const KINDS = [proxyDefaults.kind, serviceDefaults.kind];
 const TOPICS = KINDS.map((of) => ({ kind: 'entries', of }) as const);
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 /** Returns what stands for all services in the partition of a stored name. */
-const allBeside = (name: string): string => inPartition(tenantOf(name).partition, '*');
+const allBeside = (name: string): StoredName => inPartition(tenantOf(name).partition, '*');
 
 /** Proxies that pass on the checks of their service (`Expose.Checks`): as registered, or as configuration entries say. */
 export class ExposingProxies {

@@ -1,7 +1,7 @@
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { TENANT_KINDS, tenantIdOf, type View } from '@tribune/state-store';
-import { isQualified, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { isQualified, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { LocalState } from './local-state';
 import type { Registrar } from './registrar';
@@ -28,7 +28,7 @@ const RETRY_MS = 1_000;
  */
 export class FormerTenants {
   /** The IDs of the tenants with registrations, by the prefix of their names. An ID is undefined until it has been read. */
-  private readonly ids = new Map<string, string | undefined>();
+  private readonly ids = new Map<StoredName, string | undefined>();
   private running = new AbortController();
   private isWatching = false;
   private hasTopics = false;
@@ -59,7 +59,7 @@ export class FormerTenants {
   }
 
   /** Runs a registration with this stored name, so that it counts as one of the tenant that has the name now. */
-  async register<T>(name: string, work: () => Promise<T>): Promise<T> {
+  async register<T>(name: StoredName, work: () => Promise<T>): Promise<T> {
     if (!isQualified(name)) return work();
     const prefix = qualifyLike(name, '');
     this.registering++;
@@ -141,7 +141,7 @@ export class FormerTenants {
   }
 
   /** An earlier version that updates a partition drops its ID, which does not make it another one. */
-  private changed(): readonly (readonly [prefix: string, id: string])[] {
+  private changed(): readonly (readonly [prefix: StoredName, id: string])[] {
     return [...this.ids].flatMap(([prefix, known]) => {
       const id = tenantIdOf(this.collaborators.view.tables, tenantOf(prefix));
       return id !== undefined && id !== known && (id !== '' || known === undefined) ? [[prefix, id] as const] : [];
@@ -160,7 +160,7 @@ export class FormerTenants {
     ]);
   }
 
-  private prefixesInUse(): ReadonlySet<string> {
+  private prefixesInUse(): ReadonlySet<StoredName> {
     const { local } = this.collaborators;
     const registered = [...local.services(), ...local.checks()].filter(
       ({ id, fromFile }) => !fromFile && isQualified(id),

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { uptime } from 'node:os';
 import type { Clock, Timer } from '@tribune/platform';
 import type { CheckDefinition } from '@tribune/model';
+import { unscoped } from '@tribune/tenancy';
 import type { Observation } from '../core/check-state';
 import type { AgentStore, StoredResult } from '../persistence/agent-store';
 import type { LocalState } from './local-state';
@@ -41,7 +42,7 @@ export class LastResults {
   ) {}
 
   async load(): Promise<void> {
-    const stored = (await this.store.load()).get(RECORD);
+    const stored = (await this.store.load()).get(unscoped(RECORD));
     this.loadedMs = this.clock.monotonicMs();
     if (!stored) return;
     const nowMs = this.clock.wallMs();

@@ -1,11 +1,12 @@
 import { formatGoDuration } from '@tribune/http-api';
 import type { CheckDefinition, HealthCheck, ServiceDefinition } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { CheckState } from '../core/check-state';
 import { targetOf } from './exposed-checks';
 
 /** One service of this agent, as it must be in the catalog. */
 export interface LocalServiceRecord {
-  readonly id: string;
+  readonly id: StoredName;
   readonly service: ServiceDefinition['service'];
   readonly token: string;
   readonly fromFile: boolean;
@@ -15,13 +16,13 @@ export interface LocalServiceRecord {
 
 /** One check of this agent. Records are replaced, never modified. */
 export interface LocalCheckRecord {
-  readonly id: string;
+  readonly id: StoredName;
   /** With id and name. Undefined for maintenance, which is not run. */
   readonly definition: CheckDefinition | undefined;
   readonly name: string;
   readonly notes: string;
-  readonly serviceId: string;
-  readonly serviceName: string;
+  readonly serviceId: StoredName;
+  readonly serviceName: StoredName;
   readonly serviceTags: readonly string[] | null;
   readonly type: string;
   /** Own, or that of the service with which it was registered; '' for the agent's. */
@@ -35,7 +36,7 @@ export interface LocalCheckRecord {
 }
 
 /** The row for the API and the catalog. */
-export function checkRow(record: LocalCheckRecord, node: string): HealthCheck {
+export function checkRow(record: LocalCheckRecord, node: StoredName): HealthCheck {
   return {
     node,
     checkId: record.id,

@@ -1,12 +1,13 @@
 import { proxyDestinationId } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 
 /** A change. A change of `output` alone may be synced later; everything else is synced at once. */
 export type LocalChange =
-  | { readonly kind: 'service'; readonly id: string }
+  | { readonly kind: 'service'; readonly id: StoredName }
   /** What servers have set for this node or its services. */
   | { readonly kind: 'overrides' }
-  | { readonly kind: 'check'; readonly id: string; readonly serviceId: string; readonly what: 'row' | 'output' };
+  | { readonly kind: 'check'; readonly id: StoredName; readonly serviceId: string; readonly what: 'row' | 'output' };
 
 /** The services and checks of this agent, which anti-entropy writes to the catalog. */
 export class LocalState {
@@ -90,7 +91,7 @@ export class LocalState {
     if (ids.size === 0) this.proxyIds.delete(served);
   }
 
-  removeService(id: string): void {
+  removeService(id: StoredName): void {
     this.forgetProxy(id);
     if (this.serviceRecords.delete(id)) this.notify({ kind: 'service', id });
   }
@@ -112,7 +113,7 @@ export class LocalState {
     }
   }
 
-  removeCheck(id: string): void {
+  removeCheck(id: StoredName): void {
     const before = this.checkRecords.get(id);
     if (!before) return;
     this.forgetCheck(before);

@@ -1,5 +1,6 @@
 import { maintenanceCheck } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckRegistry, FixedCheck } from './check-registry';
 import type { LocalState } from './local-state';
@@ -35,7 +36,7 @@ export class Maintenance {
     return DONE;
   }
 
-  async service(serviceId: string, enable: boolean, { reason, token }: MaintenanceRequest): Promise<AgentOutcome> {
+  async service(serviceId: StoredName, enable: boolean, { reason, token }: MaintenanceRequest): Promise<AgentOutcome> {
     const record = this.collaborators.local.service(serviceId);
     if (!record) return notFound(unknownService(serviceId));
     await this.set(enable, {

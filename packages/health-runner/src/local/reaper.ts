@@ -1,4 +1,5 @@
 import type { Clock, Logger, Timer } from '@tribune/platform';
+import type { StoredName } from '@tribune/tenancy';
 import { isOverdue } from '../core/check-state';
 import type { LocalState } from './local-state';
 import type { Registrar } from './registrar';
@@ -48,9 +49,9 @@ export class Reaper {
     }
   }
 
-  private overdue(): ReadonlyMap<string, string> {
+  private overdue(): ReadonlyMap<StoredName, string> {
     const { local, clock } = this.collaborators;
-    const found = new Map<string, string>();
+    const found = new Map<StoredName, string>();
     for (const { id, serviceId, definition, state } of local.checks()) {
       const afterMs = (definition?.deregisterCriticalServiceAfterNs ?? 0) / 1e6;
       const periodMs = afterMs > 0 ? Math.max(PERIOD_MS_MIN, afterMs) : 0;

@@ -8,7 +8,7 @@ import {
   type ServiceDefinition,
 } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { localName, unscoped, type StoredName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckOrigin, CheckRegistry } from './check-registry';
 import type { LocalServiceRecord } from './local-records';
@@ -78,7 +78,7 @@ export class Registrar {
 
   async registerCheck(given: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<AgentOutcome> {
     const { local, registry } = this.collaborators;
-    const definition = { ...given, checkId: given.checkId || given.name };
+    const definition = { ...given, checkId: given.checkId || unscoped(given.name) };
     if (definition.checkId === '') return failed('CheckID missing');
     const refusal = refusalOf(definition, fromFile, this.options);
     if (refusal) return refusal;
@@ -91,7 +91,7 @@ export class Registrar {
   }
 
   /** Removes the service, its checks and its sidecar. */
-  async deregisterService(id: string): Promise<AgentOutcome> {
+  async deregisterService(id: StoredName): Promise<AgentOutcome> {
     const { local } = this.collaborators;
     if (!local.service(id)) return notFound(unknownService(id));
     await this.removeService(id);
@@ -100,7 +100,7 @@ export class Registrar {
     return DONE;
   }
 
-  async deregisterCheck(id: string): Promise<AgentOutcome> {
+  async deregisterCheck(id: StoredName): Promise<AgentOutcome> {
     if (!this.collaborators.local.check(id)) return notFound(unknownCheck(id));
     await this.collaborators.registry.remove(id);
     return DONE;
@@ -146,7 +146,7 @@ export class Registrar {
     if (service.kind === 'connect-proxy') this.collaborators.registry.reroute(proxyDestinationId(service));
   }
 
-  private async removeService(id: string): Promise<void> {
+  private async removeService(id: StoredName): Promise<void> {
     const { local, registry, store } = this.collaborators;
     const checks = local.checksOf(id);
     const record = local.service(id);
@@ -161,7 +161,7 @@ export class Registrar {
 function namedChecks({ service, checks }: ServiceDefinition): CheckDefinition[] {
   return checks.map((check, i) => ({
     ...check,
-    checkId: check.checkId || derivedCheckId('service:', checks.length > 1 ? `${service.id}:${i + 1}` : service.id),
+    checkId: check.checkId || derivedCheckId('service:', service.id, checks.length > 1 ? `:${i + 1}` : ''),
     name: check.name || `Service '${localName(service.service)}' check`,
     serviceId: service.id,
   }));

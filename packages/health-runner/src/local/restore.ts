@@ -1,6 +1,7 @@
 import { messageOf, type Logger } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 import type { AgentStore, StoredCheck } from '../persistence/agent-store';
 import type { CheckRegistry } from './check-registry';
 import type { LocalState } from './local-state';
@@ -51,7 +52,7 @@ export async function restoreStored(collaborators: RestoreCollaborators): Promis
   }
 }
 
-async function restoreCheck(collaborators: RestoreCollaborators, id: string, stored: StoredCheck): Promise<void> {
+async function restoreCheck(collaborators: RestoreCollaborators, id: StoredName, stored: StoredCheck): Promise<void> {
   const { local, registry, registrar, logger } = collaborators;
   try {
     if (stored.definition) {

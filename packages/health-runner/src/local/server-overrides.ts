@@ -12,12 +12,12 @@ import {
 } from '@tribune/model';
 import { ownChange, type AgentOutcome, type Origin, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, overridesOn, type View } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { DONE, failed } from './outcomes';
 import type { LocalState } from './local-state';
 
 export interface ServerOverridesCollaborators {
-  readonly node: () => string;
+  readonly node: () => StoredName;
   readonly local: LocalState;
   readonly state: StateApi;
   readonly view: View;
@@ -30,7 +30,7 @@ const NO_INDEXES = { createIndex: 0, modifyIndex: 0 };
 
 /** What servers have set for this node and its services. The agent shows it as its own state, and aliases follow it. */
 export class ServerOverrides {
-  private overrides: ReadonlyMap<string, Override> = new Map();
+  private overrides: ReadonlyMap<StoredName, Override> = new Map();
   private release: (() => void) | undefined;
   private isStopped = true;
 
@@ -65,7 +65,7 @@ export class ServerOverrides {
     }
   }
 
-  private use(next: ReadonlyMap<string, Override>): void {
+  private use(next: ReadonlyMap<StoredName, Override>): void {
     const isSame = next.size === 0 && this.overrides.size === 0;
     this.overrides = next;
     if (!isSame) this.collaborators.local.noteOverrides();
@@ -77,7 +77,7 @@ export class ServerOverrides {
     return [...own.filter(({ checkId }) => !this.isOverridden(checkId)), ...this.added()];
   };
 
-  private isOverridden(checkId: string): boolean {
+  private isOverridden(checkId: StoredName): boolean {
     const about = overridingCheckOf(checkId);
     const override = about && this.overrides.get(overrideName(about.serviceId));
     return override?.[about!.field] !== undefined;
@@ -95,14 +95,14 @@ export class ServerOverrides {
     });
   }
 
-  weights(serviceId: string, own: Weights): Weights {
+  weights(serviceId: StoredName, own: Weights): Weights {
     const weight = this.overrides.get(overrideName(serviceId))?.weight ?? this.overrides.get('')?.weight;
     return weight === undefined ? own : overriddenWeights(own, weight);
   }
 
   /** Maintenance was set at the agent itself: the newer decision counts, so the one of the servers ends. */
   async yieldMaintenance(
-    serviceId: string,
+    serviceId: StoredName,
     enable: boolean,
     { token, origin }: { readonly token: string; readonly origin?: Origin },
   ): Promise<AgentOutcome> {

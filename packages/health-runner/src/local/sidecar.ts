@@ -7,7 +7,7 @@ import {
   type ServicePort,
 } from '@tribune/model';
 import { proxyOf, type LocalNode } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { localName, withSuffix, type StoredName } from '@tribune/tenancy';
 import type { PortRange } from '../options';
 import type { LocalServiceRecord } from './local-records';
 
@@ -16,7 +16,7 @@ export interface SidecarOptions {
   readonly node: Pick<LocalNode, 'address'>;
 }
 
-const sidecarIdOf = (serviceId: string): string => `${serviceId}-sidecar-proxy`;
+const sidecarIdOf = (serviceId: StoredName): StoredName => withSuffix(serviceId, '-sidecar-proxy');
 
 /**
  * The definition of a service's sidecar proxy with defaults for missing fields: id, name, tags, metadata, destination,
@@ -42,7 +42,7 @@ export function expandSidecar(
   const service = {
     ...given.service,
     id,
-    service: given.service.service || `${owner.service}-sidecar-proxy`,
+    service: given.service.service || withSuffix(owner.service, '-sidecar-proxy'),
     kind: given.service.kind || 'connect-proxy',
     tags: given.service.tags ?? owner.tags,
     meta: given.service.meta ?? owner.meta,
@@ -92,7 +92,7 @@ function freePort(id: string, registered: readonly LocalServiceRecord[], { min, 
   return undefined;
 }
 
-function defaultChecks(ownerId: string, address: string, port: number): CheckDefinition[] {
+function defaultChecks(ownerId: StoredName, address: string, port: number): CheckDefinition[] {
   const host = address.includes(':') ? `[${address}]` : address;
   return [
     { ...EMPTY_CHECK_DEFINITION, name: 'Connect Sidecar Listening', tcp: `${host}:${port}`, intervalNs: 10e9 },

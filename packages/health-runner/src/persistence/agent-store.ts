@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Logger } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { checkForConsul, serviceForConsul, ttlForConsul } from './consul-files';
 import { checkFromConsul, serviceFromConsul, ttlFromConsul } from './consul-records';
 import { RecordFolder } from './record-folder';
@@ -16,7 +17,7 @@ export interface StoredCheck {
   readonly definition?: CheckDefinition;
   readonly name: string;
   readonly notes: string;
-  readonly serviceId: string;
+  readonly serviceId: StoredName;
   readonly type: string;
   /** Absent in files of earlier versions. */
   readonly isPartOfService?: boolean;
@@ -77,5 +78,5 @@ export function openAgentStore(dataDir: string | undefined, logger: Logger): Age
 /** `-dev`: nothing is stored. */
 function inMemory<T>(): RecordStore<T> {
   const nothing = (): Promise<void> => Promise.resolve();
-  return { put: nothing, remove: nothing, settled: nothing, load: () => Promise.resolve(new Map<string, T>()) };
+  return { put: nothing, remove: nothing, settled: nothing, load: () => Promise.resolve(new Map<StoredName, T>()) };
 }

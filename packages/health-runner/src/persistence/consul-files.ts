@@ -1,6 +1,6 @@
 import { formatGoDuration, instanceRecord, serviceCheckRecord } from '@tribune/http-api';
 import type { CheckDefinition } from '@tribune/model';
-import { isQualified, localName, tenantOf } from '@tribune/tenancy';
+import { isQualified, localName, tenantOf, type Local } from '@tribune/tenancy';
 import { kindOf } from '../checks/probe-of';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
@@ -52,7 +52,7 @@ function tenantMembers(id: string): object {
   return { Partition: partition, Namespace: namespace };
 }
 
-const withLocalNames = (check: CheckDefinition): CheckDefinition => ({
+const withLocalNames = (check: CheckDefinition): Local<CheckDefinition> => ({
   ...check,
   checkId: localName(check.checkId),
   aliasNode: localName(check.aliasNode),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { encodeJson } from '@tribune/http-api';
 import { makeFolder, messageOf, type Logger } from '@tribune/platform';
 import { exactJson, parseExactJson, type JsonObject } from '@tribune/model';
+import { decodedName, type StoredName } from '@tribune/tenancy';
 import { FolderSync } from './folder-sync';
 
 /** First field of each file; a file of another version is reported and stays unchanged. */
@@ -62,8 +63,8 @@ export class RecordFolder<T> {
   }
 
   /** All valid records. A damaged file is reported and skipped. */
-  async load(): Promise<ReadonlyMap<string, T>> {
-    const records = new Map<string, T>();
+  async load(): Promise<ReadonlyMap<StoredName, T>> {
+    const records = new Map<StoredName, T>();
     const updates: (() => Promise<void>)[] = [];
     for (const name of await this.names()) {
       const path = join(this.folder, name);
@@ -71,7 +72,7 @@ export class RecordFolder<T> {
         const text = await readFile(path, 'utf8');
         const file = parseExactJson(text) as JsonObject | null;
         const { id, value } = (file && this.foreign?.read(file)) ?? recordOf(file);
-        records.set(id, value as T);
+        records.set(decodedName(id), value as T);
         if (this.foreign) updates.push(() => this.update(path, text, id, value as T));
       } catch (thrown) {
         this.logger.error('skipped a damaged file', { path, error: messageOf(thrown) });

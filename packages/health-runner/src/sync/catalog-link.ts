@@ -9,7 +9,7 @@ import {
   type Topic,
 } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
-import { isQualified, localName } from '@tribune/tenancy';
+import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import { DONE, failed } from '../local/outcomes';
 import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';
@@ -67,7 +67,7 @@ export class CatalogLink {
   }
 
   /** Runs `work` while the rows of the node can be read. */
-  withNode<T>(node: string, work: () => Promise<T>): Promise<T> {
+  withNode<T>(node: StoredName, work: () => Promise<T>): Promise<T> {
     const { view } = this.collaborators;
     const topics: readonly Topic[] = [
       { kind: 'node', node },

@@ -7,15 +7,19 @@ import {
 } from '@tribune/model';
 import type { LocalNode } from '@tribune/protocol';
 import type { Command, RegisterCommand, Unindexed } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { checkRow, type LocalCheckRecord, type LocalServiceRecord } from '../local/local-records';
 import type { SyncTokens } from './sync-tokens';
 import { isSameCheck, isSameNode, isSameService, isSameTags } from './sameness';
 
 type CheckRow = Unindexed<HealthCheck>;
 
+/** The agent's node, with the name that it has in the catalog. */
+export type OwnNode = LocalNode & { readonly node: StoredName };
+
 /** The agent's part of the compared rows. */
 export interface LocalSide {
-  readonly node: LocalNode;
+  readonly node: OwnNode;
   readonly services: readonly LocalServiceRecord[];
   readonly checks: readonly LocalCheckRecord[];
   /** Checks whose output may differ for now, as it is synced later. */
@@ -36,7 +40,7 @@ export interface CatalogSide {
 }
 
 /** The registration of the node itself, if it is missing in the catalog or differs. */
-export function planNode(local: LocalNode, known: Node | undefined): RegisterCommand | undefined {
+export function planNode(local: OwnNode, known: Node | undefined): RegisterCommand | undefined {
   const node = nodeRow(local);
   if (known && isSameNode(known, node)) return undefined;
   return { type: 'register', node, skipNodeUpdate: false, checks: [] };
@@ -119,7 +123,7 @@ export function tagOverrides(
   return overrides;
 }
 
-const nodeRow = ({ id, node, address, datacenter, taggedAddresses, meta, locality }: LocalNode): Unindexed<Node> => ({
+const nodeRow = ({ id, node, address, datacenter, taggedAddresses, meta, locality }: OwnNode): Unindexed<Node> => ({
   id,
   node,
   address,

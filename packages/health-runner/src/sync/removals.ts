@@ -1,5 +1,6 @@
 import { overrideName, type Override } from '@tribune/model';
 import { overridesOn, type Command, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
 
 /**
@@ -7,11 +8,11 @@ import type { LocalState } from '../local/local-state';
  * there before: `registered` has those that are newer than the last sync.
  */
 export class Removals {
-  private readonly overrides: ReadonlyMap<string, Override>;
+  private readonly overrides: ReadonlyMap<StoredName, Override>;
 
   constructor(
     private readonly tables: ReadTables,
-    private readonly node: string,
+    private readonly node: StoredName,
     private readonly registered: ReadonlySet<string>,
   ) {
     this.overrides = overridesOn(tables, node);
@@ -22,7 +23,7 @@ export class Removals {
     return this.overrides.get('')?.removed === true && this.registered.size === 0;
   }
 
-  has(serviceId: string): boolean {
+  has(serviceId: StoredName): boolean {
     if (serviceId === '' || this.overrides.size === 0 || this.registered.has(serviceId)) return false;
     return this.overrides.get(overrideName(serviceId))?.removed === true;
   }

@@ -1,4 +1,5 @@
 import type { Command, ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { LocalChange, LocalState } from '../local/local-state';
 
 /**
@@ -6,8 +7,8 @@ import type { LocalChange, LocalState } from '../local/local-state';
  * token may not read are not in its copy.
  */
 export class RemovedRows {
-  private services = new Set<string>();
-  private checks = new Set<string>();
+  private services = new Set<StoredName>();
+  private checks = new Set<StoredName>();
 
   constructor(private readonly local: LocalState) {}
 
@@ -24,7 +25,7 @@ export class RemovedRows {
   }
 
   /** Removes what is not in the copy, once: the caller sends the commands. */
-  take(node: string, { services, checks }: ReadTables): Command[] {
+  take(node: StoredName, { services, checks }: ReadTables): Command[] {
     const goneServices = [...this.services].filter((id) => !this.local.service(id) && !services.get(node, id));
     const goneChecks = [...this.checks].filter((id) => !this.local.check(id) && !checks.get(node, id));
     this.services = new Set();

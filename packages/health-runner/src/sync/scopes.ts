@@ -1,4 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
 
 /**
@@ -6,24 +7,24 @@ import type { LocalState } from '../local/local-state';
  * them.
  */
 export interface Scope {
-  readonly services: ReadonlySet<string>;
-  readonly checks: ReadonlySet<string>;
+  readonly services: ReadonlySet<StoredName>;
+  readonly checks: ReadonlySet<StoredName>;
 }
 
 interface Group {
-  readonly serviceId: string;
+  readonly serviceId: StoredName;
   readonly hasService: boolean;
-  readonly checkIds: Iterable<string>;
+  readonly checkIds: Iterable<StoredName>;
 }
 
 /** Rows compared at once: a few milliseconds on the event loop, which also sends heartbeats. */
 const ROWS_AT_ONCE = 256;
 
 /** All rows of this node in the agent or the catalog. */
-export function fullScopes(local: LocalState, tables: ReadTables, node: string): Scope[] {
+export function fullScopes(local: LocalState, tables: ReadTables, node: StoredName): Scope[] {
   const services = new Set(local.services().map(({ id }) => id));
   for (const { id } of tables.services.onNode(node)) services.add(id);
-  const checksOf = (serviceId: string): Set<string> => {
+  const checksOf = (serviceId: StoredName): Set<StoredName> => {
     const ids = new Set(local.checksOf(serviceId).map(({ id }) => id));
     for (const { checkId } of tables.checks.ofInstance(node, serviceId)) ids.add(checkId);
     return ids;
@@ -35,7 +36,7 @@ export function fullScopes(local: LocalState, tables: ReadTables, node: string):
 
 /** Only the changed rows. */
 export function changedScopes(local: LocalState, changed: Scope): Scope[] {
-  const checks = new Map<string, string[]>();
+  const checks = new Map<StoredName, StoredName[]>();
   for (const id of changed.checks) {
     const serviceId = local.check(id)?.serviceId ?? '';
     const group = checks.get(serviceId);
@@ -51,8 +52,8 @@ export function changedScopes(local: LocalState, changed: Scope): Scope[] {
 
 function packed(groups: readonly Group[]): Scope[] {
   const scopes: Scope[] = [];
-  let services = new Set<string>();
-  let checks = new Set<string>();
+  let services = new Set<StoredName>();
+  let checks = new Set<StoredName>();
   for (const { serviceId, hasService, checkIds } of groups) {
     if (hasService) services.add(serviceId);
     for (const id of checkIds) checks.add(id);

@@ -1,12 +1,13 @@
 import { type Clock, type Logger, messageOf, type Random, type Timer } from '@tribune/platform';
-import type { AgentOutcome, LocalNode, StateApi } from '@tribune/protocol';
+import type { AgentOutcome, StateApi } from '@tribune/protocol';
 import { registeredCheck, type Command, type View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { LocalChange, LocalState } from '../local/local-state';
 import { DONE, failed } from '../local/outcomes';
 import type { HealthRunnerMetrics } from '../metrics';
 import { CatalogLink } from './catalog-link';
 import type { ChangeOrigins } from './change-origins';
-import { planNode, planRows, tagOverrides } from './plan';
+import { planNode, planRows, tagOverrides, type OwnNode } from './plan';
 import { Removals } from './removals';
 import { RemovedRows } from './removed-rows';
 import { changedScopes, fullScopes, type Scope } from './scopes';
@@ -21,7 +22,7 @@ export interface SyncerOptions {
 }
 
 export interface SyncerCollaborators {
-  readonly node: () => LocalNode;
+  readonly node: () => OwnNode;
   readonly origins: ChangeOrigins;
   readonly tokens: SyncTokens;
   /** The view has only the rows that the agent's token may read. */
@@ -47,8 +48,8 @@ export interface SyncerCollaborators {
  *     every minute (scaled, jittered) ──► full comparison               failure ──► retry, everything compared
  */
 export class Syncer {
-  private dirtyServices = new Set<string>();
-  private dirtyChecks = new Set<string>();
+  private dirtyServices = new Set<StoredName>();
+  private dirtyChecks = new Set<StoredName>();
   private readonly delayed = new Map<string, Timer>();
   private fullWanted = true;
   /** Monotonic time of the next full sync. */
@@ -137,7 +138,7 @@ export class Syncer {
     if (this.failures === 0) this.plan(0);
   }
 
-  private delayOutput(checkId: string): void {
+  private delayOutput(checkId: StoredName): void {
     if (this.delayed.has(checkId)) return;
     const { clock, random } = this.collaborators;
     const delayMs = outputDelayMs(this.options.checkUpdateIntervalMs, random);
@@ -243,7 +244,7 @@ export class Syncer {
     });
   }
 
-  private async compare(name: string, changed: Scope | undefined, removals: Removals): Promise<AgentOutcome> {
+  private async compare(name: StoredName, changed: Scope | undefined, removals: Removals): Promise<AgentOutcome> {
     const { local, node, tokens } = this.collaborators;
     const registration = planNode(node(), this.link.tables.nodes.get(name));
     if (registration) {
@@ -267,7 +268,7 @@ export class Syncer {
     return this.link.send(commands.map((command) => ({ command, token })));
   }
 
-  private async syncRows(scope: Scope, node: string, removals: Removals): Promise<AgentOutcome> {
+  private async syncRows(scope: Scope, node: StoredName, removals: Removals): Promise<AgentOutcome> {
     const { local, tokens } = this.collaborators;
     const { tables } = this.link;
     const catalog = {
@@ -286,7 +287,7 @@ export class Syncer {
     return this.link.send(planRows(mine, catalog));
   }
 
-  private acceptTagOverrides(scope: Scope, node: string): void {
+  private acceptTagOverrides(scope: Scope, node: StoredName): void {
     const { local } = this.collaborators;
     const ids = [...scope.services];
     const known = present(ids.map((id) => this.link.tables.services.get(node, id)));

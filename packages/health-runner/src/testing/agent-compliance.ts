@@ -1,5 +1,6 @@
 import { EMPTY_CHECK_DEFINITION, type CheckDefinition } from '@tribune/model';
 import type { AgentApi } from '@tribune/protocol';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { service } from './runner-fixture';
 
 /** An agent named n1 without registrations, with scripts enabled, and its catalog. */
@@ -63,7 +64,10 @@ export function agentApiCompliance(binding: string, current: () => AgentUnderTes
         kind: 'notFound',
         reason: 'Unknown check ID "nope". Ensure that the check ID is passed, not the check name.',
       });
-      expect(await api.serviceMaintenance('nope', true, '')).toMatchObject({ ok: false, kind: 'notFound' });
+      expect(await api.serviceMaintenance(inDefaultTenant('nope'), true, '')).toMatchObject({
+        ok: false,
+        kind: 'notFound',
+      });
       expect(await api.registerCheck(check({ name: 'c', osService: 'x' }))).toMatchObject({
         ok: false,
         kind: 'invalid',
@@ -78,8 +82,8 @@ export function agentApiCompliance(binding: string, current: () => AgentUnderTes
       await api.nodeMaintenance(true, 'why');
       const checks = (await api.checks()).map(({ checkId, status }) => `${checkId} ${status}`);
       expect(checks).toEqual(['c warning', '_node_maintenance critical']);
-      await api.deregisterCheck('c');
-      await api.deregisterService('web');
+      await api.deregisterCheck(inDefaultTenant('c'));
+      await api.deregisterService(inDefaultTenant('web'));
       await api.reload([service({ name: 'file' })], [check({ name: 'f', ttlNs: 1e9 })], { rack: 'r' });
       expect((await api.services()).map(({ service: { id }, fromFile }) => [id, fromFile])).toEqual([['file', true]]);
       expect(await api.syncNow()).toEqual({ ok: true });

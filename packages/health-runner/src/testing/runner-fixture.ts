@@ -6,6 +6,7 @@ import {
   type JsonObject,
   type ServiceDefinition,
 } from '@tribune/model';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { LocalState, RecordingLogger, SimClock } from '@tribune/testkit';
 import { createHealthRunner, type HealthRunner } from '../health-runner';
 import type { HealthRunnerOptions } from '../options';
@@ -60,12 +61,12 @@ export class RunnerFixture {
   }
 
   catalogServices(): string[] {
-    return this.state.view.tables.services.onNode('n1').map(({ id }) => id);
+    return this.state.view.tables.services.onNode(inDefaultTenant('n1')).map(({ id }) => id);
   }
 
   /** `id status output` of each check in the catalog. */
   catalogChecks(): string[] {
-    const checks = this.state.view.tables.checks.onNode('n1');
+    const checks = this.state.view.tables.checks.onNode(inDefaultTenant('n1'));
     return checks.map(({ checkId, status, output }) => `${checkId} ${status} ${output}`.trim());
   }
 
@@ -86,7 +87,7 @@ export const fileService = (json: JsonObject): ServiceDefinition => read(json, '
 function read(json: JsonObject, source: 'http' | 'file'): ServiceDefinition {
   const { definition, problems } = serviceDefinitionFromJson(json, source);
   if (problems.length > 0) throw new Error(problems[0]!.text);
-  return definition;
+  return inDefaultTenant(definition);
 }
 
 export const check = (given: Partial<CheckDefinition>): CheckDefinition => ({ ...EMPTY_CHECK_DEFINITION, ...given });

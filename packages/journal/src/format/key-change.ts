@@ -1,5 +1,6 @@
 import type { KvEntry } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
+import { decodedName } from '@tribune/tenancy';
 import type { ByteReader, ByteWriter } from './bytes';
 
 /** Changes of keys are by far the most frequent, so they have a short form. The key itself is in the key of the record. */
@@ -38,5 +39,13 @@ function writeEntry(writer: ByteWriter, entry: KvEntry): void {
 function readEntry(reader: ByteReader, key: string): KvEntry {
   const [createIndex, modifyIndex, lockIndex] = [reader.number(), reader.number(), reader.number()];
   const flags = BigInt(reader.number()) + BigInt(reader.number()) * UINT32;
-  return { key, createIndex, modifyIndex, lockIndex, flags, session: reader.text(), value: reader.value() };
+  return {
+    key: decodedName(key),
+    createIndex,
+    modifyIndex,
+    lockIndex,
+    flags,
+    session: reader.text(),
+    value: reader.value(),
+  };
 }

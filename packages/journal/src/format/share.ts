@@ -4,7 +4,7 @@
  */
 import type { JournalKind, JournalQuery } from '@tribune/protocol';
 import { isWithin, kindOf, kindOfEntry, spansNamespaces, tenantOfRow, type Change } from '@tribune/state-store';
-import { DEFAULT_NAME, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { decodedName, DEFAULT_NAME, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
 import type { Line } from './block';
 
 export type Share = string;
@@ -19,7 +19,7 @@ export function shareOf(change: Change): Share {
 /** Returns undefined if only the record tells, as for tokens and sessions. */
 export function shareOfLine({ entity, services: [service] }: Line): Share | undefined {
   const name = entity.startsWith('k') ? entity.slice(1) : service;
-  return name === undefined ? undefined : qualifyLike(name, '');
+  return name === undefined ? undefined : qualifyLike(decodedName(name), '');
 }
 
 /** Whether a query can find changes of a share. */

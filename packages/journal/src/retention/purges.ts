@@ -1,11 +1,11 @@
 import type { Logger } from '@tribune/platform';
-import { displayName } from '@tribune/tenancy';
+import { displayName, type StoredName } from '@tribune/tenancy';
 import { entityNamed, placeIn, recordsUnder } from '../format/keys';
 import type { Store } from '../store/store';
 
 /** The changes of the keys below a prefix are not kept, up to and including a revision. */
 export interface Purge {
-  readonly prefix: string;
+  readonly prefix: StoredName;
   /** `Infinity` for a prefix that is never recorded. */
   readonly throughRevision: number;
 }

@@ -11,6 +11,7 @@ import {
   type JwtProvider,
 } from '@tribune/config-entry';
 import { resourceName, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { dnsNames } from '../gateway/dns-names';
 import { listenerTls, type ListenerTls } from '../gateway/listener-tls';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
@@ -139,7 +140,7 @@ function ownTls({ TLS }: Listener, gateway: ApiGateway): ApiGateway['TLS'] {
 const hasParameters = ({ TLSMinVersion, TLSMaxVersion, CipherSuites }: ListenerTls['parameters']): boolean =>
   Boolean(TLSMinVersion || TLSMaxVersion || CipherSuites?.length);
 
-function limited(upstream: HostUpstream, limitsOf: (service: string) => UpstreamLimits | undefined): HostUpstream {
+function limited(upstream: HostUpstream, limitsOf: (service: StoredName) => UpstreamLimits | undefined): HostUpstream {
   const targets = [...upstream.targets].map(([id, target]) => {
     const limits = limitsOf(upstream.chain.targets.get(id)?.service ?? '');
     return [id, limits ? withLimits(target, limits) : target] as const;
@@ -161,7 +162,7 @@ const ROUTING = 'api-gateway-upstream-routing';
 const settingsFor = (Protocol: string): UpstreamSettings => ({ ...upstreamSettings.zero, Protocol });
 
 function httpUpstreams(
-  gateway: string,
+  gateway: StoredName,
   listener: Listener,
   bound: readonly BoundRoute[],
   surroundings: Surroundings,

@@ -6,6 +6,7 @@ import {
   type Entries,
 } from '@tribune/config-entry';
 import { resourceName } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 type Reference = NonNullable<NonNullable<BoundApiGateway['Listeners']>[number]['Certificates']>[number];
 
@@ -34,7 +35,7 @@ export function listenerCertificates(
   return all.length === 1 ? all : all.map((one) => ({ ...one, hosts: one.hosts.filter(isUnique) }));
 }
 
-function inline(name: string, entries: Entries): readonly ListenerCertificate[] {
+function inline(name: StoredName, entries: Entries): readonly ListenerCertificate[] {
   const entry = entries.get(inlineCertificate, name);
   if (!entry) return [];
   const { Certificate: certificate, PrivateKey: privateKey } = entry;
@@ -49,7 +50,7 @@ function inline(name: string, entries: Entries): readonly ListenerCertificate[] 
   ];
 }
 
-function inFiles(name: string, entries: Entries): readonly ListenerCertificate[] {
+function inFiles(name: StoredName, entries: Entries): readonly ListenerCertificate[] {
   const entry = entries.get(fileSystemCertificate, name);
   if (!entry) return [];
   return [

@@ -1,5 +1,5 @@
 import { servicesOfRoute, type BoundApiGateway, type BoundRoute } from '@tribune/config-entry';
-import { DEFAULT_NAME, displayName, isSameTenant, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, displayName, isSameTenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { denialOf } from '../upstream/usable';
 
@@ -35,7 +35,7 @@ export function readableRoutes(
   { configuration }: Surroundings,
 ): { readonly routes: readonly BoundRoute[]; readonly denials: readonly string[] } {
   const denied = new Set(routes.flatMap(servicesOfRoute).filter((service) => !configuration.mayRead(service)));
-  const isReadable = ({ Services }: { readonly Services: readonly { readonly Name: string }[] | null }): boolean =>
+  const isReadable = ({ Services }: { readonly Services: readonly { readonly Name: StoredName }[] | null }): boolean =>
     !Services?.some(({ Name }) => denied.has(Name));
   return {
     routes: routes.flatMap((route): readonly BoundRoute[] => {

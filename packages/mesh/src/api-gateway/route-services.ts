@@ -1,4 +1,5 @@
 import type { ApiGateway, BoundRoute, HttpRoute } from '@tribune/config-entry';
+import type { StoredName } from '@tribune/tenancy';
 import { gatewayLimits } from '../gateway/limits';
 import { secretOf, type SecretSource } from '../gateway/listener-tls';
 import type { UpstreamLimits } from '../upstream/upstream';
@@ -53,7 +54,7 @@ export function hostSecrets(
 export function serviceLimits(
   services: readonly RoutedService[],
   { Defaults }: Pick<ApiGateway, 'Defaults'>,
-): (service: string) => UpstreamLimits | undefined {
+): (service: StoredName) => UpstreamLimits | undefined {
   const byName = new Map(services.flatMap(({ Name, Limits }) => (Limits ? [[Name, Limits] as const] : [])));
   return (service) => {
     const own = byName.get(service) ?? null;

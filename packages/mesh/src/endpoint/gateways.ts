@@ -6,7 +6,7 @@ import {
   type TerminatingGateway,
 } from '@tribune/config-entry';
 import { namedPort, type CheckServiceNode } from '@tribune/model';
-import { qualifyLike } from '@tribune/tenancy';
+import { qualifyLike, type StoredName } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { linkedPort, portNames, type Linking } from '../terminating/outside-ports';
 import { acceptingAt, type Accepting } from './named-port';
@@ -15,20 +15,24 @@ type Instances = readonly CheckServiceNode[];
 type Reading = Pick<Surroundings, 'configuration' | 'catalog'>;
 
 /** Who accepts connections of the mesh to a service, or to a named port of it: its proxies, and gateways to instances without one. */
-export const acceptingHere = (name: string, surroundings: Reading): Accepting =>
+export const acceptingHere = (name: StoredName, surroundings: Reading): Accepting =>
   accepting(name, (service) => surroundings.catalog.meshInstances(service), surroundings);
 
 /** The same in another datacenter. */
-export const acceptingThere = (name: string, datacenter: string, { configuration, catalog }: Reading): Accepting =>
+export const acceptingThere = (name: StoredName, datacenter: string, { configuration, catalog }: Reading): Accepting =>
   accepting(name, (service) => catalog.remoteInstances(datacenter, service), {
     configuration,
     catalog: catalog.servicesIn(datacenter),
   });
 
-export const acceptingInstances = (name: string, surroundings: Reading): Instances =>
+export const acceptingInstances = (name: StoredName, surroundings: Reading): Instances =>
   acceptingHere(name, surroundings).instances!;
 
-function accepting(name: string, proxiesOf: (service: string) => Accepting['instances'], linking: Linking): Accepting {
+function accepting(
+  name: StoredName,
+  proxiesOf: (service: StoredName) => Accepting['instances'],
+  linking: Linking,
+): Accepting {
   const gateways = terminatingGateways(name, linking);
   const isService = gateways.length > 0 && !linkedPort(name, linking);
   const { instances, ...called } = acceptingAt(name, proxiesOf, { isService });
@@ -36,7 +40,7 @@ function accepting(name: string, proxiesOf: (service: string) => Accepting['inst
 }
 
 /** Instances of the gateways through which a service outside of the mesh, or a named port of one, is reached. */
-export function terminatingGateways(name: string, linking: Linking): Instances {
+export function terminatingGateways(name: StoredName, linking: Linking): Instances {
   const { configuration, catalog } = linking;
   const gateways = configuration.stored(terminatingGateway).filter(({ entry }) => mayLeadTo(name, entry));
   if (gateways.length === 0 || !configuration.mayRead(name)) return [];
@@ -55,12 +59,12 @@ export function terminatingGateways(name: string, linking: Linking): Instances {
 }
 
 /** Otherwise no catalog has to be asked. */
-function mayLeadTo(name: string, { Services }: TerminatingGateway): boolean {
+function mayLeadTo(name: StoredName, { Services }: TerminatingGateway): boolean {
   const names = [qualifyLike(name, '*'), name, namedPort(name)?.service ?? name];
   return (Services ?? []).some(({ Name }) => names.some((one) => isSameName(Name, one)));
 }
 
 /** Whether a service can be called: it has proxies or gateways, or entries that lead to others. */
-export const isInMesh = (service: string, surroundings: Reading): boolean =>
+export const isInMesh = (service: StoredName, surroundings: Reading): boolean =>
   ROUTING_KINDS.some((kind) => surroundings.configuration.entries.get(kind, service)) ||
   acceptingInstances(service, surroundings).length > 0;

@@ -1,5 +1,6 @@
 import type { JsonObject } from '@tribune/http-api';
 import { namedPort, type CheckServiceNode } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /** The instances that accept mesh traffic for a service, or for a named port of one. */
 export interface Accepting {
@@ -13,8 +14,8 @@ export interface Accepting {
 
 /** A service that is registered with the very name of a port comes first. `isService`: there is one, outside of the mesh. */
 export function acceptingAt(
-  name: string,
-  instancesOf: (service: string) => Accepting['instances'],
+  name: StoredName,
+  instancesOf: (service: StoredName) => Accepting['instances'],
   { isService = false } = {},
 ): Accepting {
   const own = instancesOf(name);

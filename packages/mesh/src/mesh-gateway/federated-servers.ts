@@ -1,5 +1,6 @@
 import {
   connectsServers,
+  CONSUL_SERVICE_NAME,
   FEDERATION_STATE,
   serverNameOf,
   type FederationState,
@@ -27,7 +28,7 @@ export function federatedServers(instance: ServiceInstance, surroundings: Surrou
   if (!connectsServers({ service: instance })) return [];
   const nameIn = (place: string, node?: string): string => serverNameOf(place, dnsDomains[0]!, node);
   // A server that seems to have failed is not left out: gossip through this gateway finds out whether it has.
-  const own = catalog.instances('consul').map((server) => ({
+  const own = catalog.instances(CONSUL_SERVICE_NAME).map((server) => ({
     node: server.node.node,
     endpoint: { ...endpointOf(server), isHealthy: true },
   }));

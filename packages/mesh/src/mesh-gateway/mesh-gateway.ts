@@ -1,6 +1,6 @@
 import { serviceDefaults, serviceResolver, terminatingGateway, type ServiceResolver } from '@tribune/config-entry';
 import { VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
-import { DEFAULT_NAME } from '@tribune/tenancy';
+import { DEFAULT_NAME, lowerCased, type StoredName } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere } from '../endpoint/gateways';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
@@ -65,7 +65,7 @@ export function meshGatewayState(instance: ServiceInstance, surroundings: Surrou
 }
 
 /** Services outside of the mesh, which are reached through terminating gateways. */
-function linkedServices(surroundings: Surroundings): readonly { readonly name: string }[] {
+function linkedServices(surroundings: Surroundings): readonly { readonly name: StoredName }[] {
   const { configuration } = surroundings;
   const links = configuration
     .stored(terminatingGateway)
@@ -73,12 +73,12 @@ function linkedServices(surroundings: Surroundings): readonly { readonly name: s
     .flatMap((gateway) => servedBy(gateway, surroundings));
   const names = new Set(links.map(({ Service }) => Service.Name));
   return [...names]
-    .filter((name) => !configuration.row(VIRTUAL_ADDRESS, name.toLowerCase()))
+    .filter((name) => !configuration.row(VIRTUAL_ADDRESS, lowerCased(name)))
     .map((name) => configuration.once(`linked service ${name}`, () => ({ name })));
 }
 
 /** Undefined for a service without instances in the mesh, and for named ports: gateways pass on which one is meant. */
-function gatewayedService(service: string, surroundings: Surroundings): GatewayedService | undefined {
+function gatewayedService(service: StoredName, surroundings: Surroundings): GatewayedService | undefined {
   const { configuration } = surroundings;
   const { instances = [], port } = acceptingHere(service, surroundings);
   const resolver = configuration.entries.get(serviceResolver, service) ?? serviceResolver.type.zero;

@@ -1,5 +1,5 @@
 import { meshOf } from '@tribune/config-entry';
-import { serverNameOf } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, serverNameOf } from '@tribune/model';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
@@ -19,7 +19,7 @@ export function ownServers({ configuration, catalog, sources, trust }: Surroundi
   if (!connectsToPeers(configuration)) return undefined;
   const { datacenter, dnsDomains = ['consul'] } = sources;
   // Only connections with TLS have a server name. Each server answers, so a failed one is no reason to leave it out.
-  const endpoints = catalog.instances('consul').flatMap(({ node, service }) => {
+  const endpoints = catalog.instances(CONSUL_SERVICE_NAME).flatMap(({ node, service }) => {
     const port = Number(service.meta?.['grpc_tls_port'] ?? 0);
     return port > 0 ? [{ address: service.address || node.address, port, isHealthy: true, weight: 1 }] : [];
   });

@@ -1,7 +1,7 @@
 import { exportsOf, isExported, ROUTING_KINDS, serviceDefaults } from '@tribune/config-entry';
 import { isCoveredBy, isWildcard, resourceName } from '@tribune/model';
 import { splitHostPort } from '@tribune/platform';
-import { DEFAULT_NAME } from '@tribune/tenancy';
+import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
 import type { Endpoint } from '../endpoint/endpoint';
 import { isInMesh } from '../endpoint/gateways';
 import { allPeers, importedServerName, peersIn, recognizedPeersIn, type Peer } from '../peering/peers';
@@ -46,10 +46,10 @@ export function exportedUpstreams(surroundings: Surroundings): Resolved<Exported
 }
 
 /** A wildcard stands for all services, also those that only entries define. */
-function exportedNames({ configuration, catalog }: Surroundings): readonly string[] {
+function exportedNames({ configuration, catalog }: Surroundings): readonly StoredName[] {
   const { entries, partition } = configuration;
   const given = (exportsOf(entries, partition)?.Services ?? []).map(({ Name }) => Name);
-  const all = (): readonly string[] => [
+  const all = (): readonly StoredName[] => [
     ...catalog.registeredServices().map(({ name }) => name),
     ...ROUTING_KINDS.flatMap((kind) => entries.ofKind(kind)).map(({ Name }) => Name),
   ];

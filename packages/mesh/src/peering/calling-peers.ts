@@ -8,13 +8,14 @@ import {
   type Entries,
 } from '@tribune/config-entry';
 import { namedPort } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { recognizedPeersIn, type Peer } from './peers';
 
 const NONE: readonly never[] = [];
 
 /** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it. */
-export function callingPeers(service: string, { configuration, sources }: Surroundings): readonly Peer[] {
+export function callingPeers(service: StoredName, { configuration, sources }: Surroundings): readonly Peer[] {
   const { entries, partition } = configuration;
   if (!exportsOf(entries, partition)) return NONE;
   return configuration.once(`peers that call ${service}`, () => {
@@ -30,11 +31,11 @@ export function callingPeers(service: string, { configuration, sources }: Surrou
 }
 
 /** Whether this is a named port of one of the services. */
-const isPortOf = (name: string, services: readonly string[]): boolean =>
+const isPortOf = (name: StoredName, services: readonly string[]): boolean =>
   services.some((service) => isSameName(namedPort(name)?.service ?? '', service));
 
 /** Requests for a service with a wrong chain lead nowhere. */
-function reaches(name: string, service: string, datacenter: string, entries: Entries): boolean {
+function reaches(name: StoredName, service: string, datacenter: string, entries: Entries): boolean {
   try {
     return leadsTo(name, service, datacenter, entries);
   } catch (error) {

@@ -8,7 +8,7 @@ import {
 } from '@tribune/config-entry';
 import type { PeerMesh, PeerService } from '@tribune/model';
 import type { WatchKey } from '@tribune/state-store';
-import { DEFAULT_NAME } from '@tribune/tenancy';
+import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
 import { readingOf, type Configuration } from '../configuration';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere, acceptingInstances, isInMesh } from '../endpoint/gateways';
@@ -36,7 +36,7 @@ export class ExportedMesh {
   }
 
   /** Services that only entries define, which send their requests to others. */
-  get virtualServices(): readonly string[] {
+  get virtualServices(): readonly StoredName[] {
     const { entries } = this.configuration;
     return [...new Set(ROUTING_KINDS.flatMap((kind) => entries.ofKind(kind)).map(({ Name }) => Name))];
   }
@@ -57,7 +57,7 @@ export class ExportedMesh {
   }
 
   /** The same as {@link service}, with its health, and the same object as long as nothing has changed that it follows from. */
-  knownService(name: string): PeerService | undefined {
+  knownService(name: StoredName): PeerService | undefined {
     return this.configuration.once(`service for peers ${name}`, () => {
       const service = this.service(name);
       return service && !this.canAnswer(name) ? { ...service, isDown: true } : service;
@@ -65,7 +65,7 @@ export class ExportedMesh {
   }
 
   /** Undefined for a service outside of the mesh. */
-  service(name: string): PeerService | undefined {
+  service(name: StoredName): PeerService | undefined {
     const chain = isInMesh(name, this) ? this.chain(name) : undefined;
     if (!chain) return undefined;
     const others = isHttpLike(chain.protocol) ? [] : this.otherTargets(chain);
@@ -73,7 +73,7 @@ export class ExportedMesh {
   }
 
   /** Whether the gateways have somebody to pass requests to. What is elsewhere counts, as it is not known here. */
-  private canAnswer(name: string): boolean {
+  private canAnswer(name: StoredName): boolean {
     const isElsewhere = ({ service, datacenter, peer }: Target): boolean =>
       peer !== '' || !this.configuration.isOwn(service) || datacenter !== this.sources.datacenter;
     return [...(this.chain(name)?.targets.values() ?? [])].some(
@@ -84,7 +84,7 @@ export class ExportedMesh {
   }
 
   /** Nothing can be reached by a chain that is wrong. */
-  private chain(service: string): DiscoveryChain | undefined {
+  private chain(service: StoredName): DiscoveryChain | undefined {
     const { datacenter } = this.sources;
     try {
       return compileChain(

@@ -1,5 +1,5 @@
 import { movedTo, PEER_MESH, peeredServerName, recognizedPeers, type PeerMesh } from '@tribune/model';
-import { DEFAULT_NAME, localName } from '@tribune/tenancy';
+import { DEFAULT_NAME, localName, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 import { trustIn } from '../trust';
 
@@ -30,7 +30,7 @@ export const recognizedPeersIn = (configuration: Configuration): readonly Peer[]
   });
 
 /** A peer's service is stored in the importing partition. This returns the name that it has in its own cluster. */
-export const nameAtPeer = (service: string, { partition = DEFAULT_NAME }: PeerMesh): string =>
+export const nameAtPeer = (service: string, { partition = DEFAULT_NAME }: PeerMesh): StoredName =>
   movedTo(partition, service);
 
 export const importedServerName = (service: string, peer: PeerMesh): string =>

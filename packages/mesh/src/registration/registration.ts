@@ -2,6 +2,7 @@ import {
   accessLogs,
   expose,
   meshGateway,
+  nameText,
   transparentProxy,
   upstreamName,
   withCentralConfig,
@@ -10,6 +11,7 @@ import {
 } from '@tribune/config-entry';
 import { bool, int, list, MapReading, record, text, type ValueOf } from '@tribune/http-api';
 import { proxyDestination, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 import { proxySettings, upstreamSettings } from './settings';
 
@@ -17,7 +19,7 @@ const upstream = record('Upstream', {
   /** Empty or `service`, or `prepared_query`. */
   DestinationType: text,
   /** In a {@link Registration}, that of a service is qualified. */
-  DestinationName: text,
+  DestinationName: nameText,
   DestinationNamespace: text,
   DestinationPartition: text,
   DestinationPeer: text,
@@ -57,7 +59,7 @@ export type AccessLogs = ValueOf<typeof accessLogs>;
 /** How a proxy or gateway is registered, with what it leaves open filled in from configuration entries. */
 export interface Registration extends ValueOf<typeof type> {
   /** The service that it presents itself as. */
-  readonly identity: string;
+  readonly identity: StoredName;
   /** Values that have no effect because they are wrong. */
   readonly problems: readonly string[];
 }
@@ -90,5 +92,5 @@ export const isService = ({ DestinationType }: RegisteredUpstream): boolean =>
   ['', 'service'].includes(DestinationType);
 
 /** The service that a proxy or gateway presents itself as. */
-export const identityOf = ({ kind, service, proxy }: ServiceInstance): string =>
+export const identityOf = ({ kind, service, proxy }: ServiceInstance): StoredName =>
   kind === 'connect-proxy' ? proxyDestination({ service, proxy }) : service;

@@ -1,5 +1,6 @@
 import { protocolOf, rateLimitsOf, type InstanceRateLimits, type Intention } from '@tribune/config-entry';
 import { portNameOf } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { intentionsFor } from '../intentions';
 import type { Registration } from '../registration/registration';
 import type { Surroundings } from '../surroundings';
@@ -35,7 +36,7 @@ export const localPorts = (
     });
 
 /** The name by which intentions find the default port. */
-export function defaultPortName({ LocalServicePorts, identity }: Registration): string {
+export function defaultPortName({ LocalServicePorts, identity }: Registration): StoredName {
   const found = LocalServicePorts?.find(({ Default }) => Default);
   return portNameOf(identity, found?.Name ?? '');
 }

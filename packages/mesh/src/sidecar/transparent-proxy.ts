@@ -1,6 +1,6 @@
 import { Decisions, matchIntentions, serviceDefaults, type Entries, type ServiceDefaults } from '@tribune/config-entry';
 import { isWildcard, resourceName, VIRTUAL_ADDRESS } from '@tribune/model';
-import { qualifyLike } from '@tribune/tenancy';
+import { qualifyLike, type StoredName } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { terminatingGateways } from '../endpoint/gateways';
 import { entriesWithSource, groupsIn } from '../intentions';
@@ -69,7 +69,7 @@ export function transparentProxy(
 
 interface Reachable {
   readonly services: readonly (WantedUpstream & Pick<VirtualUpstream, 'addresses' | 'names'>)[];
-  readonly destinations: readonly string[];
+  readonly destinations: readonly StoredName[];
 }
 
 /** What the service may connect to. It depends on configuration entries only. */
@@ -91,11 +91,11 @@ function reachable(registration: Registration, surroundings: Surroundings): Reac
 
 /** Services that the intentions let this one connect to. */
 function reachableServices(
-  own: string,
+  own: StoredName,
   { configuration, sources }: Surroundings,
   kind: 'service' | 'destination',
-): readonly string[] {
-  const isDestination = (service: string): boolean => destinationOf(service, configuration.entries) !== undefined;
+): readonly StoredName[] {
+  const isDestination = (service: StoredName): boolean => destinationOf(service, configuration.entries) !== undefined;
   const options = { ...groupsIn(configuration), ...(kind === 'service' && { isExternal: isDestination }) };
   const intentions = matchIntentions(entriesWithSource(own, configuration), 'source', own, options);
   const decisions = new Decisions(intentions, 'destination', sources.isAllowedByDefault);
@@ -126,12 +126,12 @@ const isOnlyVirtual = (one: RegisteredUpstream): boolean =>
   `${one.LocalBindSocketPath}${one.DestinationPeer}${one.Datacenter}` === '';
 
 /** Instances can be registered with an address that the platform has given to their service, such as that of Kubernetes. */
-const registeredAddresses = (service: string, surroundings: Surroundings): readonly string[] =>
+const registeredAddresses = (service: StoredName, surroundings: Surroundings): readonly string[] =>
   surroundings.configuration.isOwn(service)
     ? liveValue(`registered addresses ${service}`, REGISTERED_ADDRESSES, service, surroundings).value
     : [];
 
-const REGISTERED_ADDRESSES: Derivation<string, readonly string[]> = {
+const REGISTERED_ADDRESSES: Derivation<StoredName, readonly string[]> = {
   isLocal: () => true,
   compute: (service, { catalog }) => [
     ...new Set(catalog.meshInstances(service).flatMap((one) => one.service.taggedAddresses?.virtual?.address || [])),
@@ -139,12 +139,12 @@ const REGISTERED_ADDRESSES: Derivation<string, readonly string[]> = {
   shapeOf: (addresses) => addresses,
 };
 
-const destinationOf = (service: string, entries: Entries): ServiceDefaults['Destination'] | undefined =>
+const destinationOf = (service: StoredName, entries: Entries): ServiceDefaults['Destination'] | undefined =>
   entries.get(serviceDefaults, service)?.Destination ?? undefined;
 
 /** Settings are those that were made for this service, else those for all. */
 function wanted(
-  service: string,
+  service: StoredName,
   registration: Registration,
   { configuration, sources }: Surroundings,
 ): WantedUpstream & Pick<VirtualUpstream, 'addresses'> {
@@ -159,7 +159,7 @@ function wanted(
   };
 }
 
-function destination(service: string, surroundings: Surroundings): Destination {
+function destination(service: StoredName, surroundings: Surroundings): Destination {
   const { Protocol, Destination } = surroundings.configuration.entries.get(serviceDefaults, service)!;
   return {
     service,

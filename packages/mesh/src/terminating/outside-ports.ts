@@ -1,5 +1,6 @@
 import { serviceDefaults } from '@tribune/config-entry';
 import { namedPort, type CheckServiceNode, type NamedPort } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { KnownServices } from '../recorded-catalog';
 import type { Surroundings } from '../surroundings';
 
@@ -7,7 +8,7 @@ import type { Surroundings } from '../surroundings';
 export type Linking = Pick<Surroundings, 'configuration'> & { readonly catalog: KnownServices };
 
 /** The port that a name in the entry of a terminating gateway stands for, in lower case. A service with this very name comes first. */
-export function linkedPort(name: string, { configuration, catalog }: Linking): NamedPort | undefined {
+export function linkedPort(name: StoredName, { configuration, catalog }: Linking): NamedPort | undefined {
   const found = namedPort(name);
   if (!found || catalog.instances(name).length > 0) return undefined;
   if (configuration.entries.get(serviceDefaults, name)?.Destination) return undefined;

@@ -11,6 +11,7 @@ import {
   type ServiceResolver,
 } from '@tribune/config-entry';
 import { portNameOf, type NamedPort, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
@@ -25,7 +26,7 @@ import { defaultPortName, instancesAt, linkedPort, portNames } from './outside-p
 /** A service outside of the mesh, or a named port of one. The gateway is its proxy, and has its certificate. */
 export interface TerminatedService {
   /** `<service>:<port>` for a named port. */
-  readonly service: string;
+  readonly service: StoredName;
   /** The service in the certificate. */
   readonly identity: string;
   /** In lower case; '' for the service as a whole. */

@@ -16,7 +16,15 @@ import {
 } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
-import { DEFAULT_TENANT, localName, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  inDefaultTenant,
+  localName,
+  unscoped,
+  withSuffix,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { ExportedMesh } from '../peering/exported-mesh';
 import { proxyState, type ProxyResult, type ProxyState } from '../proxy-state';
 import type { Sidecar } from '../sidecar/sidecar';
@@ -65,14 +73,14 @@ export class TestMesh {
     };
     for (const entry of [VIRTUAL_ADDRESS_POOL, LINKED_ADDRESSES, PEER_ADDRESSES])
       this.store.apply({ type: 'entry-set', ...entry, value: '0', cas: 0 });
-    this.put(CERTIFICATE_ROOT, ROOT.id, JSON.stringify({ ...ROOT, certificate: root }));
+    this.put(CERTIFICATE_ROOT, unscoped(ROOT.id), JSON.stringify({ ...ROOT, certificate: root }));
   }
 
   /** Enables namespaces, and creates these partitions. The other methods take stored names. */
   withTenants(...partitions: readonly string[]): this {
     this.tenant = DEFAULT_TENANT;
     this.put(TENANCY.kind, TENANCY.name, '{}');
-    for (const name of partitions) this.put(PARTITION, name, '{}');
+    for (const name of partitions) this.put(PARTITION, unscoped(name), '{}');
     return this;
   }
 
@@ -88,13 +96,16 @@ export class TestMesh {
     const local = localName(name);
     const usual = { datacenter: `${local}-dc`, trustDomain: `${local}.domain`, roots: [`<roots of ${local}>`] };
     const value: PeerMesh = { ...usual, ownName: 'dc1', gateways: [], services: [], ...mesh };
-    return this.put(PEER_MESH, name, JSON.stringify(value));
+    return this.put(PEER_MESH, inDefaultTenant(name), JSON.stringify(value));
   }
 
   /** What a peered cluster is told about services of this one. */
   toldTo(peer: string, services: readonly string[]): PeerMesh {
     const mesh = new ExportedMesh(this.sources);
-    return { ...mesh.contactFor(peer), services: services.flatMap((name) => mesh.service(name) ?? []) };
+    return {
+      ...mesh.contactFor(peer),
+      services: services.flatMap((name) => mesh.service(inDefaultTenant(name)) ?? []),
+    };
   }
 
   /** Binds routes to API gateways, as the leader does. */
@@ -108,12 +119,16 @@ export class TestMesh {
     const id = service.id ?? service.service ?? '';
     const own = checks.map((check, place) => ({ checkId: `${id}:${place}`, serviceId: id, ...check }));
     const name = inPartitionOf(id, node.node);
-    this.store.register(name, { node: { ...node, node: name }, service: { ...service, id }, checks: own });
+    this.store.register(name, {
+      node: { ...node, node: name },
+      service: { ...service, id },
+      checks: inDefaultTenant(own),
+    });
     return this;
   }
 
   /** Registers a service on port 8080 and its sidecar on port 21000. `proxy` is as in Consul's API. */
-  sidecar(service: string, proxy: Readonly<Record<string, unknown>> = {}, status = 'passing'): this {
+  sidecar(service: StoredName, proxy: Readonly<Record<string, unknown>> = {}, status = 'passing'): this {
     this.register({ service, port: 8080 });
     const target = {
       DestinationServiceName: localName(service),
@@ -122,7 +137,7 @@ export class TestMesh {
     };
     return this.register(
       {
-        service: `${service}-sidecar-proxy`,
+        service: withSuffix(service, '-sidecar-proxy'),
         kind: 'connect-proxy',
         port: 21000,
         proxy: { ...target, ...proxy } as ServiceInstance['proxy'],
@@ -133,16 +148,16 @@ export class TestMesh {
 
   /** With their health, as another datacenter is told. */
   instances(service: string): readonly CheckServiceNode[] {
-    return serviceHealth(this.store.tables, service).value;
+    return serviceHealth(this.store.tables, inDefaultTenant(service)).value;
   }
 
   /** Instances that accept mesh traffic for a service. */
   proxies(service: string): readonly CheckServiceNode[] {
-    return serviceHealth(this.store.tables, service, { connect: true }).value;
+    return serviceHealth(this.store.tables, inDefaultTenant(service), { connect: true }).value;
   }
 
   result(id: string): ProxyResult {
-    return proxyState(this.sources, inPartitionOf(id, FIRST_NODE.node), id);
+    return proxyState(this.sources, inPartitionOf(inDefaultTenant(id), FIRST_NODE.node), inDefaultTenant(id));
   }
 
   /** The state of a proxy that exists. */
@@ -159,7 +174,7 @@ export class TestMesh {
     return state;
   }
 
-  private put(kind: string, name: string, value: string): this {
+  private put(kind: string, name: StoredName, value: string): this {
     this.store.apply({ type: 'entry-set', kind, name, value });
     return this;
   }

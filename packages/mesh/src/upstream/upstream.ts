@@ -1,4 +1,5 @@
 import type { DiscoveryChain } from '@tribune/config-entry';
+import type { StoredName } from '@tribune/tenancy';
 import type { Endpoint } from '../endpoint/endpoint';
 import type { UpstreamSettings } from '../registration/settings';
 import type { Trust } from '../trust';
@@ -64,7 +65,7 @@ export interface BoundUpstream extends Upstream {
 /** An upstream before anything is known of its instances. */
 export interface WantedUpstream {
   readonly id: string;
-  readonly service: string;
+  readonly service: StoredName;
   readonly datacenter: string;
   /** The peered cluster that it is registered for. @default this one */
   readonly peer?: string | undefined;

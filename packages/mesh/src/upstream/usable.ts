@@ -1,9 +1,9 @@
 import { isUsableIn } from '@tribune/config-entry';
-import { displayName } from '@tribune/tenancy';
+import { displayName, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 
 /** Whether a service is in the proxy's partition, or exported to it. */
-export const isUsable = (service: string, { entries, partition }: Configuration): boolean =>
+export const isUsable = (service: StoredName, { entries, partition }: Configuration): boolean =>
   isUsableIn(entries, service, partition);
 
 /** Says why a proxy gets nothing of a service. */

@@ -1,12 +1,13 @@
 import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS } from '@tribune/model';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from '../configuration';
 
 /** The address that a service was given, and those that somebody has chosen for it. */
-export function virtualAddresses(service: string, configuration: Configuration): readonly string[] {
-  const own = configuration.row(VIRTUAL_ADDRESS, service.toLowerCase());
+export function virtualAddresses(service: StoredName, configuration: Configuration): readonly string[] {
+  const own = configuration.row(VIRTUAL_ADDRESS, lowerCased(service));
   if (!own) return [];
   // Chosen addresses are those of the service's own network, and can mean something else in another partition.
-  const row = configuration.isOwn(service) ? configuration.row(CHOSEN_ADDRESSES, service.toLowerCase()) : undefined;
+  const row = configuration.isOwn(service) ? configuration.row(CHOSEN_ADDRESSES, lowerCased(service)) : undefined;
   const chosen = row
     ? (JSON.parse(row.value) as { readonly addresses: readonly string[]; readonly since: number })
     : undefined;

@@ -1,4 +1,5 @@
 import { checkDefinitionRecord, JsonReading } from '@tribune/http-api';
+import type { Local } from '@tribune/tenancy';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonValue } from '../catalog';
 import { checkTypeProblems, isCheckStatus } from './check-rules';
@@ -15,7 +16,7 @@ export function checkDefinitionFromJson(
   value: JsonValue,
   source: DefinitionSource = 'http',
   hasTenants = false,
-): DecodedDefinition<CheckDefinition> {
+): DecodedDefinition<Local<CheckDefinition>> {
   const reading = new JsonReading(true, source === 'file', hasTenants);
   const { partition, namespace, ...given } = checkDefinitionRecord[source].read(value, reading);
   const definition = withKnownStatus(given, source);
@@ -24,7 +25,7 @@ export function checkDefinitionFromJson(
 }
 
 /** In files, an id is enough for Consul. */
-function standaloneProblems(check: CheckDefinition, source: DefinitionSource): DefinitionProblem[] {
+function standaloneProblems(check: Local<CheckDefinition>, source: DefinitionSource): DefinitionProblem[] {
   const problems: DefinitionProblem[] = [];
   const isNamed = check.name !== '' || (source === 'file' && check.checkId !== '');
   if (!isNamed) problems.push({ kind: 'invalid', field: 'Name', text: 'Missing check name' });
@@ -33,5 +34,5 @@ function standaloneProblems(check: CheckDefinition, source: DefinitionSource): D
 }
 
 /** Consul starts with any status in a file. An unknown one counts as none: the check is critical until its first result. */
-export const withKnownStatus = (check: CheckDefinition, source: DefinitionSource): CheckDefinition =>
+export const withKnownStatus = (check: Local<CheckDefinition>, source: DefinitionSource): Local<CheckDefinition> =>
   source === 'file' && !isCheckStatus(check.status) ? { ...check, status: '' } : check;

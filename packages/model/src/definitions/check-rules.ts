@@ -1,8 +1,9 @@
+import type { Local } from '@tribune/tenancy';
 import type { CheckDefinition } from '../service-definition';
 import type { DefinitionProblem } from './definition-problem';
 
 /** The fields that say how a check is run, with the name to show. Each needs an interval. */
-const TARGETS: readonly (readonly [string, (check: CheckDefinition) => boolean])[] = [
+const TARGETS: readonly (readonly [string, (check: Local<CheckDefinition>) => boolean])[] = [
   ['HTTP', (check) => check.http !== ''],
   ['TCP', (check) => check.tcp !== ''],
   ['UDP', (check) => check.udp !== ''],
@@ -12,12 +13,12 @@ const TARGETS: readonly (readonly [string, (check: CheckDefinition) => boolean])
   ['ScriptArgs', (check) => check.args.length > 0],
 ];
 
-const isAlias = (check: CheckDefinition): boolean => check.aliasNode !== '' || check.aliasService !== '';
+const isAlias = (check: Local<CheckDefinition>): boolean => check.aliasNode !== '' || check.aliasService !== '';
 
 export const isCheckStatus = (status: string): boolean => ['', 'passing', 'warning', 'critical'].includes(status);
 
 /** The rules of Consul's `CheckType.Validate`, in its order; returns all problems, not only the first. */
-export function checkTypeProblems(check: CheckDefinition, path: string, prefix: string): DefinitionProblem[] {
+export function checkTypeProblems(check: Local<CheckDefinition>, path: string, prefix: string): DefinitionProblem[] {
   const runs = TARGETS.some(([, isSet]) => isSet(check));
   const rules: [broken: boolean, field: string, text: string][] = [
     [check.intervalNs > 0 && check.ttlNs > 0, 'Interval', 'Interval and TTL cannot both be specified'],

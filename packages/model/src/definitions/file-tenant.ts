@@ -1,26 +1,27 @@
-import { tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
+import { tenant, tenantNameProblem, type Local, type Tenant } from '@tribune/tenancy';
 import { checkDefinitionIn, markedNameOf, recordsOf, serviceDefinitionIn } from '../catalog-tenants';
 import type { CheckDefinition, ServiceDefinition } from '../service-definition';
 import type { DecodedDefinition, DefinitionProblem } from './definition-problem';
 
 /** Qualifies a service of a file by the namespace that it names, and by the partition of its agent. */
 export const serviceOfFile = (
-  decoded: DecodedDefinition<ServiceDefinition>,
+  decoded: DecodedDefinition<Local<ServiceDefinition>>,
   partition: string,
 ): DecodedDefinition<ServiceDefinition> =>
-  placed(decoded, partition, recordsOf(decoded.definition), serviceDefinitionIn);
+  placed<ServiceDefinition>(decoded, partition, recordsOf(decoded.definition), serviceDefinitionIn);
 
 /** Does the same for a check. */
 export const checkOfFile = (
-  decoded: DecodedDefinition<CheckDefinition>,
+  decoded: DecodedDefinition<Local<CheckDefinition>>,
   partition: string,
-): DecodedDefinition<CheckDefinition> => placed(decoded, partition, [decoded.definition], checkDefinitionIn);
+): DecodedDefinition<CheckDefinition> =>
+  placed<CheckDefinition>(decoded, partition, [decoded.definition], checkDefinitionIn);
 
 function placed<T>(
-  { definition, problems, tenant: named = {} }: DecodedDefinition<T>,
+  { definition, problems, tenant: named = {} }: DecodedDefinition<Local<T>>,
   partition: string,
   records: readonly object[],
-  qualified: (of: Tenant, definition: T) => T,
+  qualified: (of: Tenant, definition: Local<T>) => T,
 ): DecodedDefinition<T> {
   const own = tenant(partition, named.namespace);
   const wrongName = tenantNameProblem(own.namespace);

@@ -1,4 +1,4 @@
-import { tenantNameProblem } from '@tribune/tenancy';
+import { tenantNameProblem, type Local } from '@tribune/tenancy';
 import type { JsonObject, JsonValue, Locality, ServiceInstance, ServicePort, Unindexed, Weights } from '../catalog';
 
 /** The fields that the rules check. */
@@ -23,7 +23,7 @@ export function weightsProblem({ passing, warning }: Weights): string | undefine
  * Consul. The HTTP API, public gRPC and configuration files all come here. `port` is the one that was given, without the
  * default of `ports`.
  */
-export function instanceProblems(instance: InstanceDraft, hasTenants: boolean): string[] {
+export function instanceProblems(instance: Local<InstanceDraft>, hasTenants: boolean): string[] {
   return [
     ...localityProblems(instance.locality),
     ...(instance.kind === 'connect-proxy' ? proxyProblems(instance, hasTenants) : []),
@@ -36,14 +36,14 @@ export function instanceProblems(instance: InstanceDraft, hasTenants: boolean): 
 const localityProblems = (locality: Locality | null | undefined): string[] =>
   locality && locality.region === '' && locality.zone !== '' ? ['zone cannot be set without region'] : [];
 
-const hasListener = ({ port, socketPath }: InstanceDraft): boolean => port !== 0 || Boolean(socketPath);
+const hasListener = ({ port, socketPath }: Local<InstanceDraft>): boolean => port !== 0 || Boolean(socketPath);
 
-const nativeProblems = (instance: InstanceDraft): string[] =>
+const nativeProblems = (instance: Local<InstanceDraft>): string[] =>
   instance.connectNative && !hasListener(instance)
     ? ['Port or SocketPath must be set for a Connect native service.']
     : [];
 
-function portsProblems({ ports, port }: InstanceDraft): string[] {
+function portsProblems({ ports, port }: Local<InstanceDraft>): string[] {
   if (!ports || ports.length === 0) return [];
   const problem = namedPortsProblem(ports);
   return [...(port === 0 ? [] : ['Cannot set both Port and Ports']), ...(problem === undefined ? [] : [problem])];
@@ -63,7 +63,7 @@ function namedPortsProblem(ports: readonly ServicePort[]): string | undefined {
   return hasDefault ? undefined : 'One of the Ports must be marked as Default';
 }
 
-function proxyProblems(instance: InstanceDraft, hasTenants: boolean): string[] {
+function proxyProblems(instance: Local<InstanceDraft>, hasTenants: boolean): string[] {
   const { proxy, kind } = instance;
   const destination = text(proxy?.DestinationServiceName);
   const rules: [broken: boolean, text: string][] = [
@@ -165,7 +165,7 @@ function exposeProblems(proxy: JsonObject | null): string[] {
   });
 }
 
-function gatewayProblems({ kind, port, ports, proxy }: InstanceDraft): string[] {
+function gatewayProblems({ kind, port, ports, proxy }: Local<InstanceDraft>): string[] {
   // The listeners of the other two come from their configuration.
   const needsPort = kind !== 'ingress-gateway' && kind !== 'api-gateway';
   const forbidden = [

@@ -1,4 +1,5 @@
 import { isObject, parseGoDuration, schema, serviceDefinitionRecord, type JsonSchema } from '@tribune/http-api';
+import type { Local } from '@tribune/tenancy';
 import type { LeaseRegistration } from '../lease-registration';
 import type { JsonObject, JsonValue } from '../catalog';
 import type { DecodedDefinition, DefinitionProblem } from './definition-problem';
@@ -23,7 +24,10 @@ export function leaseRegistrationSchema(): JsonSchema {
 }
 
 /** Reads a registration, with the errors of Consul for those of an agent's services. */
-export function leaseRegistrationFromJson(value: JsonValue, hasTenants = false): DecodedDefinition<LeaseRegistration> {
+export function leaseRegistrationFromJson(
+  value: JsonValue,
+  hasTenants = false,
+): DecodedDefinition<Local<LeaseRegistration>> {
   const members = isObject(value) ? Object.entries(value) : [];
   const unknown = members.find(([name]) => !KNOWN.has(name.toLowerCase()));
   const own: Record<string, JsonValue> = {};

@@ -1,9 +1,9 @@
 import { isIP } from 'node:net';
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort } from '@tribune/platform';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServiceInstance } from '../catalog';
-import { EMPTY_CHECK_DEFINITION } from '../check-definition';
 import { checkDefinitionFromJson } from './check-definition-json';
 
 type Target = Pick<ServiceInstance, 'address' | 'port'>;
@@ -75,7 +75,7 @@ export const leasedDefinitionJson = (check: CheckDefinition): JsonObject =>
   );
 
 /** The opposite of {@link leasedDefinitionJson}; undefined for what only somebody else can have written. */
-export function leasedDefinitionFrom(json: JsonObject, checkId: string): CheckDefinition | undefined {
+export function leasedDefinitionFrom(json: JsonObject, checkId: StoredName): CheckDefinition | undefined {
   const { definition, problems } = checkDefinitionFromJson({ H2PingUseTLS: false, ...json, Name: checkId });
-  return problems.length > 0 ? undefined : { ...EMPTY_CHECK_DEFINITION, ...definition, checkId };
+  return problems.length > 0 ? undefined : { ...inDefaultTenant<CheckDefinition>(definition), checkId };
 }

@@ -1,4 +1,5 @@
 import { JsonReading, serviceCheckRecord, serviceDefinitionRecord, type ValueOf } from '@tribune/http-api';
+import type { Local } from '@tribune/tenancy';
 import type { CheckDefinition, ServiceDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServicePort } from '../catalog';
 import { EMPTY_CHECK_DEFINITION } from '../check-definition';
@@ -22,7 +23,7 @@ export function serviceDefinitionFromJson(
   value: JsonValue,
   source: DefinitionSource = 'http',
   hasTenants = false,
-): DecodedDefinition<ServiceDefinition> {
+): DecodedDefinition<Local<ServiceDefinition>> {
   const reading = new JsonReading(true, source === 'file', hasTenants);
   const given: GivenService = serviceDefinitionRecord[source].read(value, reading);
   const definition = definitionOf(given, source);
@@ -38,7 +39,7 @@ export function serviceDefinitionFromJson(
   };
 }
 
-function definitionOf(given: GivenService, source: DefinitionSource): ServiceDefinition {
+function definitionOf(given: GivenService, source: DefinitionSource): Local<ServiceDefinition> {
   const { check: _, checks: _checks, token, connect, ai, namespace: _ns, partition: _partition, ...own } = given;
   return {
     service: {
@@ -58,14 +59,14 @@ function definitionOf(given: GivenService, source: DefinitionSource): ServiceDef
 }
 
 /** Its id and name are made by the agent that registers it, from those of its service. */
-function sidecarOf(given: GivenService, source: DefinitionSource): ServiceDefinition {
+function sidecarOf(given: GivenService, source: DefinitionSource): Local<ServiceDefinition> {
   const definition = definitionOf(given, source);
   return { ...definition, service: { ...definition.service, id: given.id } };
 }
 
 type GivenCheck = ValueOf<typeof serviceCheckRecord.http>;
 
-function checksOf({ check, checks }: GivenService, source: DefinitionSource): readonly CheckDefinition[] {
+function checksOf({ check, checks }: GivenService, source: DefinitionSource): readonly Local<CheckDefinition>[] {
   // Consul's HTTP API passes over an empty check, but not in the list.
   const isGiven = check !== null && (source === 'file' || !isEmpty(check));
   return [...(isGiven ? [check] : []), ...(checks ?? [])].map((one) =>
@@ -96,7 +97,7 @@ function sidecarTenantProblems(given: GivenService): readonly DefinitionProblem[
 const addressOfFile = (address: string): string => (isAnyAddress(address) ? '' : address);
 
 /** The port by which an instance with several is known to clients that ask for one. */
-function withDefaultPort(definition: ServiceDefinition): ServiceDefinition {
+function withDefaultPort(definition: Local<ServiceDefinition>): Local<ServiceDefinition> {
   const { service } = definition;
   return { ...definition, service: { ...service, port: service.port || defaultPortOf(service.ports) } };
 }

@@ -1,3 +1,4 @@
+import type { Local } from '@tribune/tenancy';
 import type { ServiceDefinition } from '../service-definition';
 import { checkTypeProblems, isCheckStatus } from './check-rules';
 import type { DefinitionProblem } from './definition-problem';
@@ -7,7 +8,7 @@ import { serviceMetadataProblem } from './metadata-rules';
 const BAD_STATUS = "Status for checks must 'passing', 'warning', 'critical'";
 
 /** The rules of Consul's registration handler, in its order, so that the first problem is the same. */
-export function serviceProblems(definition: ServiceDefinition, hasTenants: boolean): DefinitionProblem[] {
+export function serviceProblems(definition: Local<ServiceDefinition>, hasTenants: boolean): DefinitionProblem[] {
   const { service, sidecar } = definition;
   const problems: DefinitionProblem[] = [];
   const refuse = (field: string, text: string | undefined): void => {
@@ -23,7 +24,7 @@ export function serviceProblems(definition: ServiceDefinition, hasTenants: boole
   return [...problems, ...checksProblems(sidecar, 'Connect.SidecarService.', 'Invalid check in sidecar_service: ')];
 }
 
-function nodeServiceProblems({ service, sidecar }: ServiceDefinition, hasTenants: boolean): string[] {
+function nodeServiceProblems({ service, sidecar }: Local<ServiceDefinition>, hasTenants: boolean): string[] {
   const found = instanceProblems(service, hasTenants);
   if (sidecar && service.kind.endsWith('-gateway'))
     found.push(`A ${service.kind} cannot have a sidecar service defined`);
@@ -32,7 +33,7 @@ function nodeServiceProblems({ service, sidecar }: ServiceDefinition, hasTenants
   return found;
 }
 
-function checksProblems(definition: ServiceDefinition, path: string, prefix: string): DefinitionProblem[] {
+function checksProblems(definition: Local<ServiceDefinition>, path: string, prefix: string): DefinitionProblem[] {
   const types = definition.checks.flatMap((check, i) => checkTypeProblems(check, `${path}Checks[${i}].`, prefix));
   const badStatus = definition.checks.some((check) => !isCheckStatus(check.status));
   return badStatus ? [...types, { kind: 'invalid', field: `${path}Checks`, text: BAD_STATUS }] : types;

@@ -6,6 +6,7 @@ import type {
   Locality,
   ServiceInstance,
 } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { AgentTokenSecrets } from './agent-tokens';
 import type { Origin } from './origin';
 
@@ -52,13 +53,13 @@ export interface AgentApi {
     definition: ServiceDefinition,
     options: { readonly replaceExistingChecks: boolean; readonly origin?: Origin },
   ): Promise<AgentOutcome>;
-  deregisterService(id: string, origin?: Origin): Promise<AgentOutcome>;
+  deregisterService(id: StoredName, origin?: Origin): Promise<AgentOutcome>;
   registerCheck(definition: CheckDefinition, origin?: Origin): Promise<AgentOutcome>;
-  deregisterCheck(id: string, origin?: Origin): Promise<AgentOutcome>;
+  deregisterCheck(id: StoredName, origin?: Origin): Promise<AgentOutcome>;
   /** TTL update; `notFound`/`failed` texts are Consul's (`CheckID "x" does not have associated TTL`). */
   updateTtl(checkId: string, status: string, output: string): Promise<AgentOutcome>;
   nodeMaintenance(enable: boolean, reason: string, by?: AskedBy): Promise<AgentOutcome>;
-  serviceMaintenance(serviceId: string, enable: boolean, reason: string, by?: AskedBy): Promise<AgentOutcome>;
+  serviceMaintenance(serviceId: StoredName, enable: boolean, reason: string, by?: AskedBy): Promise<AgentOutcome>;
   /** Replaces the definitions that came from configuration files (reload). */
   reload(
     services: readonly ServiceDefinition[],

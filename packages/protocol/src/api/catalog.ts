@@ -1,5 +1,5 @@
 import type { CheckServiceNode, HealthCheck, Locality, Node, ServiceInstance, Unindexed } from '@tribune/model';
-import type { Tenant } from '@tribune/tenancy';
+import type { Local, StoredName, Tenant } from '@tribune/tenancy';
 import type { Reasoned } from './origin';
 
 /** `linearizable`: contains every write acknowledged before the call. `stale`: the local copy; needs no leader. */
@@ -40,20 +40,20 @@ export interface CatalogRegistration extends Reasoned {
 
 /** A check, a service with its checks, or the node with everything on it. Missing ones are not an error. */
 export interface CatalogDeregistration extends InDatacenter, Reasoned {
-  readonly node: string;
-  readonly serviceId?: string;
-  readonly checkId?: string;
+  readonly node: StoredName;
+  readonly serviceId?: StoredName;
+  readonly checkId?: StoredName;
 }
 
 export interface ServiceSummary {
-  readonly service: string;
+  readonly service: StoredName;
   /** The union over the instances. */
   readonly tags: readonly string[];
 }
 
 export interface InstancesQuery extends ReadOptions, InDatacenter, InTenant {
   /** May be '' together with `address`. */
-  readonly service: string;
+  readonly service: StoredName;
   /** All must be on the instance. */
   readonly tags?: readonly string[];
   /** Excludes instances with a check that is not passing, but not protected ones. */
@@ -103,8 +103,8 @@ export interface QueryResult {
 
 /** Identifies an instance: a service id is only unique on its node. */
 export interface InstanceKey {
-  readonly node: string;
-  readonly serviceId: string;
+  readonly node: StoredName;
+  readonly serviceId: StoredName;
 }
 
 /**
@@ -128,8 +128,8 @@ export type WatchChange<Item, Key> =
     };
 
 export type ServiceWatchEvent = WatchEvent<CheckServiceNode, InstanceKey>;
-export type ServiceNamesWatchEvent = WatchEvent<string, string>;
-export type NodesWatchEvent = WatchEvent<Node, string>;
+export type ServiceNamesWatchEvent = WatchEvent<StoredName, StoredName>;
+export type NodesWatchEvent = WatchEvent<Node, StoredName>;
 
 export interface WatchOptions {
   /** The last revision received. The watch resumes with the missing deltas, or with a snapshot if they are gone. 0: snapshot. */
@@ -154,6 +154,13 @@ export interface WatchedInstances extends InTenant {
 /** A watch ends when `signal` aborts and throws {@link ApiError} when the server goes away. */
 export type Watch<Event> = AsyncIterable<Event>;
 
+/** An API as applications call it: the names in requests are local, and the tenant is that of the call. */
+export type LocalCalls<Api> = {
+  [Method in keyof Api]: Api[Method] extends (...given: infer Given) => infer Result
+    ? (...given: Local<Given>) => Result
+    : never;
+};
+
 /** `catalog.v1`: service discovery for applications. Names are the stored ones. In-process object or {@link connectCatalog}. */
 export interface CatalogApi {
   register(registration: CatalogRegistration): Promise<{ readonly revision: number }>;
@@ -164,19 +171,19 @@ export interface CatalogApi {
   /** Undefined: there is no such query. */
   executeQuery(execution: QueryExecution): Promise<Revisioned<QueryResult | undefined>>;
   /** Where transparent proxies accept connections to a service, also to one that a peered cluster exports; '' if it has no address. */
-  virtualAddress(service: string, peer?: string): Promise<string>;
+  virtualAddress(service: StoredName, peer?: string): Promise<string>;
   /** Names of all datacenters: the own one first, then the nearest. */
   listDatacenters(): Promise<readonly string[]>;
   /** The instances of a service, regardless of health. Names are case-insensitive, here and below. */
   watch(
-    service: string,
+    service: StoredName,
     options: WatchOptions & InDatacenter & WatchedInstances,
     signal: AbortSignal,
   ): Watch<ServiceWatchEvent>;
   watchServices(options: WatchOptions & InDatacenter & InTenant, signal: AbortSignal): Watch<ServiceNamesWatchEvent>;
   /** All nodes, or the one with this name. */
   watchNodes(
-    options: WatchOptions & InDatacenter & InTenant & { readonly node?: string },
+    options: WatchOptions & InDatacenter & InTenant & { readonly node?: StoredName },
     signal: AbortSignal,
   ): Watch<NodesWatchEvent>;
 }

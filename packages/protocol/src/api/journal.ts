@@ -1,5 +1,5 @@
 import type { JournalKind } from '@tribune/http-api';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 /**
  * `journal.v1`: the changes of the replicated state, which every server keeps on disk for some days. There are two
  * implementations: the server's own object (same process) and `connectJournal` (gRPC, port 8300).
@@ -39,9 +39,9 @@ export interface JournalEntry extends Stamp {
 
 /** `service` includes the instances' checks; `node` everything on the node; names are case-insensitive there. */
 export type JournalSubject =
-  | { readonly of: 'key' | 'keyPrefix' | 'service' | 'node'; readonly name: string }
+  | { readonly of: 'key' | 'keyPrefix' | 'service' | 'node'; readonly name: StoredName }
   /** An entry, such as a policy or a config entry, by state-store's kind and name. */
-  | { readonly of: 'entry'; readonly kind: string; readonly name: string };
+  | { readonly of: 'entry'; readonly kind: string; readonly name: StoredName };
 
 /** All given conditions apply. */
 export interface JournalQuery {

@@ -1,4 +1,5 @@
 import type { KvEntry } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Reasoned } from './origin';
 import type { ReadOptions, Revisioned, Watch, WatchEvent, WatchOptions } from './catalog';
 import type { Stamp } from './journal';
@@ -9,7 +10,7 @@ export const KV_VALUE_BYTES_MAX = 512 * 1024;
 export const KV_TXN_OPERATIONS_MAX = 64;
 
 export interface KvPut extends Reasoned {
-  readonly key: string;
+  readonly key: StoredName;
   readonly value: Uint8Array;
   /** @default 0n */
   readonly flags?: bigint;
@@ -25,7 +26,7 @@ export type KvPutCondition =
   | { readonly kind: 'release'; readonly session: string };
 
 export interface KvDelete extends Reasoned {
-  readonly key: string;
+  readonly key: StoredName;
   /** Every key that starts with `key`. */
   readonly prefix?: boolean;
   /** Only when the entry's modifyIndex is this. */
@@ -38,7 +39,7 @@ export interface KvGet extends ReadOptions {
 }
 
 export interface KvHistoryRequest {
-  readonly key: string;
+  readonly key: StoredName;
   /** Only older versions than this revision. */
   readonly before?: number;
   /** 1 to 1,000. @default 50 */
@@ -62,31 +63,31 @@ export interface KvHistory {
 }
 
 export interface KvList extends ReadOptions {
-  readonly prefix: string;
+  readonly prefix: StoredName;
 }
 
 export type KvTxnOp =
-  | { readonly verb: 'set'; readonly key: string; readonly value: Uint8Array; readonly flags: bigint }
+  | { readonly verb: 'set'; readonly key: StoredName; readonly value: Uint8Array; readonly flags: bigint }
   | {
       readonly verb: 'cas';
-      readonly key: string;
+      readonly key: StoredName;
       readonly value: Uint8Array;
       readonly flags: bigint;
       readonly index: number;
     }
   | {
       readonly verb: 'lock' | 'unlock';
-      readonly key: string;
+      readonly key: StoredName;
       readonly value: Uint8Array;
       readonly flags: bigint;
       readonly session: string;
     }
   | {
       readonly verb: 'get' | 'get-or-empty' | 'get-tree' | 'check-not-exists' | 'delete' | 'delete-tree';
-      readonly key: string;
+      readonly key: StoredName;
     }
-  | { readonly verb: 'check-index' | 'delete-cas'; readonly key: string; readonly index: number }
-  | { readonly verb: 'check-session'; readonly key: string; readonly session: string };
+  | { readonly verb: 'check-index' | 'delete-cas'; readonly key: StoredName; readonly index: number }
+  | { readonly verb: 'check-session'; readonly key: StoredName; readonly session: string };
 
 export interface KvTxnError {
   /** Position in the request. */
@@ -104,7 +105,7 @@ export type KvWatchEvent = WatchEvent<KvEntry, string>;
 /** `kv.v1`: configuration and locks for applications. In-process object or {@link connectKv}. */
 export interface KvApi {
   /** `value` is undefined when the key does not exist. */
-  get(key: string, options?: KvGet): Promise<Revisioned<KvEntry | undefined>>;
+  get(key: StoredName, options?: KvGet): Promise<Revisioned<KvEntry | undefined>>;
   /** The versions of a key that the servers still have. */
   history(request: KvHistoryRequest): Promise<KvHistory>;
   put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }>;
@@ -112,8 +113,8 @@ export interface KvApi {
   /** Everything under a prefix, in byte order of the keys. */
   list(request: KvList): Promise<Revisioned<readonly KvEntry[]>>;
   /** Only keys, each cut after the first `separator` that follows the prefix. */
-  listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly string[]>>;
+  listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly StoredName[]>>;
   /** All operations or none. */
   txn(operations: readonly KvTxnOp[], reason?: Reasoned): Promise<KvTxnOutcome>;
-  watch(prefix: string, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent>;
+  watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent>;
 }

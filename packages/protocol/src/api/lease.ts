@@ -1,6 +1,7 @@
 import type { LeaseKey, LeaseRegistration } from '@tribune/model';
+import type { Local } from '@tribune/tenancy';
 
-export interface LeasedInstance extends LeaseKey {
+export interface LeasedInstance extends Local<LeaseKey> {
   readonly ttlMs: number;
   readonly address: string;
 }

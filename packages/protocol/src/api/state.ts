@@ -4,6 +4,7 @@
  */
 
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Origin, Sender } from './origin';
 
 /** Bytes of one command. */
@@ -36,7 +37,7 @@ export const BATCH_ITEMS_MAX = 256;
 
 /** The client of an agent reads one key with its token. */
 export interface KeyRead extends Sender {
-  readonly key: string;
+  readonly key: StoredName;
   readonly token: string;
   /** Otherwise the read is linearizable. */
   readonly stale: boolean;
@@ -54,10 +55,10 @@ export type KeyResult =
 export type Topic =
   | { readonly kind: 'all' }
   | { readonly kind: 'catalog' }
-  | { readonly kind: 'node'; readonly node: string }
+  | { readonly kind: 'node'; readonly node: StoredName }
   /** With its proxies, and the terminating gateways that may lead to it. */
-  | { readonly kind: 'service'; readonly service: string }
-  | { readonly kind: 'kvPrefix'; readonly prefix: string }
+  | { readonly kind: 'service'; readonly service: StoredName }
+  | { readonly kind: 'kvPrefix'; readonly prefix: StoredName }
   | { readonly kind: 'sessions' }
   | { readonly kind: 'settings' }
   /** Entries of one kind. */

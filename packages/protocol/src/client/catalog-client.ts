@@ -1,4 +1,5 @@
-import type { CatalogApi } from '../api/catalog';
+import { DEFAULT_TENANT, inDefaultTenant, qualify, type StoredName } from '@tribune/tenancy';
+import type { CatalogApi, LocalCalls, ServiceSummary } from '../api/catalog';
 import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
 import { openClient } from '../grpc/channel';
@@ -16,6 +17,9 @@ type Stub = InstanceType<CatalogProto['Catalog']>;
 
 const revisionOf = ({ revision }: { revision: Uint64 }): number => safeFromWire(revision, 'revision');
 
+/** Lists of names come without their tenant, which {@link withStoredNames} adds. */
+const sentName = (name: string): StoredName => qualify(DEFAULT_TENANT, name);
+
 /** The {@link CatalogApi} of another process. Reconnects by itself; a broken watch throws and must be restarted. */
 export function connectCatalog(settings: ApiClientSettings): CatalogApi & { close(): void } {
   const stub = openClient<Stub>('tribune.catalog.v1.Catalog', settings);
@@ -25,7 +29,7 @@ export function connectCatalog(settings: ApiClientSettings): CatalogApi & { clos
   return { ...catalog, close: () => stub.close() };
 }
 
-function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): CatalogApi {
+function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalCalls<CatalogApi> {
   return {
     async register(registration) {
       return { revision: revisionOf(await caller.write('register', wire.registrationToWire(registration))) };
@@ -36,7 +40,7 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): Catalo
     async listServices(options = {}) {
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listServices', request);
-      return { revision: revisionOf(response), value: response.services };
+      return { revision: revisionOf(response), value: inDefaultTenant<ServiceSummary[]>(response.services) };
     },
     async listNodes(options = {}) {
       const request = wire.listOptionsToWire(options);
@@ -69,11 +73,15 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): Catalo
     },
     watchServices({ datacenter = '', ...options }, signal) {
       const open = () => stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata());
-      return caller.watch(() => readWatch(open, (event) => listPartFromWire(event, (name: string) => name), signal));
+      return caller.watch(() =>
+        readWatch(open, (event) => withRemovals(listPartFromWire(event, sentName), sentName), signal),
+      );
     },
     watchNodes({ node = '', datacenter = '', ...options }, signal) {
       const open = () => stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata());
-      return caller.watch(() => readWatch(open, (event) => listPartFromWire(event, wire.listedNodeFromWire), signal));
+      return caller.watch(() =>
+        readWatch(open, (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName), signal),
+      );
     },
   };
 }

@@ -1,3 +1,4 @@
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import type { KvApi } from '../api/kv';
 import { openClient } from '../grpc/channel';
 import { consistencyToWire, safeFromWire, type Uint64 } from '../grpc/wire-fields';
@@ -39,7 +40,7 @@ export function connectKv(settings: ApiClientSettings): KvApi & { close(): void 
     async listKeys({ prefix, separator = '', consistency }) {
       const request = { prefix, keysOnly: true, separator, consistency: consistencyToWire(consistency) };
       const response = await caller.read('list', request);
-      return { revision: revisionOf(response), value: response.keys };
+      return { revision: revisionOf(response), value: inDefaultTenant<StoredName[]>(response.keys) };
     },
     async txn(operations, { message } = {}) {
       return wire.txnOutcomeFromWire(await caller.write('txn', { ops: operations.map(wire.txnOpToWire), message }));

@@ -1,13 +1,23 @@
-import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf, type Tenant } from '@tribune/tenancy';
-import type { CatalogApi, CatalogRegistration, Watch, WatchEvent } from '../api/catalog';
+import {
+  DEFAULT_TENANT,
+  inPartition,
+  localName,
+  qualify,
+  tenantOf,
+  type Local,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
+import type { CatalogApi, CatalogRegistration, LocalCalls, ServiceSummary, Watch, WatchEvent } from '../api/catalog';
 import { localCheckNames } from '../grpc/tenant-wire';
 
 /**
  * Returns a catalog with stored names, for the other components. On the wire a request has local names, and its tenant is in the metadata.
  * `catalogIn` makes such requests. Its records have stored names already, because they carry their tenants.
  */
-export function withStoredNames(catalogIn: (tenant: Tenant) => CatalogApi): CatalogApi {
-  const of = (name: string, tenant = DEFAULT_TENANT): CatalogApi => catalogIn(name === '' ? tenant : tenantOf(name));
+export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<CatalogApi>): CatalogApi {
+  const of = (name: string, tenant = DEFAULT_TENANT): LocalCalls<CatalogApi> =>
+    catalogIn(name === '' ? tenant : tenantOf(name));
   return {
     register(registration) {
       const { node, service, checks = [] } = registration;
@@ -21,7 +31,8 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => CatalogApi): Cata
     },
     async listServices({ tenant = DEFAULT_TENANT, ...options } = {}) {
       const { revision, value } = await catalogIn(tenant).listServices(options);
-      return { revision, value: value.map(({ service, tags }) => ({ service: qualify(tenant, service), tags })) };
+      const stored = ({ service, tags }: Local<ServiceSummary>) => ({ service: qualify(tenant, service), tags });
+      return { revision, value: value.map(stored) };
     },
     listNodes: (options) => of('', options?.tenant).listNodes(options),
     instances: (query) => of(query.service, query.tenant).instances({ ...query, service: localName(query.service) }),
@@ -30,7 +41,7 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => CatalogApi): Cata
     listDatacenters: () => of('').listDatacenters(),
     watch: (service, options, signal) => of(service, options.tenant).watch(localName(service), options, signal),
     watchServices({ tenant = DEFAULT_TENANT, ...options }, signal) {
-      const stored = (name: string): string => qualify(tenant, name);
+      const stored = (name: string): StoredName => qualify(tenant, name);
       return renamed(catalogIn(tenant).watchServices(options, signal), stored, stored);
     },
     watchNodes({ node, tenant = DEFAULT_TENANT, ...options }, signal) {
@@ -45,7 +56,12 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => CatalogApi): Cata
   };
 }
 
-const localRegistration = ({ node, service, checks = [], ...rest }: CatalogRegistration): CatalogRegistration => ({
+const localRegistration = ({
+  node,
+  service,
+  checks = [],
+  ...rest
+}: CatalogRegistration): Local<CatalogRegistration> => ({
   ...rest,
   node: { ...node, node: localName(node.node) },
   service: service && { ...service, id: localName(service.id), service: localName(service.service) },
@@ -53,10 +69,10 @@ const localRegistration = ({ node, service, checks = [], ...rest }: CatalogRegis
 });
 
 async function* renamed<Item>(
-  events: Watch<WatchEvent<Item, string>>,
+  events: Watch<WatchEvent<Item, StoredName>>,
   item: (given: Item) => Item,
-  key: (given: string) => string,
-): Watch<WatchEvent<Item, string>> {
+  key: (given: string) => StoredName,
+): Watch<WatchEvent<Item, StoredName>> {
   for await (const event of events) {
     if (event.kind === 'snapshot') yield { ...event, items: event.items.map(item) };
     else yield { ...event, upserts: event.upserts.map(item), removals: event.removals.map(key) };

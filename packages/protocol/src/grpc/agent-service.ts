@@ -1,5 +1,6 @@
 import { status, type ServerUnaryCall } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock } from '@tribune/platform';
+import { decodedName } from '@tribune/tenancy';
 import type { AgentApi, AgentOutcome } from '../api/agent';
 import type { AgentTokenSecrets } from '../api/agent-tokens';
 import * as wire from './agent-wire';
@@ -32,17 +33,17 @@ export class AgentService {
           origin: request.origin ?? undefined,
         }),
       ),
-      deregisterService: outcome(({ id, origin }) => api.deregisterService(id, origin ?? undefined)),
+      deregisterService: outcome(({ id, origin }) => api.deregisterService(decodedName(id), origin ?? undefined)),
       registerCheck: outcome(({ definition, origin }) =>
         api.registerCheck(wire.checkDefinitionFromWire(definition), origin ?? undefined),
       ),
-      deregisterCheck: outcome(({ id, origin }) => api.deregisterCheck(id, origin ?? undefined)),
+      deregisterCheck: outcome(({ id, origin }) => api.deregisterCheck(decodedName(id), origin ?? undefined)),
       updateTtl: outcome((request) => api.updateTtl(request.checkId, request.status, request.output)),
       nodeMaintenance: outcome(({ enable, reason, token, origin }) =>
         api.nodeMaintenance(enable, reason, { token, origin: origin ?? undefined }),
       ),
       serviceMaintenance: outcome(({ serviceId, enable, reason, token, origin }) =>
-        api.serviceMaintenance(serviceId, enable, reason, { token, origin: origin ?? undefined }),
+        api.serviceMaintenance(decodedName(serviceId), enable, reason, { token, origin: origin ?? undefined }),
       ),
       reload: outcome((request) =>
         api.reload(

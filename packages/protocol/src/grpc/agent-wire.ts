@@ -7,6 +7,7 @@ import {
   exactJson,
   parseExactJson,
 } from '@tribune/model';
+import { decodedName, decodedNames } from '@tribune/tenancy';
 import type { AgentOutcome, LocalNode, LocalService } from '../api/agent';
 import type { AgentProto, Received, Sent } from './messages';
 import { WireError } from './state-wire';
@@ -42,8 +43,8 @@ export function serviceFromWire(wire: Received<AgentProto['Service']> | null): S
     ([name, { address, port }]) => [name, { address, port: integer(port, 'tagged_addresses.port') }] as const,
   );
   return {
-    id: wire.id,
-    service: wire.service,
+    id: decodedName(wire.id),
+    service: decodedName(wire.service),
     kind: wire.kind,
     tags: wire.tags.length > 0 ? wire.tags : null,
     address: wire.address,
@@ -97,14 +98,15 @@ export const checkToWire = (check: HealthCheck): Sent<AgentProto['Check']> => ({
   exposedPort: check.exposedPort,
 });
 
-export const checkFromWire = (wire: Received<AgentProto['Check']>): HealthCheck => ({
-  ...wire,
-  serviceTags: wire.serviceTags.length > 0 ? wire.serviceTags : null,
-  exposedPort: integer(wire.exposedPort, 'exposed_port'),
-  definition: {},
-  createIndex: 0,
-  modifyIndex: 0,
-});
+export const checkFromWire = (wire: Received<AgentProto['Check']>): HealthCheck =>
+  decodedNames({
+    ...wire,
+    serviceTags: wire.serviceTags.length > 0 ? wire.serviceTags : null,
+    exposedPort: integer(wire.exposedPort, 'exposed_port'),
+    definition: {},
+    createIndex: 0,
+    modifyIndex: 0,
+  });
 
 export const checkDefinitionToWire = (definition: CheckDefinition): Sent<AgentProto['CheckDefinition']> => ({
   ...definition,
@@ -127,7 +129,7 @@ export function checkDefinitionFromWire(wire: Received<AgentProto['CheckDefiniti
   if (!wire) throw invalid('definition', 'is missing');
   const numbers = Object.fromEntries(NUMBERS.map((name) => [name, integer(wire[name], name)])) as Numbers;
   const header = Object.fromEntries(Object.entries(wire.header).map(([name, { values }]) => [name, values]));
-  return { ...wire, ...numbers, header };
+  return decodedNames({ ...wire, ...numbers, header });
 }
 
 export const serviceDefinitionToWire = (definition: ServiceDefinition): Sent<AgentProto['ServiceDefinition']> => ({

@@ -1,5 +1,5 @@
 import { shownName, type Tenancy } from '@tribune/tenancy';
-import type { CatalogApi, InDatacenter, WatchOptions } from '../api/catalog';
+import type { CatalogApi, InDatacenter, LocalCalls, WatchOptions } from '../api/catalog';
 import type { CheckServiceNode, Node } from '@tribune/model';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
@@ -19,7 +19,7 @@ const watchOptions = ({
 
 /** `catalog.v1` over gRPC: converts requests, calls the {@link CatalogApi} of the caller's token, converts results. */
 export function catalogService(
-  apiFor: (token: string, sender?: CallSender) => CatalogApi,
+  apiFor: (token: string, sender?: CallSender) => LocalCalls<CatalogApi>,
   tenancy: Tenancy = { hasTenants: false },
 ): Implementation<CatalogProto['Catalog']> {
   const shown = (name: string): string => shownName(name, tenancy.hasTenants);

@@ -7,6 +7,7 @@ import {
   type Unindexed as UnindexedRecord,
   indexedCheck,
 } from '@tribune/model';
+import { inDefaultTenant, type Local } from '@tribune/tenancy';
 import { invalidArgument } from '../api/api-error';
 import type {
   CatalogDeregistration,
@@ -43,7 +44,7 @@ const indexesFromWire = (wire: { createIndex: Uint64; modifyIndex: Uint64 }, fie
   modifyIndex: safeFromWire(wire.modifyIndex, `${field}.modify_index`),
 });
 
-export function nodeToWire(node: Unindexed<Node>): Sent<CatalogProto['Node']> {
+export function nodeToWire(node: Local<Unindexed<Node>>): Sent<CatalogProto['Node']> {
   const { id, node: name, address, datacenter, taggedAddresses, meta } = node;
   const maps = { taggedAddresses: taggedAddresses ?? {}, meta: meta ?? {} };
   return {
@@ -58,13 +59,13 @@ export function nodeToWire(node: Unindexed<Node>): Sent<CatalogProto['Node']> {
   };
 }
 
-export function nodeFromWire(wire: Received<CatalogProto['Node']>, field = 'node'): Node {
+export function nodeFromWire(wire: Received<CatalogProto['Node']>, field = 'node'): Local<Node> {
   const { id, node, address, datacenter } = wire;
   const maps = { taggedAddresses: mapFromWire(wire.taggedAddresses), meta: mapFromWire(wire.meta) };
   return { id, node, address, datacenter, ...maps, locality: wire.locality, ...indexesFromWire(wire, field) };
 }
 
-export function serviceToWire(service: Omit<Unindexed<ServiceInstance>, 'node'>): Sent<CatalogProto['Service']> {
+export function serviceToWire(service: Local<Omit<Unindexed<ServiceInstance>, 'node'>>): Sent<CatalogProto['Service']> {
   const { id, service: name, kind, address, port, weights, enableTagOverride, connectNative } = service;
   return {
     ...{ id, service: name, kind, address, port, weights, enableTagOverride, connectNative },
@@ -90,7 +91,7 @@ export function serviceFromWire(
   wire: Received<CatalogProto['Service']>,
   node: string,
   field = 'service',
-): ServiceInstance {
+): Local<ServiceInstance> {
   const { id, service, kind, tags, address, port, socketPath, enableTagOverride, connectNative, locality } = wire;
   const ports = wire.ports.map((one) => ({ name: one.name, port: one.port, isDefault: one.default }));
   return {
@@ -105,7 +106,7 @@ export function serviceFromWire(
   };
 }
 
-export function checkToWire(check: Unindexed<HealthCheck>): Sent<CatalogProto['Check']> {
+export function checkToWire(check: Local<Unindexed<HealthCheck>>): Sent<CatalogProto['Check']> {
   const { node, checkId, name, status, notes, output, serviceId, serviceName, type } = check;
   const hasDefinition = Object.keys(check.definition).length > 0;
   return {
@@ -119,9 +120,9 @@ export function checkToWire(check: Unindexed<HealthCheck>): Sent<CatalogProto['C
   };
 }
 
-export function checkFromWire(wire: Received<CatalogProto['Check']>, field = 'check'): HealthCheck {
+export function checkFromWire(wire: Received<CatalogProto['Check']>, field = 'check'): Local<HealthCheck> {
   const definition = jsonFromWire(wire.definitionJson, `${field}.definition_json`) ?? {};
-  return indexedCheck({ ...wire, definition }, indexesFromWire(wire, field));
+  return indexedCheck(inDefaultTenant({ ...wire, definition }), indexesFromWire(wire, field));
 }
 
 /** Converts a node of a response, which names its partition. */
@@ -150,7 +151,7 @@ export function registrationToWire({
   service,
   checks,
   message,
-}: CatalogRegistration): Sent<CatalogProto['RegisterRequest']> {
+}: Local<CatalogRegistration>): Sent<CatalogProto['RegisterRequest']> {
   return {
     message,
     node: nodeToWire(node),
@@ -161,7 +162,7 @@ export function registrationToWire({
 }
 
 /** The indexes a client sends are ignored, as the contract says. */
-export function registrationFromWire(wire: Received<CatalogProto['RegisterRequest']>): CatalogRegistration {
+export function registrationFromWire(wire: Received<CatalogProto['RegisterRequest']>): Local<CatalogRegistration> {
   if (!wire.node) throw invalidArgument('node', 'is missing');
   const node = nodeFromWire({ ...wire.node, ...NO_INDEXES });
   const checks = wire.checks.map((check, i) => checkFromWire({ ...check, ...NO_INDEXES }, `checks[${i}]`));
@@ -177,7 +178,7 @@ export function registrationFromWire(wire: Received<CatalogProto['RegisterReques
 
 const NO_INDEXES = { createIndex: '0', modifyIndex: '0' };
 
-export const deregistrationToWire = (given: CatalogDeregistration): Sent<CatalogProto['DeregisterRequest']> => ({
+export const deregistrationToWire = (given: Local<CatalogDeregistration>): Sent<CatalogProto['DeregisterRequest']> => ({
   node: given.node,
   serviceId: given.serviceId ?? '',
   checkId: given.checkId ?? '',
@@ -185,7 +186,9 @@ export const deregistrationToWire = (given: CatalogDeregistration): Sent<Catalog
   message: given.message,
 });
 
-export const deregistrationFromWire = (wire: Received<CatalogProto['DeregisterRequest']>): CatalogDeregistration => ({
+export const deregistrationFromWire = (
+  wire: Received<CatalogProto['DeregisterRequest']>,
+): Local<CatalogDeregistration> => ({
   node: wire.node,
   ...(wire.serviceId === '' ? {} : { serviceId: wire.serviceId }),
   ...(wire.checkId === '' ? {} : { checkId: wire.checkId }),
@@ -248,7 +251,7 @@ export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryRes
       }
     : undefined;
 
-export const instancesQueryToWire = (query: InstancesQuery): Sent<CatalogProto['InstancesRequest']> => ({
+export const instancesQueryToWire = (query: Local<InstancesQuery>): Sent<CatalogProto['InstancesRequest']> => ({
   service: query.service,
   tags: query.tags ?? [],
   passingOnly: query.passingOnly ?? false,
@@ -264,7 +267,7 @@ export const instancesQueryToWire = (query: InstancesQuery): Sent<CatalogProto['
   exportedTo: query.exportedTo ?? '',
 });
 
-export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesRequest']>): InstancesQuery => ({
+export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesRequest']>): Local<InstancesQuery> => ({
   service: wire.service,
   tags: wire.tags,
   passingOnly: wire.passingOnly,

@@ -1,5 +1,7 @@
 import { ApiError } from '../api/api-error';
 import type { LeaseRegistration } from '@tribune/model';
+import type { Local } from '@tribune/tenancy';
+import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi, LeasedInstance } from '../api/lease';
 
 /** Renewals within one TTL: two can fail. */
@@ -18,18 +20,18 @@ export interface HeldLeaseEvents {
 
 /** Renews the lease of one instance until it is released or abandoned. */
 export class HeldLease {
-  private registration: LeaseRegistration | undefined;
+  private registration: Local<LeaseRegistration> | undefined;
   private held: LeasedInstance | undefined;
   private timer: NodeJS.Timeout | undefined;
   private isOver = false;
 
   constructor(
-    private readonly api: LeaseApi,
+    private readonly api: LocalCalls<LeaseApi>,
     private readonly events: HeldLeaseEvents,
   ) {}
 
   /** Registers the instance, or changes it. */
-  async register(registration: LeaseRegistration): Promise<LeasedInstance> {
+  async register(registration: Local<LeaseRegistration>): Promise<LeasedInstance> {
     const { held } = this;
     const instance = await this.api.register(held ? ofHolder(registration, held) : registration);
     this.registration = registration;
@@ -81,7 +83,10 @@ export class HeldLease {
   }
 }
 
-const ofHolder = (registration: LeaseRegistration, { instance: id, lease }: LeasedInstance): LeaseRegistration => ({
+const ofHolder = (
+  registration: Local<LeaseRegistration>,
+  { instance: id, lease }: LeasedInstance,
+): Local<LeaseRegistration> => ({
   ...registration,
   service: { ...registration.service, id },
   lease,

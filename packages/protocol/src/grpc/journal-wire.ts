@@ -1,4 +1,5 @@
 import { status } from '@grpc/grpc-js';
+import { decodedName } from '@tribune/tenancy';
 import {
   JOURNAL_KINDS,
   type Author,
@@ -99,7 +100,7 @@ const numberFromWire = (wire: Uint64): number | undefined => (wire === '0' ? und
 
 function subjectFromWire({ of, name, kind }: Received<JournalProto['Subject']>): JournalSubject {
   if (!SUBJECTS.includes(of)) throw invalidQuery('subject.of', `${of} is unknown`);
-  return of === 'entry' ? { of, kind, name } : { of: of as 'key', name };
+  return of === 'entry' ? { of, kind, name: decodedName(name) } : { of: of as 'key', name: decodedName(name) };
 }
 
 function kindFromWire(kind: string): JournalKind {

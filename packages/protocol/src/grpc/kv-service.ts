@@ -1,6 +1,7 @@
 import { shownName, type Tenancy } from '@tribune/tenancy';
 import type { KvApi } from '../api/kv';
 import type { KvEntry } from '@tribune/model';
+import type { LocalCalls } from '../api/catalog';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
 import * as wire from './kv-wire';
@@ -11,7 +12,7 @@ import { consistencyFromWire, safeFromWire } from './wire-fields';
 
 /** `kv.v1` over gRPC: converts requests, calls the {@link KvApi} of the caller's token, converts results. */
 export function kvService(
-  apiFor: (token: string, sender?: CallSender) => KvApi,
+  apiFor: (token: string, sender?: CallSender) => LocalCalls<KvApi>,
   tenancy: Tenancy = { hasTenants: false },
 ): Implementation<KvProto['KV']> {
   const entryToWire = (entry: KvEntry): Sent<KvProto['Entry']> => wire.entryToWire(entry, tenancy.hasTenants);
@@ -51,7 +52,7 @@ export function kvService(
 }
 
 async function list(
-  api: KvApi,
+  api: LocalCalls<KvApi>,
   { prefix, keysOnly, separator, consistency }: Received<KvProto['ListRequest']>,
   tenancy: Tenancy,
 ): Promise<Sent<KvProto['ListResponse']>> {

@@ -10,7 +10,7 @@ import type {
   KvVersion,
 } from '../api/kv';
 import type { KvEntry } from '@tribune/model';
-import { shownName, withLocalNames } from '@tribune/tenancy';
+import { inDefaultTenant, shownName, withLocalNames, type Local } from '@tribune/tenancy';
 import type { KvProto, Received, Sent } from './messages';
 import { bigFromWire, bigToWire, safeFromWire } from './wire-fields';
 
@@ -43,7 +43,7 @@ export const entryToWire = (entry: KvEntry, hasTenants: boolean): Sent<KvProto['
 });
 
 export const entryFromWire = (wire: Received<KvProto['Entry']>): KvEntry => ({
-  key: wire.key,
+  key: inDefaultTenant(wire.key),
   value: wire.value,
   flags: bigFromWire(wire.flags),
   lockIndex: safeFromWire(wire.lockIndex, 'entry.lock_index'),
@@ -66,7 +66,7 @@ export function historyRequestFromWire({
   key,
   before: wire,
   limit,
-}: Received<KvProto['HistoryRequest']>): KvHistoryRequest {
+}: Received<KvProto['HistoryRequest']>): Local<KvHistoryRequest> {
   const before = safeFromWire(wire, 'before');
   return { key, ...(before > 0 && { before }), ...(limit > 0 && { limit }) };
 }
@@ -111,7 +111,7 @@ export function putToWire({ key, value, flags = 0n, condition, message }: KvPut)
   }
 }
 
-export function putFromWire(wire: Received<KvProto['PutRequest']>): KvPut {
+export function putFromWire(wire: Received<KvProto['PutRequest']>): Local<KvPut> {
   const condition = conditionFromWire(wire);
   const { key, value, flags, message } = wire;
   return {
@@ -137,7 +137,7 @@ export const deleteToWire = ({ key, prefix = false, cas, message }: KvDelete): S
 });
 
 /** proto-loader shows an absent optional field as undefined or null. */
-export const deleteFromWire = ({ key, prefix, cas, message }: Received<KvProto['DeleteRequest']>): KvDelete => ({
+export const deleteFromWire = ({ key, prefix, cas, message }: Received<KvProto['DeleteRequest']>): Local<KvDelete> => ({
   key,
   prefix,
   ...(message ? { message } : {}),
@@ -155,7 +155,7 @@ export function txnOpToWire(op: KvTxnOp, position: number): Sent<KvProto['TxnOp'
   };
 }
 
-export function txnOpFromWire(wire: Received<KvProto['TxnOp']>, position: number): KvTxnOp {
+export function txnOpFromWire(wire: Received<KvProto['TxnOp']>, position: number): Local<KvTxnOp> {
   const verb = typeof wire.verb === 'string' ? VERBS[wire.verb] : undefined;
   const { key, value, session } = wire;
   const flags = bigFromWire(wire.flags);

@@ -1,3 +1,4 @@
+import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi } from '../api/lease';
 import { apiErrorToStatus, asAnswer } from './api-status';
 import { apiUnary } from './api-unary';
@@ -14,7 +15,7 @@ const keyOf = ({ id, lease }: Received<LeaseProto['Lease']>) => ({ instance: id,
 
 /** `lease.v1` over gRPC: converts requests, calls the {@link LeaseApi} of the caller's token, converts results. */
 export function leaseService(
-  apiFor: (token: string, sender?: CallSender) => LeaseApi,
+  apiFor: (token: string, sender?: CallSender) => LocalCalls<LeaseApi>,
 ): Implementation<LeaseProto['Leases']> {
   return {
     register: apiUnary(async (request, token, sender) =>
@@ -32,7 +33,7 @@ export function leaseService(
 }
 
 /** Messages are handled one after the other. Only an end by the client is a release: a broken connection may come back elsewhere. */
-async function hold(call: HoldCall, api: LeaseApi): Promise<void> {
+async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
   const fail = (error: unknown): void => void call.emit('error', asAnswer(apiErrorToStatus(error)));
   const lease = new HeldLease(api, {
     changed: (instance) => void call.write(wire.instanceToWire(instance)),

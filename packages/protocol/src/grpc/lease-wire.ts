@@ -1,12 +1,13 @@
 import { invalidArgument } from '../api/api-error';
 import { type CheckDefinition, type LeaseRegistration, leasedCheckKind, EMPTY_CHECK_DEFINITION } from '@tribune/model';
+import type { Local } from '@tribune/tenancy';
 import type { LeasedInstance } from '../api/lease';
 import type { LeaseProto, Received, Sent } from './messages';
 
 const mapFromWire = <T>(map: Record<string, T>): Readonly<Record<string, T>> | null =>
   Object.keys(map).length === 0 ? null : map;
 
-export function registrationFromWire(wire: Received<LeaseProto['Registration']> | null): LeaseRegistration {
+export function registrationFromWire(wire: Received<LeaseProto['Registration']> | null): Local<LeaseRegistration> {
   if (!wire) throw invalidArgument('registration', 'is missing');
   const { service, id, address, port, ports, tags, locality } = wire;
   return {
@@ -43,7 +44,7 @@ export function registrationToWire({
   };
 }
 
-function checkFromWire(wire: Received<LeaseProto['Check']>): CheckDefinition {
+function checkFromWire(wire: Received<LeaseProto['Check']>): Local<CheckDefinition> {
   const { name, http = '', tcp = '', udp = '', grpc = '', h2ping = '', tls } = wire;
   const { tlsSkipVerify, tlsServerName, status, successBeforePassing, failuresBeforeCritical } = wire;
   return {

@@ -7,6 +7,7 @@ import {
 } from '@grpc/grpc-js';
 import type { Logger } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
+import { decodedNames } from '@tribune/tenancy';
 import {
   BATCH_ITEMS_MAX,
   LEASES_PER_RENEWAL_MAX,
@@ -68,7 +69,8 @@ export class StateService {
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
       readFences: (call) =>
         this.serve(call, () => this.inTurn(call, async () => wire.fenceToWire(await this.apiFor(call).readFence()))),
-      readKeys: (call) => this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), reads))),
+      readKeys: (call) =>
+        this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), decodedNames(reads)))),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
       raftConfiguration: unary(async (_, call) =>
         wire.configurationToWire(await this.apiFor(call).raftConfiguration()),
@@ -88,7 +90,7 @@ export class StateService {
       renewLeases: unary(async ({ leases }, call) => {
         if (leases.length > LEASES_PER_RENEWAL_MAX)
           throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX} entries`);
-        return wire.leaseRenewalsToWire(await this.apiFor(call).renewLeases(leases, tokenOf(call)));
+        return wire.leaseRenewalsToWire(await this.apiFor(call).renewLeases(decodedNames(leases), tokenOf(call)));
       }),
       stats: unary(async (_, call) => wire.statsToWire(await this.apiFor(call).stats())),
     };

@@ -16,6 +16,7 @@ import type {
 } from '../api/state';
 import { INTENTION_POLICIES } from '../api/state';
 import type { LeaseRenewal } from '@tribune/model';
+import { decodedName } from '@tribune/tenancy';
 import type { Received, Sent, StateProto } from './messages';
 
 /** An invalid message. */
@@ -107,9 +108,9 @@ function topicFromWire(wire: Received<StateProto['Topic']> | null): Topic {
   if (wire?.catalog) return { kind: 'catalog' };
   if (wire?.sessions) return { kind: 'sessions' };
   if (wire?.settings) return { kind: 'settings' };
-  if (wire?.node !== undefined) return { kind: 'node', node: wire.node };
-  if (wire?.service !== undefined) return { kind: 'service', service: wire.service };
-  if (wire?.kvPrefix !== undefined) return { kind: 'kvPrefix', prefix: wire.kvPrefix };
+  if (wire?.node !== undefined) return { kind: 'node', node: decodedName(wire.node) };
+  if (wire?.service !== undefined) return { kind: 'service', service: decodedName(wire.service) };
+  if (wire?.kvPrefix !== undefined) return { kind: 'kvPrefix', prefix: decodedName(wire.kvPrefix) };
   if (wire?.entries !== undefined) return { kind: 'entries', of: wire.entries };
   throw invalid('subscribe.topic', 'is missing or of an unknown kind');
 }

@@ -1,5 +1,15 @@
 import { checkIn, instanceIn, type CheckServiceNode, type HealthCheck, type Node } from '@tribune/model';
-import { DEFAULT_NAME, inPartition, isQualified, localName, qualify, tenant, tenantOf } from '@tribune/tenancy';
+import {
+  DEFAULT_NAME,
+  inDefaultTenant,
+  inPartition,
+  isQualified,
+  localName,
+  qualify,
+  tenant,
+  tenantOf,
+  type Local,
+} from '@tribune/tenancy';
 import type { InstanceKey } from '../api/catalog';
 import type { CatalogProto, Received, Sent } from './messages';
 
@@ -16,7 +26,7 @@ function tenantToWire(name: string): { readonly partition: string; readonly name
   return { partition: shownPart(partition), namespace: shownPart(namespace) };
 }
 
-export const localCheckNames = ({ node, checkId, serviceId, serviceName }: CheckNames): CheckNames => ({
+export const localCheckNames = ({ node, checkId, serviceId, serviceName }: CheckNames): Local<CheckNames> => ({
   node: localName(node),
   checkId: localName(checkId),
   serviceId: localName(serviceId),
@@ -26,8 +36,8 @@ export const localCheckNames = ({ node, checkId, serviceId, serviceName }: Check
 export const localNode = (wire: WireNode, { node }: Node): WireNode =>
   isQualified(node) ? { ...wire, node: localName(node), partition: tenantToWire(node).partition } : wire;
 
-export const storedNode = (node: Node, { partition }: Received<CatalogProto['Node']>): Node =>
-  partition ? { ...node, node: inPartition(partition, node.node) } : node;
+export const storedNode = (node: Local<Node>, { partition }: Received<CatalogProto['Node']>): Node =>
+  partition ? { ...node, node: inPartition(partition, node.node) } : inDefaultTenant<Node>(node);
 
 export function localInstance(wire: WireInstance, { node, service, checks }: CheckServiceNode): WireInstance {
   if (!isQualified(service.service)) return wire;
@@ -44,9 +54,12 @@ export function localInstance(wire: WireInstance, { node, service, checks }: Che
   };
 }
 
-export function storedInstance(instance: CheckServiceNode, wire: Received<CatalogProto['Instance']>): CheckServiceNode {
+export function storedInstance(
+  instance: Local<CheckServiceNode>,
+  wire: Received<CatalogProto['Instance']>,
+): CheckServiceNode {
   const { partition, namespace } = wire.service!;
-  if (!partition && !namespace) return instance;
+  if (!partition && !namespace) return inDefaultTenant(instance);
   const own = tenant(partition, namespace);
   const node = storedNode(instance.node, wire.node!);
   return {

@@ -1,6 +1,7 @@
 import type * as ConfigEntryModule from '@tribune/config-entry';
 import { eventLoopTurns, sleep, SLICE_MS } from '@tribune/platform';
 import { frozenTables, type EntryRow } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 
@@ -81,7 +82,7 @@ export class BindApiGateways extends RetriedDuty {
   /** Without a value the entry is deleted. If a client has changed it since `row` was read, the next round decides. */
   private async write(
     row: EntryRow | undefined,
-    { kind, name, value }: { readonly kind: string; readonly name: string; readonly value: string | undefined },
+    { kind, name, value }: { readonly kind: string; readonly name: StoredName; readonly value: string | undefined },
   ): Promise<string | undefined> {
     if (value === row?.value) return undefined;
     if (!this.allApplyEntries()) return 'not all servers are known to be of this version';

@@ -1,6 +1,7 @@
 import type { Timer } from '@tribune/platform';
 import { OVERRIDE_KINDS, type Override } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type Delta, type EntryRow } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Duty, DutyCollaborators } from './duty';
 
 /** While a drain has an end, and otherwise. */
@@ -87,7 +88,7 @@ export class EndOverrides implements Duty {
     return this.hasLeft(node) ? { type: 'deregister', node, lasts: true } : undefined;
   }
 
-  private hasLeft(node: string): boolean {
+  private hasLeft(node: StoredName): boolean {
     const { view, clock } = this.collaborators;
     const nowMs = clock.monotonicMs();
     // A removed one is not missing; when it leaves, its removal ends.

@@ -10,7 +10,7 @@ import {
   type ServiceInstance,
 } from '@tribune/model';
 import { hasExpiredLease, type Delta } from '@tribune/state-store';
-import { inPartition } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, lowerCased, type StoredName } from '@tribune/tenancy';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
 import { ReconnectGrace } from './reconnect-grace';
@@ -34,9 +34,9 @@ const CRITICAL_MS = 5 * 60_000;
  */
 export class ExpireLeases implements Duty {
   readonly name = 'expire-leases';
-  private deadlines = new Deadlines(0, TICK_MS);
+  private deadlines = new Deadlines<StoredName>(0, TICK_MS);
   /** Their time is over, and their end is not yet proposed. */
-  private readonly overdue = new Set<string>();
+  private readonly overdue = new Set<StoredName>();
   /** Instance → lease whose end was proposed. */
   private readonly ending = new Map<string, string>();
   private commands = 0;
@@ -59,7 +59,7 @@ export class ExpireLeases implements Duty {
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
     this.grace.begin();
     const inPartitions = view.tables.entries.ofKind(PARTITION).map(({ name }) => inPartition(name, LEASED_NODE));
-    for (const node of new Set([LEASED_NODE, ...inPartitions]))
+    for (const node of new Set([inPartition(DEFAULT_NAME, LEASED_NODE), ...inPartitions]))
       for (const instance of view.tables.services.onNode(node)) this.arm(instance);
     this.unfollow = view.follow((_revision, deltas) => this.observe(deltas), ['services']);
     this.wake();
@@ -105,7 +105,7 @@ export class ExpireLeases implements Duty {
   }
 
   /** Holders renew after a third of the TTL, so a renewal in the last third was delayed. */
-  private isRenewedLate(key: string, ttlMs: number): boolean {
+  private isRenewedLate(key: StoredName, ttlMs: number): boolean {
     return (this.deadlines.get(key) ?? 0) - this.nowMs() < ttlMs / 3;
   }
 
@@ -148,7 +148,7 @@ export class ExpireLeases implements Duty {
     return hasExpiredLease(this.collaborators.view.tables, instance);
   }
 
-  private forget(key: string): void {
+  private forget(key: StoredName): void {
     this.deadlines.delete(key);
     this.overdue.delete(key);
     this.ending.delete(key);
@@ -167,7 +167,7 @@ export class ExpireLeases implements Duty {
     this.wake();
   }
 
-  private runOut(key: string): void {
+  private runOut(key: StoredName): void {
     const ttlMs = this.collaborators.view.tables.services.get(leasedNodeOf(key), key)?.lease?.ttlMs ?? 0;
     const leftMs = this.grace.leftMs(ttlMs);
     if (leftMs > 0) this.deadlines.set(key, this.countedMs + leftMs);
@@ -214,7 +214,7 @@ export class ExpireLeases implements Duty {
   }
 
   /** Unless the instance is gone. */
-  private retry(key: string, lease: string, afterMs: number): void {
+  private retry(key: StoredName, lease: string, afterMs: number): void {
     if (this.ending.get(key) !== lease) return;
     this.ending.delete(key);
     this.deadlines.set(key, this.nowMs() + afterMs);
@@ -223,4 +223,4 @@ export class ExpireLeases implements Duty {
 }
 
 /** Ids are compared without regard to case. */
-const keyOf = ({ id }: Pick<ServiceInstance, 'id'>): string => id.toLowerCase();
+const keyOf = ({ id }: Pick<ServiceInstance, 'id'>): StoredName => lowerCased(id);

@@ -14,6 +14,7 @@ import { rootOfAuthority } from '@tribune/authority';
 import { isRoot } from '@tribune/authority';
 import { signingAuthority } from '@tribune/authority';
 import { storedConfiguration } from '@tribune/authority';
+import { unscoped } from '@tribune/tenancy';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 import { VaultToken } from './vault-token';
@@ -194,7 +195,7 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     const isUsed = nowMs <= Date.parse(rotatedOutAt!) + 2 * authoritySettings(config).leafTtlMs;
     if (isUsed || nowMs <= issuedUntilMs) return undefined;
     this.duty.logger.info('an old root certificate is no longer trusted', { id });
-    return this.write({ type: 'entry-delete', kind: CERTIFICATE_ROOT, name: id });
+    return this.write({ type: 'entry-delete', kind: CERTIFICATE_ROOT, name: unscoped(id) });
   }
 
   private get roots(): readonly CertificateRoot[] {
@@ -203,7 +204,12 @@ export class MaintainCertificateAuthority extends RetriedDuty {
   }
 
   private writeRoot(root: CertificateRoot): Promise<string | undefined> {
-    return this.write({ type: 'entry-set', kind: CERTIFICATE_ROOT, name: root.id, value: JSON.stringify(root) });
+    return this.write({
+      type: 'entry-set',
+      kind: CERTIFICATE_ROOT,
+      name: unscoped(root.id),
+      value: JSON.stringify(root),
+    });
   }
 
   private async write(command: Command): Promise<string | undefined> {

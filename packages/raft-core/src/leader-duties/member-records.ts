@@ -1,5 +1,7 @@
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, type Member, type Node, type ServerTags } from '@tribune/model';
 import type { RegisterCommand } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
+import { type NodeMember } from '../server/lan-members';
 
 const ALIVE_OUTPUT = 'Agent alive and reachable';
 const FAILED_OUTPUT = 'Agent not live or unreachable';
@@ -20,7 +22,11 @@ export interface NodeSettings {
 }
 
 /** `known` is the row in the catalog: fields written by the node's agent are kept when the address changes. */
-export function nodeRecord(member: Member, known: Node | undefined, settings: NodeSettings): RegisterCommand['node'] {
+export function nodeRecord(
+  member: NodeMember,
+  known: Node | undefined,
+  settings: NodeSettings,
+): RegisterCommand['node'] {
   const { datacenter, own } = settings;
   const details = member.name === own.name ? own : known;
   return {
@@ -34,7 +40,7 @@ export function nodeRecord(member: Member, known: Node | undefined, settings: No
 }
 
 /** Consul's `serfHealth`: the member's gossip status as a check of the node. */
-export function serfHealthRecord(node: string, alive: boolean): CheckRecord {
+export function serfHealthRecord(node: StoredName, alive: boolean): CheckRecord {
   return {
     node,
     checkId: SERF_HEALTH_CHECK_ID,

@@ -1,5 +1,6 @@
 import { LEVEL, LEVEL_MARKS, LEVEL_SETTING, RELEASED_LEVEL, type LevelMark } from '@tribune/model';
 import type { Command, ReadTables } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import { hasMark, storedLevel, type ClusterLevel } from '../server/cluster-level';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
@@ -35,7 +36,9 @@ export class RaiseLevel extends RetriedDuty {
 function commandsFor(level: number, tables: ReadTables): readonly Command[] {
   const marks = LEVEL_MARKS.filter((mark) => mark.level <= level && !hasMark(tables, mark));
   const hasNumber = level > Math.max(RELEASED_LEVEL, storedLevel(tables));
-  return [...marks, ...(hasNumber ? [{ level, name: LEVEL_SETTING, value: String(level) }] : [])].map(commandOf);
+  return [...marks, ...(hasNumber ? [{ level, name: unscoped(LEVEL_SETTING), value: String(level) }] : [])].map(
+    commandOf,
+  );
 }
 
 const commandOf = ({ kind, name, value }: LevelMark): Command =>

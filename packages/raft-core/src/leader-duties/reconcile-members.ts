@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
-import { SERF_HEALTH_CHECK_ID, type Member, type Node } from '@tribune/model';
+import { SERF_HEALTH_CHECK_ID, type Node } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
-import { displayName, readable } from '@tribune/tenancy';
-import type { LanMembers, MemberChange } from '../server/lan-members';
+import { displayName, readable, type StoredName } from '@tribune/tenancy';
+import type { LanMembers, MemberChange, NodeMember } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
 import type { Duty, DutyCollaborators } from './duty';
 import { nodeRecord, serfHealthRecord, serverServiceRecord, type NodeSettings } from './member-records';
@@ -154,7 +154,7 @@ export class ReconcileMembers implements Duty {
     return overrideOf(this.collaborators.view.tables, node)?.removed === true;
   }
 
-  private registration(member: Member): Command | undefined {
+  private registration(member: NodeMember): Command | undefined {
     const { nodes, services, checks } = this.collaborators.view.tables;
     this.absentSince.delete(member.name);
     const row = nodes.get(member.name);
@@ -174,14 +174,14 @@ export class ReconcileMembers implements Duty {
     return { type: 'register', node, skipNodeUpdate, service, checks: [check] } satisfies RegisterCommand;
   }
 
-  private failure(name: string): Command | undefined {
+  private failure(name: StoredName): Command | undefined {
     const { nodes, checks } = this.collaborators.view.tables;
     const row = nodes.get(name);
     if (!row || checks.get(name, SERF_HEALTH_CHECK_ID)?.status === 'critical') return undefined;
     return { type: 'register', node: row, skipNodeUpdate: true, checks: [serfHealthRecord(name, false)] };
   }
 
-  private deregistration(name: string): Command | undefined {
+  private deregistration(name: StoredName): Command | undefined {
     this.absentSince.delete(name);
     // A leader that leaves is deregistered by its successor.
     if (name === this.options.own.name) return undefined;
@@ -189,16 +189,16 @@ export class ReconcileMembers implements Duty {
     return { type: 'deregister', node: name };
   }
 
-  private absentNodes(): string[] {
+  private absentNodes(): StoredName[] {
     const { tables } = this.collaborators.view;
-    const names = new Set<string>();
+    const names = new Set<StoredName>();
     for (const check of tables.checks.rows()) if (check.checkId === SERF_HEALTH_CHECK_ID) names.add(check.node);
     for (const row of overrideRows(tables))
       if (overrideFrom(row).removed && row.name === '') names.add(overrideFrom(row).node);
     return [...names].filter((name) => !this.members.get(name));
   }
 
-  private reconcileAbsent(name: string): void {
+  private reconcileAbsent(name: StoredName): void {
     const nowMs = this.collaborators.clock.monotonicMs();
     const sinceMs = this.absentSince.get(name) ?? nowMs;
     this.absentSince.set(name, sinceMs);

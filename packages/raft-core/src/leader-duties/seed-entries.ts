@@ -1,9 +1,10 @@
+import type { StoredName } from '@tribune/tenancy';
 import { FROM_CONFIGURATION, type DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 
 export interface SeedEntry {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   /** JSON text. */
   readonly value: string;
 }

@@ -2,6 +2,7 @@ import { KIND_NAMES } from '@tribune/config-entry';
 import type { Metrics } from '@tribune/platform';
 import { PEERING, SAVED_SNAPSHOT } from '@tribune/model';
 import { usageOf, type Usage, type View } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { LanMembers } from './lan-members';
 
 /** What `tribune snapshot agent` registers, if it is given no other name. */
@@ -41,7 +42,8 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
     () =>
       ['passing', 'critical'].map((status) => [
         { status },
-        view.tables.checks.ofService(SNAPSHOT_SERVICE).filter((check) => check.status === status).length,
+        view.tables.checks.ofService(inDefaultTenant(SNAPSHOT_SERVICE)).filter((check) => check.status === status)
+          .length,
       ]),
     ['status'],
   );

@@ -11,31 +11,37 @@ import {
   type ServerTags,
 } from '@tribune/model';
 import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
+
+/** A member with the stored name of its node. */
+export interface NodeMember extends Member {
+  readonly name: StoredName;
+}
 
 /** A server of this datacenter, according to gossip. */
 export interface GossipServer extends ServerTags {
-  readonly name: string;
+  readonly name: StoredName;
   readonly status: MemberStatus;
 }
 
 /** A change of one member. `known` also for members that existed when the subscription began. */
 export interface MemberChange {
   readonly kind: 'known' | 'reaped';
-  readonly member: Member;
+  readonly member: NodeMember;
 }
 
 const RETRY_MS = 250;
 
 /** Agents of different partitions can have the same name, so each gets the stored name of its node. */
-const asNode = (member: Member): Member =>
-  member.tags[PARTITION_TAG] === undefined ? member : { ...member, name: nodeOfMember(member) };
+const asNode = (member: Member): NodeMember =>
+  member.tags[PARTITION_TAG] === undefined ? inDefaultTenant(member) : { ...member, name: nodeOfMember(member) };
 
 /** The members of the LAN pools by the names of their nodes, and the servers by id. */
 export class LanMembers implements Startable {
-  private readonly byName = new Map<string, Member>();
+  private readonly byName = new Map<StoredName, NodeMember>();
   /** Needed for every request; there are few servers among thousands of members. */
   private readonly serversByName = new Map<string, GossipServer>();
-  private readonly consulByName = new Map<string, Member>();
+  private readonly consulByName = new Map<string, NodeMember>();
   private readonly listeners = new Set<(change: MemberChange) => void>();
   private readonly abort = new AbortController();
   private watching: Promise<void> | undefined;
@@ -65,11 +71,11 @@ export class LanMembers implements Startable {
     return this.complete;
   }
 
-  all(): readonly Member[] {
+  all(): readonly NodeMember[] {
     return [...this.byName.values()];
   }
 
-  get(name: string): Member | undefined {
+  get(name: StoredName): NodeMember | undefined {
     return this.byName.get(name);
   }
 
@@ -78,7 +84,7 @@ export class LanMembers implements Startable {
   }
 
   /** Servers of Consul in this datacenter that are alive. */
-  consulServers(): readonly Member[] {
+  consulServers(): readonly NodeMember[] {
     return [...this.consulByName.values()];
   }
 
@@ -93,7 +99,7 @@ export class LanMembers implements Startable {
   }
 
   /** The server of a gossip member, if it belongs to this datacenter. One of Consul must never become a peer. */
-  server(member: Member): GossipServer | undefined {
+  server(member: NodeMember): GossipServer | undefined {
     // One that waits is a server for the others.
     const tags = isOfConsul(member) ? undefined : serverOf({ ...member, tags: servingTags(member.tags) });
     if (!tags || tags.id === '' || tags.datacenter !== this.datacenter) return undefined;
@@ -144,7 +150,7 @@ export class LanMembers implements Startable {
     this.notify({ kind: event.kind === 'reap' ? 'reaped' : 'known', member });
   }
 
-  private replaceAll(members: readonly Member[]): void {
+  private replaceAll(members: readonly NodeMember[]): void {
     this.complete = true;
     const names = new Set(members.map(({ name }) => name));
     for (const name of [...this.byName.keys()]) if (!names.has(name)) this.forget(name);
@@ -152,7 +158,7 @@ export class LanMembers implements Startable {
     for (const member of members) this.notify({ kind: 'known', member });
   }
 
-  private keep(member: Member): void {
+  private keep(member: NodeMember): void {
     this.byName.set(member.name, member);
     const server = this.server(member);
     if (server) this.serversByName.set(member.name, server);

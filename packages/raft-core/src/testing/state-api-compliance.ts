@@ -2,6 +2,7 @@ import { leasedNode } from '@tribune/model';
 import type { FeedEvent, FeedStream, StateApi, Topic } from '@tribune/protocol';
 import { decodeDeltas, decodeOutcome, encodeCommand, type Command } from '@tribune/state-store';
 import { aService } from '@tribune/state-store/testing';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { ORIGIN, proposeKey, setKey, write } from './test-server';
 
 /** Collects the events of a feed until a condition holds; the stream stays open. */
@@ -79,7 +80,7 @@ export function stateApiCompliance(
         const revision = await applied(state, 'a');
         const cas = (index: number): Command => ({
           type: 'kv',
-          operation: { verb: 'cas', key: 'a', value: Buffer.from('2'), flags: 0n, index },
+          operation: { verb: 'cas', key: inDefaultTenant('a'), value: Buffer.from('2'), flags: 0n, index },
         });
         expect(await write(state, cas(revision + 1000))).toEqual({ kind: 'done', ok: false });
         expect(await write(state, cas(revision))).toEqual({ kind: 'done', ok: true });
@@ -131,8 +132,8 @@ export function stateApiCompliance(
 
       it('keeps subscriptions apart', async () => {
         const probe = feed()
-          .subscribe(1, { kind: 'kvPrefix', prefix: 'a/' })
-          .subscribe(2, { kind: 'kvPrefix', prefix: 'b/' });
+          .subscribe(1, { kind: 'kvPrefix', prefix: inDefaultTenant('a/') })
+          .subscribe(2, { kind: 'kvPrefix', prefix: inDefaultTenant('b/') });
         const start = await applied(state, 'other');
         probe.stream.send({ kind: 'await', revision: start });
         await probe.upTo(start);
@@ -150,7 +151,7 @@ export function stateApiCompliance(
 
       it('sends nothing for a cancelled subscription', async () => {
         const start = await applied(state, 'a/0');
-        const probe = feed().subscribe(1, { kind: 'kvPrefix', prefix: 'a/' });
+        const probe = feed().subscribe(1, { kind: 'kvPrefix', prefix: inDefaultTenant('a/') });
         await probe.upTo(start);
         probe.stream.send({ kind: 'unsubscribe', id: 1 });
         const last = await applied(state, 'a/1');
@@ -159,7 +160,7 @@ export function stateApiCompliance(
       });
 
       it('sends progress when a requested revision is reached', async () => {
-        const probe = feed().subscribe(1, { kind: 'kvPrefix', prefix: 'a/' });
+        const probe = feed().subscribe(1, { kind: 'kvPrefix', prefix: inDefaultTenant('a/') });
         const start = await applied(state, 'x');
         probe.stream.send({ kind: 'await', revision: start + 2 });
         await applied(state, 'y');
@@ -202,11 +203,11 @@ export function stateApiCompliance(
 
     it('renews leases of their holders', async () => {
       const lease = { instance: 'web-1', lease: '11111111-2222-3333-4444-555555555555' };
-      expect(await state.renewLeases([lease])).toEqual(['unknown']);
+      expect(await state.renewLeases([inDefaultTenant(lease)])).toEqual(['unknown']);
       const service = aService({ id: lease.instance, address: '10.0.0.1', lease: { id: lease.lease, ttlMs: 60_000 } });
       await write(state, { type: 'register', node: leasedNode('dc1'), skipNodeUpdate: true, service, checks: [] });
       const leases = [lease, { ...lease, lease: 'another' }, { ...lease, instance: 'web-2' }];
-      expect(await state.renewLeases(leases)).toEqual(['renewed', 'replaced', 'unknown']);
+      expect(await state.renewLeases(inDefaultTenant(leases))).toEqual(['renewed', 'replaced', 'unknown']);
       expect(await state.renewLeases([])).toEqual([]);
     });
 
@@ -214,13 +215,13 @@ export function stateApiCompliance(
       const id = '11111111-2222-3333-4444-555555555555';
       expect(await state.renewSession(id)).toBe('unknown');
       const node = { id: '', node: 'n', address: '10.0.0.1', datacenter: 'dc1', taggedAddresses: null, meta: null };
-      await write(state, { type: 'register', node, skipNodeUpdate: false, checks: [] });
+      await write(state, { type: 'register', node: inDefaultTenant(node), skipNodeUpdate: false, checks: [] });
       await write(state, {
         type: 'session-create',
-        session: {
+        session: inDefaultTenant({
           ...{ id, name: '', node: 'n', lockDelayNs: 0, behavior: 'release', ttl: '30s' },
           ...{ nodeChecks: [], serviceChecks: null },
-        },
+        }),
       });
       expect(await state.renewSession(id)).toBe('renewed');
     });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Metrics, silentLogger, systemClock, systemRandom, type Logger } from '@tribune/platform';
 import { ownChange, type ProposeResult, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type Outcome } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { freePort } from '@tribune/testkit';
 import { autopilotDefaults, type AutopilotSettings } from '../leader-duties/autopilot-settings';
 import type { RaftServerOptions } from '../server/options';
@@ -143,7 +144,7 @@ export async function write(state: StateApi, command: Command, token = ''): Prom
 }
 
 export function setKey(key: string, value: string): Command {
-  return { type: 'kv', operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n } };
+  return { type: 'kv', operation: { verb: 'set', key: inDefaultTenant(key), value: Buffer.from(value), flags: 0n } };
 }
 
 export function proposeKey(state: StateApi, key: string, value: string): Promise<ProposeResult> {

@@ -1,5 +1,6 @@
 import type { AccessControl, Grant } from '@tribune/acl';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { Contention } from './contention';
 import { Fence } from './fence';
 import { StateError } from './state-error';
@@ -9,7 +10,7 @@ import { Writes, type Requester } from './writes';
 const ATTEMPTS_MAX = 20;
 
 export interface EntryWrite {
-  readonly name: string;
+  readonly name: StoredName;
   /** JSON text; undefined deletes the entry. */
   readonly value?: string;
   /** The entry is deleted when this session ends. */

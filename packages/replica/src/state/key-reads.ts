@@ -1,6 +1,7 @@
 import type { KvEntry } from '@tribune/model';
 import type { StateApi } from '@tribune/protocol';
 import { decodeDeltas, type Indexed, type View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Applicant } from '../tokens/token-topics';
 import type { LeaderHold } from './leader-hold';
 import { noLeader } from './state-error';
@@ -20,7 +21,7 @@ export class KeyReads {
   ) {}
 
   /** Returns whether {@link read} is the better way to the key. */
-  suits({ token }: Applicant, key: string): boolean {
+  suits({ token }: Applicant, key: StoredName): boolean {
     const isCrowded = this.view.isCrowdedFor?.(token, { kind: 'kvPrefix', prefix: key }) ?? false;
     return isCrowded && this.state.readKey !== undefined && key.length + token.length <= LENGTH_MAX;
   }
@@ -28,7 +29,7 @@ export class KeyReads {
   /** Resolves with undefined if the server leaves it to the usual way. */
   async read(
     { token, origin: { node, address } }: Applicant,
-    key: string,
+    key: StoredName,
     stale: boolean,
     hasTenant = false,
   ): Promise<Indexed<KvEntry | undefined> | undefined> {

@@ -3,6 +3,7 @@ import { KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { testAdmission, type Admit } from '@tribune/raft-core/testing';
 import type { Command } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { APPROVED_KEY, type JudgedWrite, type TokenLife } from '../checkers/admission';
 import type { SimServer } from '../world/sim-server';
 
@@ -112,7 +113,7 @@ export class GovernedClients {
     const Value = Buffer.from(value).toString('base64');
     const change = { Value, Flags: '0', Base: row?.modifyIndex ?? 0, Author: AUTHOR, Person: AUTHOR };
     await this.send(
-      { type: 'entry-set', kind: KEY_PROPOSAL, name: APPROVED_KEY, value: JSON.stringify(change) },
+      { type: 'entry-set', kind: KEY_PROPOSAL, name: inDefaultTenant(APPROVED_KEY), value: JSON.stringify(change) },
       AUTHOR,
     );
     if ((await this.send(setTo(APPROVED_KEY, value), APPROVER))?.kind === 'applied') this.counts.approvals++;
@@ -179,11 +180,11 @@ const tokenOf = (name: string): ReturnType<typeof tokenEntry> =>
 const ruleFor = (Keys: string, rule: object): Command => ({
   type: 'entry-set',
   kind: KEY_RULES,
-  name: Keys,
+  name: inDefaultTenant(Keys),
   value: JSON.stringify({ Kind: KEY_RULES, Name: Keys, Keys, ...rule }),
 });
 
 const setTo = (key: string, value: string): Command => ({
   type: 'kv',
-  operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n },
+  operation: { verb: 'set', key: inDefaultTenant(key), value: Buffer.from(value), flags: 0n },
 });

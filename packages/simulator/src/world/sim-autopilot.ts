@@ -10,6 +10,7 @@ import {
   ServerVotes,
 } from '@tribune/raft-core/testing';
 import { encodeCommand } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { SimServer } from './sim-server';
 import type { VirtualClock } from './virtual-clock';
 
@@ -67,7 +68,14 @@ export class SimAutopilot {
 export const labelled = ({ id }: SimServer, { zone, version }: ServerLabels): Uint8Array =>
   encodeCommand({
     type: 'register',
-    node: { id, node: id, address: id, datacenter: 'dc1', taggedAddresses: null, meta: { zone, version } },
+    node: {
+      id,
+      node: inDefaultTenant(id),
+      address: id,
+      datacenter: 'dc1',
+      taggedAddresses: null,
+      meta: { zone, version },
+    },
     skipNodeUpdate: false,
     checks: [],
   });

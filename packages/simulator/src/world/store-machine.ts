@@ -2,6 +2,7 @@ import type { KvEntry } from '@tribune/model';
 import type { Journal } from '@tribune/journal';
 import type { StateMachine } from '@tribune/raft-core';
 import { decodeCommand, encodeCommand, kvGet, StateMachine as Store, type View } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { WorldBug } from '../faults/planted-bugs';
 
 /** Snapshots are sent in chunks of this size, so that even a small state has several. */
@@ -64,7 +65,7 @@ export class StoreMachine implements StateMachine {
   }
 
   row(key: string): KvEntry | undefined {
-    return kvGet(this.store.view.tables, key).value;
+    return kvGet(this.store.view.tables, inDefaultTenant(key)).value;
   }
 
   hash(): string {

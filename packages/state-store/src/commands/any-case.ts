@@ -1,4 +1,5 @@
 import { ANY_CASE, CONFIG_ENTRY_KINDS } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { EntryRow } from '../view/delta';
 
@@ -11,7 +12,7 @@ type Entries = Pick<ReadTables, 'entries'>;
 export const ignoresCase = ({ entries }: Entries): boolean => entries.get(ANY_CASE.kind, ANY_CASE.name) !== undefined;
 
 /** The entry with this name, as commands find it. */
-export const entryNamed = (tables: Entries, kind: string, name: string): EntryRow | undefined =>
+export const entryNamed = (tables: Entries, kind: string, name: StoredName): EntryRow | undefined =>
   tables.entries.get(kind, name) ?? (ignoresCase(tables) ? tables.entries.named(kind, name) : undefined);
 
 /** The configuration entries that a new one with this name replaces, besides the one with the same spelling. */

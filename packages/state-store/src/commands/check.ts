@@ -1,4 +1,5 @@
 import { indexedCheck, type HealthCheck } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import type { Unindexed } from './command';
 import { isOverridden } from './override-records';
@@ -32,11 +33,11 @@ export function writeCheck(txn: Transaction, check: Unindexed<HealthCheck>): voi
 }
 
 /** Removes a check for whoever has registered it. */
-export function removeCheck(txn: Transaction, node: string, checkId: string): void {
+export function removeCheck(txn: Transaction, node: StoredName, checkId: StoredName): void {
   if (!isOverridden(txn, { node, checkId })) deleteCheck(txn, node, checkId);
 }
 
-export function deleteCheck(txn: Transaction, node: string, checkId: string): void {
+export function deleteCheck(txn: Transaction, node: StoredName, checkId: StoredName): void {
   const existing = txn.read.checks.get(node, checkId);
   if (!existing) return;
   touchSubject(txn, existing);

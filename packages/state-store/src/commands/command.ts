@@ -1,4 +1,5 @@
 import type { HealthCheck, LeaseKey, Node, ServiceInstance, Session, Unindexed } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /**
  * The commands in the log. A command contains everything that `apply` needs: there is no clock, randomness or
@@ -41,9 +42,9 @@ export interface RegisterCommand {
 /** Removes a check, a service with its checks, or the node with everything on it. Missing rows are not an error. */
 export interface DeregisterCommand {
   readonly type: 'deregister';
-  readonly node: string;
-  readonly serviceId?: string;
-  readonly checkId?: string;
+  readonly node: StoredName;
+  readonly serviceId?: StoredName;
+  readonly checkId?: StoredName;
   /** The agent of the node does not register it again by itself, and what was set for it ends. */
   readonly lasts?: boolean;
 }
@@ -67,8 +68,8 @@ export interface LeaseEndCommand {
  */
 export interface OverrideCommand {
   readonly type: 'override';
-  readonly node: string;
-  readonly serviceId?: string;
+  readonly node: StoredName;
+  readonly serviceId?: StoredName;
   readonly maintenance?: boolean | null;
   readonly drain?: boolean | null;
   readonly drainUntilMs?: number | null;
@@ -82,24 +83,24 @@ export interface OverrideCommand {
 
 /** Conditional KV operations return `ok: false` when the condition does not hold. */
 export type KvOperation =
-  | { readonly verb: 'set'; readonly key: string; readonly value: Uint8Array; readonly flags: bigint }
+  | { readonly verb: 'set'; readonly key: StoredName; readonly value: Uint8Array; readonly flags: bigint }
   | {
       readonly verb: 'cas';
-      readonly key: string;
+      readonly key: StoredName;
       readonly value: Uint8Array;
       readonly flags: bigint;
       readonly index: number;
     }
   | {
       readonly verb: 'lock' | 'unlock';
-      readonly key: string;
+      readonly key: StoredName;
       readonly value: Uint8Array;
       readonly flags: bigint;
       readonly session: string;
     }
-  | { readonly verb: 'delete'; readonly key: string }
-  | { readonly verb: 'delete-cas'; readonly key: string; readonly index: number }
-  | { readonly verb: 'delete-tree'; readonly key: string };
+  | { readonly verb: 'delete'; readonly key: StoredName }
+  | { readonly verb: 'delete-cas'; readonly key: StoredName; readonly index: number }
+  | { readonly verb: 'delete-tree'; readonly key: StoredName };
 
 export interface KvCommand {
   readonly type: 'kv';
@@ -125,7 +126,7 @@ export type TxnOperation =
   | {
       readonly kind: 'service';
       readonly verb: CatalogVerb;
-      readonly node: string;
+      readonly node: StoredName;
       readonly service: Unindexed<ServiceInstance>;
       readonly index: number;
       /** Of a deletion, as in {@link DeregisterCommand}. */
@@ -142,9 +143,9 @@ export type TxnOperation =
 export type CatalogVerb = 'get' | 'set' | 'cas' | 'delete' | 'delete-cas';
 
 export type KvTxnRead =
-  | { readonly verb: 'get' | 'get-or-empty' | 'get-tree' | 'check-not-exists'; readonly key: string }
-  | { readonly verb: 'check-index'; readonly key: string; readonly index: number }
-  | { readonly verb: 'check-session'; readonly key: string; readonly session: string };
+  | { readonly verb: 'get' | 'get-or-empty' | 'get-tree' | 'check-not-exists'; readonly key: StoredName }
+  | { readonly verb: 'check-index'; readonly key: StoredName; readonly index: number }
+  | { readonly verb: 'check-session'; readonly key: StoredName; readonly session: string };
 
 export interface SessionCreateCommand {
   readonly type: 'session-create';
@@ -163,7 +164,7 @@ export interface SessionDestroyCommand {
  */
 export interface LockDelayExpireCommand {
   readonly type: 'lock-delay-expire';
-  readonly keys: readonly { readonly key: string; readonly createIndex: number }[];
+  readonly keys: readonly { readonly key: StoredName; readonly createIndex: number }[];
 }
 
 /** Deletes KV tombstones up to and including this revision. */
@@ -175,7 +176,7 @@ export interface TombstoneReapCommand {
 export interface CoordinateUpdateCommand {
   readonly type: 'coordinate-update';
   readonly updates: readonly {
-    readonly node: string;
+    readonly node: StoredName;
     readonly segment: string;
     readonly vec: readonly number[];
     readonly error: number;
@@ -196,7 +197,7 @@ export interface SettingCommand {
 /** When an entry may be written. Otherwise the outcome is `ok: false`. */
 export interface EntryCondition {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   /** Only when the row's modifyIndex is this; 0: only when there is none. */
   readonly cas?: number;
   /** Only when no entry of these kinds has changed since: for rules between entries, which the writer checks. */

@@ -1,11 +1,11 @@
-import { DEFAULT_TENANT, isUnder } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isUnder, type StoredName } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { namesOneTenant } from '../tables/key-prefix';
 import type { Transaction } from '../transaction/transaction';
 import type { TombstoneReapCommand } from './command';
 import type { KvEffect, Outcome } from './outcome';
 
-export function deleteEntry(txn: Transaction, key: string): void {
+export function deleteEntry(txn: Transaction, key: StoredName): void {
   const existing = txn.read.kv.get(key);
   if (!existing) return;
   addTombstone(txn, existing.key, txn.read.tombstones.get(key)?.tree ?? false);
@@ -14,7 +14,7 @@ export function deleteEntry(txn: Transaction, key: string): void {
 }
 
 /** Deleting a missing key succeeds with any index, so index 0 never deletes anything. */
-export function deleteIfUnchanged(txn: Transaction, key: string, index: number): KvEffect {
+export function deleteIfUnchanged(txn: Transaction, key: StoredName, index: number): KvEffect {
   const existing = txn.read.kv.get(key);
   if (existing && existing.modifyIndex !== index) return { kind: 'refused' };
   deleteEntry(txn, key);
@@ -22,7 +22,7 @@ export function deleteIfUnchanged(txn: Transaction, key: string, index: number):
 }
 
 /** One tombstone for the whole tree replaces the older ones below it. */
-export function deleteTree(txn: Transaction, prefix: string): void {
+export function deleteTree(txn: Transaction, prefix: StoredName): void {
   const isSeparated = hasTenants(txn.read);
   if (isSeparated && !namesOneTenant(prefix)) return;
   const removed = isSeparated && prefix === '' ? txn.removeKeysOf(DEFAULT_TENANT) : txn.removeKeys(prefix);
@@ -33,7 +33,7 @@ export function deleteTree(txn: Transaction, prefix: string): void {
   addTombstone(txn, prefix, true);
 }
 
-function addTombstone(txn: Transaction, key: string, tree: boolean): void {
+function addTombstone(txn: Transaction, key: StoredName, tree: boolean): void {
   txn.put('tombstones', { key, index: txn.index, tree });
   txn.touch('tombstones');
 }

@@ -1,11 +1,12 @@
 import type { KvEntry } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { Tables } from '../tables/tables';
 import type { Transaction } from '../transaction/transaction';
 import type { Delta } from '../view/delta';
 import type { KvEffect } from './outcome';
 
 export interface KvWrite {
-  readonly key: string;
+  readonly key: StoredName;
   readonly value: Uint8Array;
   readonly flags: bigint;
 }

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import { indexedNode, isLeasedNode, SERF_HEALTH_CHECK_ID, type Node } from '@tribune/model';
-import { tenantOf } from '@tribune/tenancy';
+import { tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { CoordinateUpdateCommand, Unindexed } from './command';
@@ -68,7 +68,7 @@ function nameTaken(
 }
 
 /** Removes the node, its services, checks, coordinates and sessions. */
-export function deleteNode(txn: Transaction, name: string): void {
+export function deleteNode(txn: Transaction, name: StoredName): void {
   const node = txn.read.nodes.get(name);
   if (!node) return;
   for (const service of txn.read.services.onNode(name)) deleteService(txn, name, service.id);

@@ -7,6 +7,7 @@ import {
   type Override,
   type ServiceInstance,
 } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { overrideFrom, overrideOf, weightSetFor } from '../queries/overrides';
 import { entryIndexName } from '../tables/indexes';
 import type { Transaction } from '../transaction/transaction';
@@ -14,7 +15,7 @@ import type { EntryRow } from '../view/delta';
 import type { Unindexed } from './command';
 
 /** Writes what is set for an instance, or for a node; nothing set, no entry. */
-export function storeOverride(txn: Transaction, serviceId: string, override: Override): void {
+export function storeOverride(txn: Transaction, serviceId: StoredName, override: Override): void {
   const kind = overrideKind(override.node);
   const name = overrideName(serviceId);
   const existing = txn.read.entries.get(kind, name);
@@ -35,7 +36,7 @@ export function dropOverride(txn: Transaction, row: EntryRow): void {
   else txn.remove('indexes', { name: index, index: 0 });
 }
 
-export function forgetOverride(txn: Transaction, node: string, serviceId: string): void {
+export function forgetOverride(txn: Transaction, node: string, serviceId: StoredName): void {
   const row = txn.read.entries.get(overrideKind(node), overrideName(serviceId));
   if (row) dropOverride(txn, row);
 }
@@ -45,7 +46,7 @@ export function forgetOverridesOn(txn: Transaction, node: string): void {
 }
 
 /** What was set for a node stays when it gets another name. */
-export function moveOverrides(txn: Transaction, from: string, to: string): void {
+export function moveOverrides(txn: Transaction, from: string, to: StoredName): void {
   for (const row of txn.read.entries.ofKind(overrideKind(from))) {
     dropOverride(txn, row);
     storeOverride(txn, row.name, { ...overrideFrom(row), node: to });

@@ -1,4 +1,5 @@
 import { maintenanceCheck, overrideKind, overrideName, type CheckSubject, type Override } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { overrideFrom } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import type { OverrideCommand } from './command';
@@ -25,7 +26,7 @@ export function applyOverride(txn: Transaction, command: OverrideCommand): Outco
   return DONE;
 }
 
-function subjectIn({ read }: Transaction, node: string, serviceId: string): CheckSubject | undefined {
+function subjectIn({ read }: Transaction, node: StoredName, serviceId: StoredName): CheckSubject | undefined {
   const found = serviceId === '' ? read.nodes.get(node) : read.services.get(node, serviceId);
   return found && ('service' in found ? subjectOf(found) : nodeSubject(found));
 }

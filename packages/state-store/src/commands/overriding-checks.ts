@@ -8,6 +8,7 @@ import {
   type Override,
   type ServiceInstance,
 } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck, writeCheck } from './check';
@@ -25,7 +26,7 @@ export const nodeSubject = ({ node }: Pick<Node, 'node'>): CheckSubject => ({
 export function checkOfSubject(
   { read }: Transaction,
   subject: CheckSubject,
-  checkId: string,
+  checkId: StoredName,
 ): HealthCheck | 'foreign' | undefined {
   const check = read.checks.get(subject.node, checkId);
   return check && check.serviceId.toLowerCase() !== subject.serviceId.toLowerCase() ? 'foreign' : check;

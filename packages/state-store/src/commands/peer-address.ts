@@ -1,4 +1,5 @@
 import { PEER_ADDRESS, PEER_ADDRESSES, PEER_MESH, peerAddressName } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { entryIndexName } from '../tables/indexes';
 import type { Transaction } from '../transaction/transaction';
 import type { EntryRow } from '../view/delta';
@@ -17,7 +18,7 @@ export function releasePeerServices(txn: Transaction, { kind, name }: EntryRow):
   if (kind === PEER_MESH) releaseAddresses(txn, name, new Set());
 }
 
-function releaseAddresses(txn: Transaction, peer: string, kept: ReadonlySet<string>): void {
+function releaseAddresses(txn: Transaction, peer: StoredName, kept: ReadonlySet<string>): void {
   const rows = txn.read.entries.ofKind(PEER_ADDRESS);
   const removed = rows.filter(({ name }) => name.startsWith(peerAddressName(peer, '')) && !kept.has(name));
   for (const row of removed) txn.remove('entries', row);

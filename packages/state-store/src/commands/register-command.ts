@@ -15,6 +15,7 @@ import {
   type JsonObject,
   type Node,
 } from '@tribune/model';
+import { inDefaultTenant, type Local } from '@tribune/tenancy';
 import type { RegisterCommand, Unindexed } from './command';
 
 /** Records as clients write them. */
@@ -28,7 +29,7 @@ export function registerCommand(
   request: Registration,
   datacenter: string,
   hasTenants: boolean,
-): RegisterCommand | string {
+): Local<RegisterCommand> | string {
   const checks = [...(request.checks ?? []), request.check].filter((one) => one !== null);
   const service = request.service && instanceOf(request.service);
   const problem =
@@ -59,7 +60,7 @@ export function nodeProblem(node: string, id: string): string | undefined {
 }
 
 /** Consul's error text for an invalid instance; undefined if it is valid. */
-export function instanceProblem(instance: InstanceDraft, hasTenants: boolean): string | undefined {
+export function instanceProblem(instance: Local<InstanceDraft>, hasTenants: boolean): string | undefined {
   const problem = multiError(instanceProblems(instance, hasTenants));
   if (problem !== undefined) return problem;
   if (instance.service === '') {
@@ -71,13 +72,13 @@ export function instanceProblem(instance: InstanceDraft, hasTenants: boolean): s
 }
 
 /** Fills in defaults: the id is the service name, the port is the default one of `ports`. */
-export const completeInstance = (instance: InstanceDraft): InstanceDraft => ({
+export const completeInstance = <Instance extends Local<InstanceDraft>>(instance: Instance): Instance => ({
   ...instance,
   id: instance.id || instance.service,
   port: instance.port || defaultPortOf(instance.ports),
 });
 
-export const nodeOf = (given: GivenNode | Registration, datacenter: string): Unindexed<Node> => ({
+export const nodeOf = (given: GivenNode | Registration, datacenter: string): Local<Unindexed<Node>> => ({
   id: given.id,
   node: given.node,
   address: given.address,
@@ -95,7 +96,7 @@ export function instanceOf({
   partition: _p,
   namespace: _n,
   ...given
-}: GivenInstance): InstanceDraft {
+}: GivenInstance): Local<InstanceDraft> {
   return {
     ...given,
     ports: given.ports?.length ? given.ports : null,
@@ -111,9 +112,9 @@ export function checkOf(
     partition: _p,
     namespace: _n,
     ...given
-  }: GivenCheck & Partial<Unindexed<HealthCheck>>,
+  }: GivenCheck & Partial<Local<Unindexed<HealthCheck>>>,
   node: string,
-): Unindexed<HealthCheck> {
+): Local<Unindexed<HealthCheck>> {
   return {
     ...given,
     node: given.node || node,
@@ -127,12 +128,16 @@ export function checkOf(
 
 /** An instance with its node and checks, as another datacenter or cluster has answered it. */
 export const healthOf = ({ node, service, checks }: ValueOf<typeof importedHealthRecord>): CheckServiceNode => ({
-  node: indexedNode(nodeOf(node, ''), node),
+  node: indexedNode(inDefaultTenant(nodeOf(node, '')), node),
   service: indexedService(
-    { ...completeInstance(instanceOf(service)), node: node.node, isProtected: service.isProtected || undefined },
+    inDefaultTenant({
+      ...completeInstance(instanceOf(service)),
+      node: node.node,
+      isProtected: service.isProtected || undefined,
+    }),
     service,
   ),
-  checks: (checks ?? []).map((check) => indexedCheck(checkOf(check, node.node), check)),
+  checks: (checks ?? []).map((check) => indexedCheck(inDefaultTenant(checkOf(check, node.node)), check)),
 });
 
 /** The check type of a definition, in Consul's order of precedence. Most types require an interval. */

@@ -1,4 +1,5 @@
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import { deleteNode } from './node';
@@ -9,7 +10,7 @@ import { deleteService } from './service';
  * Removes an instance, and what was set for it. If that `lasts`, it is remembered for the agent of the node, which would
  * otherwise register the instance again. Nodes without an agent have no such check.
  */
-export function removeInstance(txn: Transaction, node: string, id: string, lasts: boolean): void {
+export function removeInstance(txn: Transaction, node: StoredName, id: StoredName, lasts: boolean): void {
   const instance = txn.read.services.get(node, id);
   const hasAgent = txn.read.checks.get(node, SERF_HEALTH_CHECK_ID) !== undefined;
   deleteService(txn, node, id);
@@ -23,7 +24,7 @@ export function removeInstance(txn: Transaction, node: string, id: string, lasts
  * Removes a node with everything on it. Without `lasts` it has left: what was set for it holds when it returns. One that
  * has failed is only cleared away: it returns when its agent does. Servers always return, as clients must find them.
  */
-export function removeNode(txn: Transaction, name: string, lasts: boolean): void {
+export function removeNode(txn: Transaction, name: StoredName, lasts: boolean): void {
   const node = txn.read.nodes.get(name);
   const isAlive = txn.read.checks.get(name, SERF_HEALTH_CHECK_ID)?.status === 'passing';
   const isServer = txn.read.services.get(name, CONSUL_SERVICE_NAME)?.service === CONSUL_SERVICE_NAME;

@@ -1,4 +1,5 @@
 import type { ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { connectIndexName, EXTINCTION_INDEX, serviceIndexName } from '../tables/indexes';
 import { connectTarget } from '../tables/services';
 import type { Transaction } from '../transaction/transaction';
@@ -10,7 +11,7 @@ export function touchInstance(txn: Transaction, instance: ServiceInstance): void
   if (target !== undefined) txn.touch(connectIndexName(target));
 }
 
-export function touchInstancesOn(txn: Transaction, node: string): void {
+export function touchInstancesOn(txn: Transaction, node: StoredName): void {
   for (const instance of txn.read.services.onNode(node)) touchInstance(txn, instance);
 }
 

@@ -5,6 +5,7 @@ import {
   serviceMetadataProblem,
   type ServiceInstance,
 } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { connectTarget } from '../tables/services';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
@@ -47,7 +48,7 @@ function withLease(service: Unindexed<ServiceInstance>, existing?: ServiceInstan
   return existing?.lease && !service.lease ? { ...service, lease: existing.lease } : service;
 }
 
-export function deleteService(txn: Transaction, node: string, id: string): void {
+export function deleteService(txn: Transaction, node: StoredName, id: StoredName): void {
   const existing = txn.read.services.get(node, id);
   if (!existing) return;
   for (const check of txn.read.checks.ofInstance(node, id)) deleteCheck(txn, node, check.checkId);

@@ -1,5 +1,13 @@
 import type { KvEntry, Session } from '@tribune/model';
-import { DEFAULT_TENANT, isDefaultTenant, qualify, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  isDefaultTenant,
+  qualify,
+  tenantNameProblem,
+  tenantOf,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { sessionChecks } from '../tables/sessions';
 import type { Transaction } from '../transaction/transaction';
@@ -30,7 +38,8 @@ export function applySessionDestroy(txn: Transaction, id: string): Outcome {
 function withChecksOfTenant({ read: { checks } }: Transaction, session: Unindexed<Session>): Unindexed<Session> {
   const { tenant, node, nodeChecks } = session;
   if (!tenant || !nodeChecks) return session;
-  const storedId = (id: string): string => (checks.get(node, id)?.serviceId === '' ? id : qualify(tenant, id));
+  const storedId = (id: StoredName): StoredName =>
+    checks.get(node, id)?.serviceId === '' ? id : qualify(tenant, id as string);
   return { ...session, nodeChecks: nodeChecks.map(storedId) };
 }
 

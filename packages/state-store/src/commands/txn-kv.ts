@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
-import { tenantOf } from '@tribune/tenancy';
+import { tenantOf, type StoredName } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { namesOneTenant } from '../tables/key-prefix';
 import { inTenant } from '../tenancy/tenant-tables';
@@ -71,7 +71,7 @@ function runRead(txn: Transaction, read: KvTxnRead, rowsMax: number): OperationE
   }
 }
 
-function treeResults(txn: Transaction, prefix: string, rowsMax: number): readonly TxnResult[] {
+function treeResults(txn: Transaction, prefix: StoredName, rowsMax: number): readonly TxnResult[] {
   const results: TxnResult[] = [];
   const isSeparated = hasTenants(txn.read);
   if (isSeparated && !namesOneTenant(prefix)) return results;
@@ -93,6 +93,6 @@ function withoutValue(entry: KvEntry): OperationEffect {
 
 const NO_VALUE = new Uint8Array(0);
 
-function emptyEntry(key: string): KvEntry {
+function emptyEntry(key: StoredName): KvEntry {
   return { key, value: NO_VALUE, flags: 0n, lockIndex: 0, session: '', createIndex: 0, modifyIndex: 0 };
 }

@@ -9,6 +9,7 @@ import {
   VIRTUAL_NETWORK,
   type ServiceInstance,
 } from '@tribune/model';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import { namedServices } from '../queries/linked-gateways';
 import { entryIndexName } from '../tables/indexes';
 import { connectTarget } from '../tables/services';
@@ -36,7 +37,7 @@ export function withVirtualAddress(txn: Transaction, instance: Unindexed<Service
 export function addressedBy(
   txn: Transaction,
   { kind, name, value }: Pick<EntryRow, 'kind' | 'name' | 'value'>,
-): string[] {
+): StoredName[] {
   if (kind === GATEWAY && hasLinkedAddresses(txn)) return linkedServices(name, value);
   return KINDS.includes(kind) && !name.includes('*') ? [name] : [];
 }
@@ -45,17 +46,17 @@ const hasLinkedAddresses = ({ read }: Transaction): boolean =>
   read.entries.get(LINKED_ADDRESSES.kind, LINKED_ADDRESSES.name) !== undefined;
 
 /** A wildcard is no service. */
-const linkedServices = (gateway: string, value: string): string[] =>
+const linkedServices = (gateway: string, value: string): StoredName[] =>
   namedServices(gateway, value).filter((name) => !name.includes('*'));
 
-export const assignVirtualAddress = (txn: Transaction, service: string): string | undefined =>
-  assignAddress(txn, VIRTUAL_ADDRESS, service.toLowerCase());
+export const assignVirtualAddress = (txn: Transaction, service: StoredName): string | undefined =>
+  assignAddress(txn, VIRTUAL_ADDRESS, lowerCased(service));
 
 /**
  * The address in the entry with this kind and name. Undefined while the pool does not exist, or when it is used up. Addresses are not used a
  * second time.
  */
-export function assignAddress(txn: Transaction, kind: string, name: string): string | undefined {
+export function assignAddress(txn: Transaction, kind: string, name: StoredName): string | undefined {
   const existing = txn.read.entries.get(kind, name);
   if (existing) return JSON.parse(existing.value) as string;
   const pool = txn.read.entries.get(VIRTUAL_ADDRESS_POOL.kind, VIRTUAL_ADDRESS_POOL.name);
@@ -94,9 +95,9 @@ export function renumberAddresses(txn: Transaction): void {
 }
 
 /** Removes the address of a service without instances and entries. */
-export function releaseVirtualAddress(txn: Transaction, service: string): void {
+export function releaseVirtualAddress(txn: Transaction, service: StoredName): void {
   const { entries, services } = txn.read;
-  const row = entries.get(VIRTUAL_ADDRESS, service.toLowerCase());
+  const row = entries.get(VIRTUAL_ADDRESS, lowerCased(service));
   if (!row || services.hasNamed(service) || services.hasConnectFor(service)) return;
   if (KINDS.some((kind) => entryNamed(txn.read, kind, service))) return;
   const isService = (name: string): boolean => name.toLowerCase() === row.name;

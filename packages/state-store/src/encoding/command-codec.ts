@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import { readKvSet, readKvSets, writeKvSet, writeKvSets } from './kv-set-codec';
 import { ownedValue, sharedFlags } from './owned-value';
 import { EncodingError, packVersioned, unpackVersioned, viewVersioned } from './packer';
@@ -62,7 +63,7 @@ function kvFrom(fields: Fields): KvOperation {
   const [, number, key, third, flags, condition] = fields as [
     number,
     number,
-    string,
+    StoredName,
     Uint8Array & number,
     bigint,
     never,

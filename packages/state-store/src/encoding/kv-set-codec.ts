@@ -3,6 +3,7 @@
  * bytes are those of the general codec, which needs three times as long and creates a dozen objects for each operation. Each function
  * returns undefined for all other commands, also for malformed ones.
  */
+import { decodedName } from '@tribune/tenancy';
 import { ownedSlice } from './owned-value';
 import { ENCODING_VERSION } from './packer';
 import type { KvOperation, TxnOperation } from '../commands/command';
@@ -104,7 +105,7 @@ class SetReader {
     const from = this.at;
     this.at += length;
     if (!this.takes(end)) return undefined;
-    return { verb: 'set', key: key!, value: ownedSlice(this.bytes, from, from + length), flags: NO_FLAGS };
+    return { verb: 'set', key: decodedName(key!), value: ownedSlice(this.bytes, from, from + length), flags: NO_FLAGS };
   }
 
   private key(): string | undefined {

@@ -1,4 +1,5 @@
 import { FEATURE_GATE_SETTING, SAVED_SNAPSHOT } from '@tribune/model';
+import { unscoped } from '@tribune/tenancy';
 import { sameRow } from '../commands/same-row';
 import type { Delta, EntryRow } from '../view/delta';
 import type { Change } from './change';
@@ -57,7 +58,7 @@ function withoutSecrets(delta: Extract<Delta, { readonly table: 'entries' }>): C
 
 function publicEntry(entry: EntryRow): EntryRow {
   const value = withoutSecretMembers(entry.value);
-  const name = entry.kind === TOKEN ? String(value['AccessorID'] ?? '') : entry.name;
+  const name = entry.kind === TOKEN ? unscoped(String(value['AccessorID'] ?? '')) : entry.name;
   return { ...entry, name, value: JSON.stringify(value) };
 }
 

@@ -1,5 +1,6 @@
 import { isKeyChange } from '@tribune/model';
 import type { JournalSubject } from '@tribune/protocol';
+import { unscoped, type StoredName } from '@tribune/tenancy';
 import type { Change } from './change';
 import { isIncident } from './kind';
 
@@ -31,16 +32,16 @@ export function subjectsOf(change: Change): readonly [JournalSubject, ...Journal
         ...(isIncident(change.row) ? services(change.row.name) : []),
       ];
     case 'settings':
-      return [{ of: 'entry', kind: SETTING, name: change.row.name }];
+      return [{ of: 'entry', kind: SETTING, name: unscoped(change.row.name) }];
   }
 }
 
-const nodeOf = ({ row }: { readonly row: { readonly node: string } }): JournalSubject => ({
+const nodeOf = ({ row }: { readonly row: { readonly node: StoredName } }): JournalSubject => ({
   of: 'node',
   name: row.node,
 });
 
-function services(name: string, before = ''): JournalSubject[] {
+function services(name: StoredName, before: StoredName = ''): JournalSubject[] {
   const names = name.toLowerCase() === before.toLowerCase() ? [name] : [name, before];
   return names.filter((service) => service !== '').map((service) => ({ of: 'service', name: service }));
 }

@@ -1,4 +1,5 @@
 import { ANY_CASE, type ServiceInstance } from '@tribune/model';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import { ignoresCase } from '../commands/any-case';
 import { compareKeys } from '../tables/order';
 import type { ReadTables } from '../tables/tables';
@@ -43,7 +44,7 @@ export class MassFailureProtection {
     for (const { row, op } of configured) {
       // Several spellings are one service, and a new one replaces the others.
       if (hasCase) this.configure(txn, row.name, op === 'put' ? thresholdOf(row) : 0, timeMs);
-      else this.configure(txn, row.name.toLowerCase(), thresholdNamed(txn.read, row.name), timeMs);
+      else this.configure(txn, lowerCased(row.name), thresholdNamed(txn.read, row.name), timeMs);
     }
   }
 
@@ -74,7 +75,7 @@ export class MassFailureProtection {
     for (const [group, changes] of touched.changes()) settle(txn, group, changes, timeMs);
   }
 
-  private configure(txn: Transaction, service: string, threshold: number, timeMs: number | undefined): void {
+  private configure(txn: Transaction, service: StoredName, threshold: number, timeMs: number | undefined): void {
     this.guard(txn.read, service, threshold);
     for (const name of groupsOf(service)) {
       const group = this.groupNamed(name);
@@ -88,7 +89,7 @@ export class MassFailureProtection {
     }
   }
 
-  private guard(tables: ReadTables, service: string, threshold: number): void {
+  private guard(tables: ReadTables, service: StoredName, threshold: number): void {
     for (const name of groupsOf(service)) {
       const group = this.groupNamed(name);
       if (group) group.threshold = threshold;
@@ -110,7 +111,7 @@ const inOrder = (groups: ReadonlyMap<string, GroupHealth>): readonly GroupHealth
   [...groups].sort(([a], [b]) => compareKeys(a, b)).map(([, group]) => group);
 
 const textOf = ({ members, service }: GroupName): string => `${members}/${service}`;
-const groupsOf = (service: string): readonly GroupName[] => [
+const groupsOf = (service: StoredName): readonly GroupName[] => [
   { members: 'instances', service },
   { members: 'proxies', service },
 ];

@@ -1,4 +1,5 @@
 import type { ServiceInstance } from '@tribune/model';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import { entryNamed, ignoresCase } from '../commands/any-case';
 import { connectTarget } from '../tables/services';
 import type { ReadTables } from '../tables/tables';
@@ -20,7 +21,7 @@ export function thresholdOf({ value }: Pick<EntryRow, 'value'>): number {
 type Entries = Pick<ReadTables, 'entries'>;
 
 /** The threshold that counts for a service; 0 for none. */
-export function thresholdNamed(tables: Entries, service: string): number {
+export function thresholdNamed(tables: Entries, service: StoredName): number {
   const row = entryNamed(tables, SERVICE_DEFAULTS, service);
   return row ? thresholdOf(row) : 0;
 }
@@ -30,19 +31,19 @@ export const thresholdFor = (tables: Entries, instance: ServiceInstance): number
   thresholdNamed(tables, judgedBy(tables, instance).service);
 
 /** Names of services have no letter case, as soon as that holds for the names of entries on all servers. */
-export const groupSpelling = (tables: Entries): ((service: string) => string) =>
-  ignoresCase(tables) ? (service) => service.toLowerCase() : (service) => service;
+export const groupSpelling = (tables: Entries): ((service: StoredName) => StoredName) =>
+  ignoresCase(tables) ? (service) => lowerCased(service) : (service) => service;
 
 /** Instances are judged together: those of a service, and apart from them the proxies that lead to it. */
 export interface GroupName {
   readonly members: 'instances' | 'proxies';
-  readonly service: string;
+  readonly service: StoredName;
 }
 
 export const judgedBy = (tables: Entries, instance: ServiceInstance): GroupName =>
   groupOf(instance, groupSpelling(tables));
 
-const groupOf = (instance: ServiceInstance, spelled: (service: string) => string): GroupName =>
+const groupOf = (instance: ServiceInstance, spelled: (service: StoredName) => StoredName): GroupName =>
   instance.kind === 'connect-proxy'
     ? { members: 'proxies', service: spelled(connectTarget(instance) ?? '') }
     : { members: 'instances', service: spelled(instance.service) };

@@ -1,5 +1,6 @@
 import type { ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import { rowAfter, rowBefore, type Delta } from '../view/delta';
 import { healthIn, idOf, keyOf, type GroupHealth, type Health, type HealthChange } from './group-health';
@@ -28,7 +29,7 @@ export class TouchedInstances {
   }
 
   /** A check of a node concerns everything on it. */
-  private addSubject(node: string, serviceId: string): void {
+  private addSubject(node: StoredName, serviceId: StoredName): void {
     const { services } = this.tables;
     const instances = serviceId === '' ? services.onNode(node) : [services.get(node, serviceId)];
     for (const instance of instances) if (instance) this.addInstance(instance);

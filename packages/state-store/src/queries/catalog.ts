@@ -1,5 +1,5 @@
 import type { Node, ServiceInstance } from '@tribune/model';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { isIdPrefix } from '../tables/nodes';
 import { indexed, maxIndex, serviceIndex } from './indexed';
 import { linkedGateways, SERVICE_DEFAULTS, TERMINATING_GATEWAY, type LinkedGateways } from './linked-gateways';
@@ -40,7 +40,7 @@ export function listNodes(tables: ReadTables, filter: { readonly nodeMeta?: Meta
 }
 
 /** By name or, if there is none, by node id (UUID text of two digits or more that matches only one node). */
-export function findNode(tables: ReadTables, nameOrId: string): Indexed<Node | undefined> {
+export function findNode(tables: ReadTables, nameOrId: StoredName): Indexed<Node | undefined> {
   const id = localName(nameOrId);
   const node = tables.nodes.get(nameOrId) ?? tables.nodes.byIdPrefix(id);
   // A missing node may be registered later with this name or, if the text looks like one, this id.
@@ -49,7 +49,7 @@ export function findNode(tables: ReadTables, nameOrId: string): Indexed<Node | u
 }
 
 /** A node and the services on it, ordered by id. */
-export function nodeServices(tables: ReadTables, nameOrId: string): Indexed<NodeServices | undefined> {
+export function nodeServices(tables: ReadTables, nameOrId: StoredName): Indexed<NodeServices | undefined> {
   const index = maxIndex(tables, 'nodes', 'services');
   const { value: node, watch } = findNode(tables, nameOrId);
   return indexed(index, node && { node, services: tables.services.onNode(node.node) }, watch);
@@ -59,7 +59,7 @@ export function nodeServices(tables: ReadTables, nameOrId: string): Indexed<Node
 export function listServices(
   tables: ReadTables,
   filter: { readonly nodeMeta?: Meta } = {},
-): Indexed<ReadonlyMap<string, readonly string[]>> {
+): Indexed<ReadonlyMap<StoredName, readonly string[]>> {
   const { nodeMeta } = filter;
   if (!nodeMeta || Object.keys(nodeMeta).length === 0)
     return indexed(maxIndex(tables, 'services'), tables.services.tags(), ['services']);
@@ -83,7 +83,7 @@ export function listInstances(
 
 export function serviceInstances(
   tables: ReadTables,
-  name: string,
+  name: StoredName,
   filter: InstanceFilter = {},
 ): Indexed<readonly ServiceNode[]> {
   const { index, value: rows, watch } = instanceRows(tables, name, filter, false);
@@ -99,7 +99,7 @@ export function serviceInstances(
 /** The instances for a name, before tags and nodes are looked at. `checks`: the answer has their checks. */
 export function instanceRows(
   tables: ReadTables,
-  name: string,
+  name: StoredName,
   { connect = false, withoutGateways = false }: InstanceFilter,
   checks: boolean,
 ): Indexed<readonly ServiceInstance[]> {
@@ -118,7 +118,7 @@ export function instanceRows(
 }
 
 /** Who accepts Connect traffic for a service can only change when one of these does. */
-export function connectWatch(name: string, gateways: LinkedGateways): readonly WatchKey[] {
+export function connectWatch(name: StoredName, gateways: LinkedGateways): readonly WatchKey[] {
   const { kinds, services } = gatewaySources(name, gateways);
   return [
     serviceWatch(name, true),
@@ -128,7 +128,7 @@ export function connectWatch(name: string, gateways: LinkedGateways): readonly W
 }
 
 /** The kinds of entries, and the services, on which the instances of the gateways to a service depend. */
-const gatewaySources = (name: string, { names, hasWildcard }: LinkedGateways) =>
+const gatewaySources = (name: StoredName, { names, hasWildcard }: LinkedGateways) =>
   hasWildcard
     ? { kinds: [TERMINATING_GATEWAY, SERVICE_DEFAULTS], services: [...names, name] }
     : { kinds: [TERMINATING_GATEWAY], services: names };

@@ -1,4 +1,5 @@
 import { isAnswered, type CheckServiceNode, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import {
   instanceRows,
   instanceTest,
@@ -21,7 +22,7 @@ export interface HealthFilter extends InstanceFilter {
 /** Instances in the order of {@link serviceInstances}, each with the checks of its node and then its own. */
 export function serviceHealth(
   tables: ReadTables,
-  name: string,
+  name: StoredName,
   filter: HealthFilter = {},
 ): Indexed<readonly CheckServiceNode[]> {
   const { index, value: rows, watch } = instanceRows(tables, name, filter, true);
@@ -50,13 +51,13 @@ export function instanceHealth(tables: ReadTables, service: ServiceInstance): Ch
 }
 
 /** Checks of a node, by name only: health endpoints accept no node id. */
-export function nodeChecks(tables: ReadTables, node: string): Indexed<readonly HealthCheck[]> {
+export function nodeChecks(tables: ReadTables, node: StoredName): Indexed<readonly HealthCheck[]> {
   return indexed(maxIndex(tables, 'checks'), tables.checks.onNode(node), [nodeWatch(node)]);
 }
 
 export function serviceChecks(
   tables: ReadTables,
-  service: string,
+  service: StoredName,
   filter: { readonly nodeMeta?: Meta } = {},
 ): Indexed<readonly HealthCheck[]> {
   const all = tables.checks.ofService(service);

@@ -1,3 +1,4 @@
+import type { StoredName } from '@tribune/tenancy';
 import { connectIndexName, EXTINCTION_INDEX, serviceIndexName } from '../tables/indexes';
 import type { ReadTables } from '../tables/tables';
 import type { TableName } from '../view/delta';
@@ -20,7 +21,7 @@ export function maxIndex(tables: ReadTables, ...names: readonly TableName[]): nu
  */
 export function serviceIndex(
   tables: ReadTables,
-  name: string,
+  name: StoredName,
   { connect, checks }: { readonly connect: boolean; readonly checks: boolean },
 ): number {
   const exists = connect ? tables.services.hasConnectFor(name) : tables.services.hasNamed(name);

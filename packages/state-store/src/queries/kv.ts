@@ -1,5 +1,5 @@
 import type { KvEntry } from '@tribune/model';
-import { isQualified, localName } from '@tribune/tenancy';
+import { isQualified, localName, truncated, type StoredName } from '@tribune/tenancy';
 import { STAGED_INDEX } from '../staging/staged-tables';
 import { indexed } from './indexed';
 import { plainPrefixes, spansNamespaces } from '../tables/key-prefix';
@@ -7,12 +7,12 @@ import type { ReadTables } from '../tables/tables';
 import type { Indexed } from '../view/view';
 
 /** An entry's own revision, so that other keys do not wake its readers. For a missing key, the index of the store. */
-export function kvGet(tables: ReadTables, key: string): Indexed<KvEntry | undefined> {
+export function kvGet(tables: ReadTables, key: StoredName): Indexed<KvEntry | undefined> {
   const entry = tables.kv.get(key);
   return indexed(entry ? Math.max(entry.modifyIndex, seenIndex(tables)) : storeIndex(tables), entry, [`kv/${key}`]);
 }
 
-export function kvList(tables: ReadTables, prefix: string): Indexed<readonly KvEntry[]> {
+export function kvList(tables: ReadTables, prefix: StoredName): Indexed<readonly KvEntry[]> {
   const entries = tables.kv.withPrefix(prefix);
   let newest = 0;
   for (const entry of entries) if (entry.modifyIndex > newest) newest = entry.modifyIndex;
@@ -23,8 +23,8 @@ export function kvList(tables: ReadTables, prefix: string): Indexed<readonly KvE
  * Keys with a prefix. With a separator, each is cut after the first separator that follows the prefix, without
  * duplicates.
  */
-export function kvKeys(tables: ReadTables, prefix: string, separator = ''): Indexed<readonly string[]> {
-  const keys: string[] = [];
+export function kvKeys(tables: ReadTables, prefix: StoredName, separator = ''): Indexed<readonly StoredName[]> {
+  const keys: StoredName[] = [];
   let newest = 0;
   const isWide = spansNamespaces(prefix);
   tables.kv.eachWithPrefix(prefix, (entry) => {
@@ -40,14 +40,14 @@ export function kvKeys(tables: ReadTables, prefix: string, separator = ''): Inde
 const prefixEnd = (prefix: string, key: string): number =>
   key.length - localName(key).length + localName(prefix).length;
 
-function cutAfter(key: string, from: number, separator: string): string {
+function cutAfter(key: StoredName, from: number, separator: string): StoredName {
   if (separator === '') return key;
   const at = key.indexOf(separator, from);
-  return at < 0 ? key : key.slice(0, at + separator.length);
+  return at < 0 ? key : truncated(key, at + separator.length);
 }
 
 /** The newest write or deletion below the prefix; the index of the store if there is none. */
-function prefixIndex(tables: ReadTables, prefix: string, newest: number): number {
+function prefixIndex(tables: ReadTables, prefix: StoredName, newest: number): number {
   if (prefix === '' || spansNamespaces(prefix)) return storeIndex(tables);
   return Math.max(newest, tables.tombstones.maxIndexWithPrefix(prefix), seenIndex(tables)) || storeIndex(tables);
 }
@@ -59,7 +59,7 @@ function storeIndex(tables: ReadTables): number {
   return Math.max(tables.indexes.get('kv'), tables.indexes.get('tombstones'), seenIndex(tables));
 }
 
-export function prefixWatch(prefix: string): readonly string[] {
+export function prefixWatch(prefix: StoredName): readonly string[] {
   return isQualified(prefix) ? plainPrefixes(prefix).map(watchOf) : [watchOf(prefix)];
 }
 

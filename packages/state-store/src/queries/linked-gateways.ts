@@ -1,5 +1,5 @@
 import { CONSUL_SERVICE_NAME, referredName } from '@tribune/model';
-import { qualifyLike } from '@tribune/tenancy';
+import { DEFAULT_TENANT, lowerCased, qualify, qualifyLike, type StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 
@@ -10,27 +10,27 @@ const WILDCARD = '*';
 /** The terminating gateways through which the mesh reaches a service. */
 export interface LinkedGateways {
   /** In lower case. */
-  readonly names: readonly string[];
+  readonly names: readonly StoredName[];
   /** A gateway has `*`: the instances of the service, and its defaults, decide whether it is among them. */
   readonly hasWildcard: boolean;
 }
 
 const NONE: LinkedGateways = { names: [], hasWildcard: false };
 
-export function linkedGateways(tables: ReadTables, service: string): LinkedGateways {
+export function linkedGateways(tables: ReadTables, service: StoredName): LinkedGateways {
   const gateways = possibleGateways(tables, service);
   if (gateways.length === 0) return NONE;
   const naming = gateways.filter((gateway) => servicesBehind(gateway).has(service.toLowerCase()));
   const hasWildcard = naming.length < gateways.length;
   const linked = hasWildcard && fitsWildcard(tables, service) ? gateways : naming;
-  return { names: linked.map(({ name }) => name.toLowerCase()), hasWildcard };
+  return { names: linked.map(({ name }) => lowerCased(name)), hasWildcard };
 }
 
 /** The entries of the gateways that name the service, or `*`. */
-export const possibleGateways = ({ entries }: ReadTables, service: string): readonly EntryRow[] =>
+export const possibleGateways = ({ entries }: ReadTables, service: StoredName): readonly EntryRow[] =>
   entries.ofKind(TERMINATING_GATEWAY).filter((row) => mayLeadTo(row, service));
 
-export function mayLeadTo(row: EntryRow, service: string): boolean {
+export function mayLeadTo(row: EntryRow, service: StoredName): boolean {
   if (row.kind !== TERMINATING_GATEWAY) return false;
   const services = servicesBehind(row);
   return services.has(service.toLowerCase()) || services.has(qualifyLike(service, WILDCARD));
@@ -44,21 +44,21 @@ export const changesEntry = (delta: Delta, fits: (row: EntryRow) => boolean): bo
   delta.table === 'entries' && (fits(delta.row) || (delta.op === 'put' && !!delta.before && fits(delta.before)));
 
 /** `*` stands for the services that do not speak for themselves in the mesh, and for destinations outside of the catalog. */
-function fitsWildcard({ services, entries }: ReadTables, service: string): boolean {
+function fitsWildcard({ services, entries }: ReadTables, service: StoredName): boolean {
   if (service !== CONSUL_SERVICE_NAME && services.hasPlain(service)) return true;
   const defaults = entries.named(SERVICE_DEFAULTS, service);
   return defaults !== undefined && Boolean(membersOf(defaults.value)['Destination']);
 }
 
 /** Entries that are not valid here cannot be refused any more. */
-export function namedServices(gateway: string, value: string): readonly string[] {
+export function namedServices(gateway: string, value: string): readonly StoredName[] {
   const { Services: services, Partition: partition } = membersOf(value);
   if (!Array.isArray(services)) return [];
   return (services as readonly (LinkedService | null)[]).map((one) =>
     // Only entries that were written with tenants have a partition.
     partition
       ? referredName(gateway, String(one?.Name), { Namespace: typeof one?.Namespace === 'string' ? one.Namespace : '' })
-      : String(one?.Name),
+      : qualify(DEFAULT_TENANT, String(one?.Name)),
   );
 }
 

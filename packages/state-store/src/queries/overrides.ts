@@ -7,19 +7,20 @@ import {
   type HealthCheck,
   type Override,
 } from '@tribune/model';
+import { decodedName, type StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { EntryRow } from '../view/delta';
 
 type Entries = Pick<ReadTables, 'entries'>;
 
 /** What was set at a server for an instance, or for the node without an id. */
-export function overrideOf({ entries }: Entries, node: string, serviceId = ''): Override | undefined {
+export function overrideOf({ entries }: Entries, node: string, serviceId: StoredName = ''): Override | undefined {
   const row = entries.get(overrideKind(node), overrideName(serviceId));
   return row && overrideFrom(row);
 }
 
 /** Everything that was set for a node and its instances, by {@link overrideName}. */
-export function overridesOn({ entries }: Entries, node: string): ReadonlyMap<string, Override> {
+export function overridesOn({ entries }: Entries, node: string): ReadonlyMap<StoredName, Override> {
   return new Map(entries.ofKind(overrideKind(node)).map((row) => [row.name, overrideFrom(row)]));
 }
 
@@ -28,7 +29,7 @@ export const overrideRows = ({ entries }: Entries): readonly EntryRow[] => entri
 
 /** A restored backup can contain anything, and must not stop the servers. */
 export function overrideFrom({ kind, value }: Pick<EntryRow, 'kind' | 'value'>): Override {
-  const unset = { node: kind.slice(OVERRIDE_KINDS.length) };
+  const unset = { node: decodedName(kind.slice(OVERRIDE_KINDS.length)) };
   try {
     const override = { ...unset, ...(JSON.parse(value) as object) };
     return typeof override.node === 'string' ? override : unset;
@@ -38,11 +39,11 @@ export function overrideFrom({ kind, value }: Pick<EntryRow, 'kind' | 'value'>):
 }
 
 /** The weight that was set for an instance, or for its node. */
-export const weightSetFor = (tables: Entries, node: string, serviceId: string): number | undefined =>
+export const weightSetFor = (tables: Entries, node: string, serviceId: StoredName): number | undefined =>
   overrideOf(tables, node, serviceId)?.weight ?? overrideOf(tables, node)?.weight;
 
 /** A check as its agent has registered it, without what servers have set. */
-export function registeredCheck(tables: ReadTables, node: string, checkId: string): HealthCheck | undefined {
+export function registeredCheck(tables: ReadTables, node: StoredName, checkId: StoredName): HealthCheck | undefined {
   const row = tables.checks.get(node, checkId);
   const about = overridingCheckOf(checkId);
   const override = about && overrideOf(tables, node, about.serviceId);

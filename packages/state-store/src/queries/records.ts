@@ -1,4 +1,5 @@
 import type { Session } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { entryIndexName } from '../tables/indexes';
 import type { ReadTables } from '../tables/tables';
 import type { CoordinateRow, EntryRow, SettingRow } from '../view/delta';
@@ -14,12 +15,12 @@ export function sessions(tables: ReadTables): Indexed<readonly Session[]> {
   return indexed(tables.indexes.get('sessions'), [...tables.sessions.rows()], ['sessions']);
 }
 
-export function nodeSessions(tables: ReadTables, node: string): Indexed<readonly Session[]> {
+export function nodeSessions(tables: ReadTables, node: StoredName): Indexed<readonly Session[]> {
   return indexed(tables.indexes.get('sessions'), tables.sessions.onNode(node), [`node-sessions/${node.toLowerCase()}`]);
 }
 
 /** Coordinates of every node, or of one. */
-export function coordinates(tables: ReadTables, node?: string): Indexed<readonly CoordinateRow[]> {
+export function coordinates(tables: ReadTables, node?: StoredName): Indexed<readonly CoordinateRow[]> {
   const rows = node === undefined ? [...tables.coordinates.rows()] : tables.coordinates.ofNode(node);
   return indexed(tables.indexes.get('coordinates'), rows, ['coordinates']);
 }

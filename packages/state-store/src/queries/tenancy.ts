@@ -7,7 +7,7 @@ import {
   type Namespace,
   type Partition,
 } from '@tribune/model';
-import { DEFAULT_NAME, type Tenancy, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, unscoped, type Tenancy, type Tenant } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta, EntryRow } from '../view/delta';
 
@@ -27,7 +27,7 @@ export const isTenancySwitch = (delta: Delta): boolean => delta.table === 'entri
 
 /** Returns undefined if the partition does not exist. */
 export function partitionOf({ entries }: Entries, name: string): Partition | undefined {
-  const row = entries.get(PARTITION, name);
+  const row = entries.get(PARTITION, unscoped(name));
   if (row) return valueOf(row);
   return name === DEFAULT_NAME ? { Description: 'Builtin Default Partition' } : undefined;
 }

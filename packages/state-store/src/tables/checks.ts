@@ -1,6 +1,6 @@
 import type { HealthCheck } from '@tribune/model';
 import { BoundedMap } from '@tribune/platform';
-import { qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
+import { qualify, qualifyLike, type StoredName, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -16,11 +16,11 @@ import { tenantRanges } from './tenant-ranges';
  *     byStatus    status \0 node \0 check          → check
  */
 export interface ReadChecks extends ReadTable<HealthCheck> {
-  get(node: string, checkId: string): HealthCheck | undefined;
-  onNode(node: string): HealthCheck[];
+  get(node: StoredName, checkId: StoredName): HealthCheck | undefined;
+  onNode(node: StoredName): HealthCheck[];
   /** Checks of one instance, or of the node itself when `serviceId` is ''. */
-  ofInstance(node: string, serviceId: string): readonly HealthCheck[];
-  ofService(service: string): HealthCheck[];
+  ofInstance(node: StoredName, serviceId: StoredName): readonly HealthCheck[];
+  ofService(service: StoredName): HealthCheck[];
   withStatus(status: string): HealthCheck[];
 }
 

@@ -2,12 +2,15 @@
 import {
   ANY_NAMESPACE,
   DEFAULT_NAME,
+  DEFAULT_TENANT,
   isInTenant,
   isQualified,
   isUnder,
   localName,
   partitionPrefix,
+  qualify,
   tenantOf,
+  type StoredName,
 } from '@tribune/tenancy';
 
 export const spansNamespaces = (prefix: string): boolean =>
@@ -19,10 +22,13 @@ export const coversKey = (prefix: string, key: string): boolean =>
     : isUnder(prefix, key);
 
 /** Returns prefixes without `*` that together include all keys of this one, for topics and watches. */
-export function plainPrefixes(prefix: string): readonly string[] {
+export function plainPrefixes(prefix: StoredName): readonly StoredName[] {
   if (!spansNamespaces(prefix)) return [prefix];
   const { partition } = tenantOf(prefix);
-  return [...(partition === DEFAULT_NAME ? [localName(prefix)] : []), partitionPrefix(partition)];
+  return [
+    ...(partition === DEFAULT_NAME ? [qualify(DEFAULT_TENANT, localName(prefix))] : []),
+    partitionPrefix(partition),
+  ];
 }
 
 /** A prefix that ends within the qualifier would be authorized for the default tenant, and match the keys of others. */

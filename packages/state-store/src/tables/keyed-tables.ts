@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -41,7 +41,7 @@ export abstract class KeyedTable<Row> implements ReadTable<Row>, Table<Row> {
 
 /** Network coordinates, one per node and network segment. */
 export interface ReadCoordinates extends ReadTable<CoordinateRow> {
-  ofNode(node: string): CoordinateRow[];
+  ofNode(node: StoredName): CoordinateRow[];
 }
 
 export class CoordinateTable extends KeyedTable<CoordinateRow> implements ReadCoordinates {
@@ -64,7 +64,7 @@ export class CoordinateTable extends KeyedTable<CoordinateRow> implements ReadCo
 
 /** Keys that cannot be locked for a while, because the session of their last holder was invalidated. */
 export interface ReadLockDelays extends ReadTable<LockDelayRow> {
-  get(key: string): LockDelayRow | undefined;
+  get(key: StoredName): LockDelayRow | undefined;
 }
 
 export class LockDelayTable extends KeyedTable<LockDelayRow> implements ReadLockDelays {
@@ -102,11 +102,11 @@ export class SettingTable extends KeyedTable<SettingRow> implements ReadSettings
 
 /** Objects of several kinds (certificate authorities, …) by kind and name. */
 export interface ReadEntries extends ReadTable<EntryRow> {
-  get(kind: string, name: string): EntryRow | undefined;
+  get(kind: string, name: StoredName): EntryRow | undefined;
   /** The one with this name in any letter case. Of several, the given spelling counts first, then the one in lower case. */
-  named(kind: string, name: string): EntryRow | undefined;
+  named(kind: string, name: StoredName): EntryRow | undefined;
   /** All whose names differ from this one only in letter case, or not at all. Earlier versions can have stored several. */
-  spellings(kind: string, name: string): EntryRow[];
+  spellings(kind: string, name: StoredName): EntryRow[];
   /** All of a kind, by name. */
   ofKind(kind: string): EntryRow[];
   /** All of the kinds that start with a text. */

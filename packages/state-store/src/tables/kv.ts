@@ -1,5 +1,5 @@
 import type { KvEntry } from '@tribune/model';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import { SEPARATOR, sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -14,12 +14,12 @@ import { tenantRanges } from './tenant-ranges';
  * A row is in `bySession` exactly while its `session` is not empty.
  */
 export interface ReadKv extends ReadTable<KvEntry> {
-  get(key: string): KvEntry | undefined;
+  get(key: StoredName): KvEntry | undefined;
   /** Entries whose key starts with `prefix`, in byte order of their keys. */
-  withPrefix(prefix: string): KvEntry[];
-  eachWithPrefix(prefix: string, visit: (entry: KvEntry) => boolean | void): void;
+  withPrefix(prefix: StoredName): KvEntry[];
+  eachWithPrefix(prefix: StoredName, visit: (entry: KvEntry) => boolean | void): void;
   /** All entries in byte order of their keys, or those behind the key `after`. */
-  rows(after?: string): IterableIterator<KvEntry>;
+  rows(after?: StoredName): IterableIterator<KvEntry>;
   /** The entries that this session has locked. */
   heldBy(session: string): KvEntry[];
 }

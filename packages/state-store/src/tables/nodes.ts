@@ -1,5 +1,5 @@
 import type { Node } from '@tribune/model';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -7,12 +7,12 @@ import { tenantRanges } from './tenant-ranges';
 
 /** Nodes by name and by UUID. At most one node has a given non-empty id. */
 export interface ReadNodes extends ReadTable<Node> {
-  get(name: string): Node | undefined;
+  get(name: StoredName): Node | undefined;
   byId(id: string): Node | undefined;
   /** The node whose id starts with these hex digits (at least two, with dashes), if only one does. */
   byIdPrefix(prefix: string): Node | undefined;
   /** All nodes by name, or those behind the name `after`. */
-  rows(after?: string): IterableIterator<Node>;
+  rows(after?: StoredName): IterableIterator<Node>;
 }
 
 export class NodeTable implements ReadNodes, Table<Node> {

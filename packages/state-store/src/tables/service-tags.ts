@@ -1,12 +1,13 @@
 import type { ServiceInstance } from '@tribune/model';
+import { truncated, type StoredName } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import type { ReadServices } from './services';
 
-export type TagsByService = ReadonlyMap<string, readonly string[]>;
+export type TagsByService = ReadonlyMap<StoredName, readonly string[]>;
 
 /** The tags of all instances of each service, in order of appearance. */
 export function tagsByService(instances: Iterable<ServiceInstance>): TagsByService {
-  const tagsOf = new Map<string, Set<string>>();
+  const tagsOf = new Map<StoredName, Set<string>>();
   for (const instance of instances) {
     let tags = tagsOf.get(instance.service);
     if (!tags) tagsOf.set(instance.service, (tags = new Set()));
@@ -16,7 +17,7 @@ export function tagsByService(instances: Iterable<ServiceInstance>): TagsByServi
 }
 
 /** The table lists a name that contains the separator under the part before it. */
-const stemOf = (service: string): string => service.split(SEPARATOR, 1)[0]!;
+const stemOf = (service: StoredName): StoredName => truncated(service, service.split(SEPARATOR, 1)[0]!.length);
 
 /**
  * Caches the tags of each service. Prometheus and load balancers watch the list of services, and get it again after each change of
@@ -33,12 +34,12 @@ export class TagCache {
     return (this.whole ??= new Map(this.entries()));
   }
 
-  forget(service: string): void {
+  forget(service: StoredName): void {
     this.whole = undefined;
     if (this.byName.size > 0) this.byName.delete(nameKey(stemOf(service)));
   }
 
-  private *entries(): Generator<readonly [string, readonly string[]]> {
+  private *entries(): Generator<readonly [StoredName, readonly string[]]> {
     for (let name = this.nameAfter(undefined); name !== undefined; name = this.nameAfter(name)) {
       const key = nameKey(name);
       if (!this.byName.has(key)) this.byName.set(key, tagsByService(this.services.named(name)));
@@ -46,7 +47,7 @@ export class TagCache {
     }
   }
 
-  private nameAfter(name: string | undefined): string | undefined {
+  private nameAfter(name: StoredName | undefined): StoredName | undefined {
     const [first] = this.services.byName(name);
     return first && stemOf(first.service);
   }

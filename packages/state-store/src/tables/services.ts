@@ -1,6 +1,6 @@
 import { proxyDestination, type ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
-import { qualify, qualifyLike, type Tenant } from '@tribune/tenancy';
+import { qualify, qualifyLike, type StoredName, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import { TagCache, type TagsByService } from './service-tags';
@@ -22,22 +22,22 @@ const AFTER_SEPARATOR = '\x01';
 export interface ReadServices extends ReadTable<ServiceInstance> {
   /** The number of proxies and native instances. */
   readonly meshSize: number;
-  get(node: string, id: string): ServiceInstance | undefined;
-  onNode(node: string): ServiceInstance[];
+  get(node: StoredName, id: StoredName): ServiceInstance | undefined;
+  onNode(node: StoredName): ServiceInstance[];
   /** Instances of a service, by node and id. */
-  named(service: string): ServiceInstance[];
-  hasNamed(service: string): boolean;
+  named(service: StoredName): ServiceInstance[];
+  hasNamed(service: StoredName): boolean;
   /** Whether an instance has exactly this name, including letter case. */
-  hasSpelled(service: string): boolean;
+  hasSpelled(service: StoredName): boolean;
   /** Whether one of its instances {@link isPlainInstance}. */
-  hasPlain(service: string): boolean;
+  hasPlain(service: StoredName): boolean;
   /** Instances that accept Connect traffic for a service: its proxies and native instances, then those of these gateways to it. */
-  connectFor(service: string, gateways?: readonly string[]): ServiceInstance[];
-  hasConnectFor(service: string): boolean;
+  connectFor(service: StoredName, gateways?: readonly StoredName[]): ServiceInstance[];
+  hasConnectFor(service: StoredName): boolean;
   /** The instances of all kinds of gateways, ordered by service name. */
   gateways(): ServiceInstance[];
   /** All instances ordered by service name, or those of the services behind the name `after`. */
-  byName(after?: string): IterableIterator<ServiceInstance>;
+  byName(after?: StoredName): IterableIterator<ServiceInstance>;
   /** The tags of all instances of each service, ordered by service name. */
   tags(): TagsByService;
   /** All instances by node and id, or those behind the instance `after`. */
@@ -190,7 +190,7 @@ export const isPlainInstance = ({ kind, connectNative }: ServiceInstance): boole
 /** The service whose Connect traffic this instance accepts, if any. */
 export function connectTarget(
   instance: Pick<ServiceInstance, 'kind' | 'service' | 'proxy' | 'connectNative'>,
-): string | undefined {
+): StoredName | undefined {
   if (instance.kind === 'connect-proxy') return proxyDestination(instance);
   return instance.connectNative ? instance.service : undefined;
 }

@@ -1,5 +1,5 @@
 import type { Session } from '@tribune/model';
-import { qualify, type Tenant } from '@tribune/tenancy';
+import { qualify, type StoredName, type Tenant } from '@tribune/tenancy';
 import { nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -8,8 +8,8 @@ import { TenantIndex } from './tenant-index';
 /** Sessions by id, by node, and by each check that they depend on. */
 export interface ReadSessions extends ReadTable<Session> {
   get(id: string): Session | undefined;
-  onNode(node: string): Session[];
-  dependingOn(node: string, checkId: string): Session[];
+  onNode(node: StoredName): Session[];
+  dependingOn(node: StoredName, checkId: StoredName): Session[];
 }
 
 export class SessionTable implements ReadSessions, Table<Session> {
@@ -80,6 +80,6 @@ export class SessionTable implements ReadSessions, Table<Session> {
 const qualifierOf = ({ tenant }: Session): string => (tenant ? qualify(tenant, '') : '');
 
 /** Ids of the checks, all on the session's node, that the session depends on. */
-export function sessionChecks(session: Pick<Session, 'nodeChecks' | 'serviceChecks'>): string[] {
+export function sessionChecks(session: Pick<Session, 'nodeChecks' | 'serviceChecks'>): StoredName[] {
   return [...(session.nodeChecks ?? []), ...(session.serviceChecks ?? []).map((check) => check.id)];
 }

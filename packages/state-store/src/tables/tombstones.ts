@@ -1,4 +1,4 @@
-import { isUnder } from '@tribune/tenancy';
+import { isUnder, type StoredName } from '@tribune/tenancy';
 import { sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -8,12 +8,12 @@ import type { TombstoneRow } from '../view/delta';
  * Deleted keys, so that the index of a prefix does not decrease when its newest key is deleted. Old ones are reaped.
  */
 export interface ReadTombstones extends ReadTable<TombstoneRow> {
-  get(key: string): TombstoneRow | undefined;
-  withPrefix(prefix: string): TombstoneRow[];
+  get(key: StoredName): TombstoneRow | undefined;
+  withPrefix(prefix: StoredName): TombstoneRow[];
   /** Tombstones of trees that include the prefix. */
-  treesAbove(prefix: string): TombstoneRow[];
+  treesAbove(prefix: StoredName): TombstoneRow[];
   /** The last revision at which something below this prefix was deleted; 0 if there is none. */
-  maxIndexWithPrefix(prefix: string): number;
+  maxIndexWithPrefix(prefix: StoredName): number;
 }
 
 export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {

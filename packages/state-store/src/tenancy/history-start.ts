@@ -1,5 +1,5 @@
 import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Namespace } from '@tribune/model';
-import { ANY_NAMESPACE, DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, DEFAULT_NAME, unscoped, type Tenant } from '@tribune/tenancy';
 import { latestEntryIndex } from '../queries/records';
 import type { ReadTables } from '../tables/tables';
 import type { EntryRow } from '../view/delta';
@@ -17,7 +17,7 @@ export function tenantHistory({ entries, indexes }: ReadTables, tenant: Tenant):
   const isPartition = tenant.namespace === DEFAULT_NAME || tenant.namespace === ANY_NAMESPACE;
   if (isPartition && tenant.partition === DEFAULT_NAME) return { start: 0 };
   const entry = isPartition
-    ? entries.get(PARTITION, tenant.partition)
+    ? entries.get(PARTITION, unscoped(tenant.partition))
     : entries.get(NAMESPACE, namespaceEntryName(tenant));
   if (!entry) return { start: Infinity };
   const { ID: id, HistoryAfter: start = entry.createIndex } = JSON.parse(entry.value) as Namespace;

@@ -10,6 +10,7 @@ import {
   type Node,
   type ServiceInstance,
 } from '@tribune/model';
+import { unscoped, type StoredName } from '@tribune/tenancy';
 import type { Command, KvOperation, KvTxnRead, TxnOperation, Unindexed } from '../commands/command';
 import { aCheck, aNode, aService, aSession } from './builders';
 
@@ -30,7 +31,7 @@ export const SESSION_IDS = [
 /** Includes keys whose UTF-16 order is not their byte order. */
 export const KEYS = ['a', 'a/', 'a/b', 'a/b/c', 'a/b/d', 'ab', 'b', 'b/x', '\u{1F600}', '\uFF5E', 'é', ''];
 
-const someOf = (values: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...values);
+const someOf = (values: readonly string[]): fc.Arbitrary<StoredName> => fc.constantFrom(...values.map(unscoped));
 const nodeName = someOf(NODES);
 const index = fc.integer({ min: 0, max: 30 });
 const bytes = fc.uint8Array({ maxLength: 3 });

@@ -1,11 +1,12 @@
 import type { HealthCheck, Node, ServiceInstance, Session } from '@tribune/model';
+import { inDefaultTenant, type Local } from '@tribune/tenancy';
 
 /** Including the fields that commands can omit. */
 type Complete<T> = Omit<T, 'createIndex' | 'modifyIndex'>;
 
 /** Records with defaults for all fields; a test sets only those that it is about. */
-export function aNode(fields: Partial<Node> = {}): Complete<Node> {
-  return {
+export function aNode(fields: Partial<Local<Node>> = {}): Complete<Node> {
+  return inDefaultTenant({
     id: '',
     node: 'n1',
     address: '10.0.0.1',
@@ -14,11 +15,11 @@ export function aNode(fields: Partial<Node> = {}): Complete<Node> {
     meta: null,
     locality: null,
     ...fields,
-  };
+  });
 }
 
-export function aService(fields: Partial<ServiceInstance> = {}): Complete<ServiceInstance> {
-  return {
+export function aService(fields: Partial<Local<ServiceInstance>> = {}): Complete<ServiceInstance> {
+  return inDefaultTenant({
     node: 'n1',
     id: fields.service ?? 'web',
     service: fields.id ?? 'web',
@@ -36,11 +37,11 @@ export function aService(fields: Partial<ServiceInstance> = {}): Complete<Servic
     connectNative: false,
     locality: null,
     ...fields,
-  };
+  });
 }
 
-export function aCheck(fields: Partial<HealthCheck> = {}): Complete<HealthCheck> {
-  return {
+export function aCheck(fields: Partial<Local<HealthCheck>> = {}): Complete<HealthCheck> {
+  return inDefaultTenant({
     node: 'n1',
     checkId: 'alive',
     name: fields.checkId ?? 'alive',
@@ -56,11 +57,11 @@ export function aCheck(fields: Partial<HealthCheck> = {}): Complete<HealthCheck>
     exposedPort: 0,
     definition: {},
     ...fields,
-  };
+  });
 }
 
-export function aSession(fields: Partial<Session> = {}): Complete<Session> {
-  return {
+export function aSession(fields: Partial<Local<Session>> = {}): Complete<Session> {
+  return inDefaultTenant({
     id: '11111111-1111-1111-1111-111111111111',
     name: '',
     node: 'n1',
@@ -70,5 +71,5 @@ export function aSession(fields: Partial<Session> = {}): Complete<Session> {
     nodeChecks: null,
     serviceChecks: null,
     ...fields,
-  };
+  });
 }

@@ -1,5 +1,6 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { Command, KvOperation, TxnOperation, Unindexed } from '../commands/command';
 import type { Outcome } from '../commands/outcome';
 import { encodeCommand } from '../encoding/command-codec';
@@ -35,19 +36,19 @@ export class Harness {
   }
 
   set(key: string, text: string, flags = 0n): Outcome {
-    return this.kv({ verb: 'set', key, value: Buffer.from(text), flags });
+    return this.kv({ verb: 'set', key: inDefaultTenant(key), value: Buffer.from(text), flags });
   }
 
   lock(key: string, session: string, text = 'held'): Outcome {
-    return this.kv({ verb: 'lock', key, value: Buffer.from(text), flags: 0n, session });
+    return this.kv({ verb: 'lock', key: inDefaultTenant(key), value: Buffer.from(text), flags: 0n, session });
   }
 
   unlock(key: string, session: string, text = 'free'): Outcome {
-    return this.kv({ verb: 'unlock', key, value: Buffer.from(text), flags: 0n, session });
+    return this.kv({ verb: 'unlock', key: inDefaultTenant(key), value: Buffer.from(text), flags: 0n, session });
   }
 
   entry(key: string): KvEntry | undefined {
-    return this.tables.kv.get(key);
+    return this.tables.kv.get(inDefaultTenant(key));
   }
 
   txn(...operations: TxnOperation[]): Outcome {
@@ -73,7 +74,7 @@ export class Harness {
   }
 
   deregister(node: string, what: { serviceId?: string; checkId?: string } = {}): Outcome {
-    return this.apply({ type: 'deregister', node, ...what });
+    return this.apply(inDefaultTenant<Command>({ type: 'deregister', node, ...what }));
   }
 
   createSession(id: string, more: Partial<Session> = {}): Outcome {

@@ -1,4 +1,5 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /** Every row of the state, by table. The key of a row consists of its unique fields, so a replica is a plain copy. */
 export interface Rows {
@@ -18,18 +19,18 @@ export interface Rows {
 export type TableName = keyof Rows;
 
 export interface TombstoneRow {
-  readonly key: string;
+  readonly key: StoredName;
   readonly index: number;
   /** Everything below `key` was deleted, not only the key: one row for a tree of any size. */
   readonly tree: boolean;
 }
 export interface LockDelayRow {
-  readonly key: string;
+  readonly key: StoredName;
   readonly delayNs: number;
   readonly createIndex: number;
 }
 export interface CoordinateRow {
-  readonly node: string;
+  readonly node: StoredName;
   readonly segment: string;
   readonly vec: readonly number[];
   readonly error: number;
@@ -44,7 +45,7 @@ export interface SettingRow {
 }
 export interface EntryRow {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   /** JSON text. */
   readonly value: string;
   /** The session that it ends with; '' for none. */

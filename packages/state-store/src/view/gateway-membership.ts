@@ -1,3 +1,4 @@
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import { changesEntry, isDefaultsOf, mayLeadTo, possibleGateways } from '../queries/linked-gateways';
 import { serviceIndexName } from '../tables/indexes';
 import type { ReadTables } from '../tables/tables';
@@ -6,21 +7,21 @@ import type { Delta, EntryRow } from './delta';
 /** The terminating gateways that may lead to a service: its subscribers get their entries, indexes and instances. */
 export class GatewayMembership {
   /** In lower case. */
-  private names: readonly string[];
+  private names: readonly StoredName[];
 
   constructor(
-    private readonly service: string,
+    private readonly service: StoredName,
     tables: ReadTables,
   ) {
     this.names = gatewayNames(tables, service);
   }
 
-  get all(): readonly string[] {
+  get all(): readonly StoredName[] {
     return this.names;
   }
 
-  has(gateway: string): boolean {
-    return this.names.length > 0 && this.names.includes(gateway.toLowerCase());
+  has(gateway: StoredName): boolean {
+    return this.names.length > 0 && this.names.includes(lowerCased(gateway));
   }
 
   hasIndex(name: string): boolean {
@@ -32,7 +33,7 @@ export class GatewayMembership {
    *
    * @param tables the state after the whole batch
    */
-  onEntry(tables: ReadTables, delta: Extract<Delta, { table: 'entries' }>, out: Delta[]): readonly string[] {
+  onEntry(tables: ReadTables, delta: Extract<Delta, { table: 'entries' }>, out: Delta[]): readonly StoredName[] {
     if (!changesEntry(delta, this.covers)) return [];
     out.push(this.covers(delta.row) ? delta : { table: 'entries', op: 'delete', row: delta.row });
     const before = this.names;
@@ -54,5 +55,5 @@ export class GatewayMembership {
   private readonly covers = (row: EntryRow): boolean => mayLeadTo(row, this.service) || isDefaultsOf(row, this.service);
 }
 
-const gatewayNames = (tables: ReadTables, service: string): readonly string[] =>
-  possibleGateways(tables, service).map(({ name }) => name.toLowerCase());
+const gatewayNames = (tables: ReadTables, service: StoredName): readonly StoredName[] =>
+  possibleGateways(tables, service).map(({ name }) => lowerCased(name));

@@ -1,11 +1,12 @@
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { Delta } from './delta';
 import { GatewayMembership } from './gateway-membership';
 import { hostRows, puts } from './topic-snapshot';
 import { isCheckNamed, isInstanceOf } from './topics';
 
-const NO_NAMES: readonly string[] = [];
+const NO_NAMES: readonly StoredName[] = [];
 
 /**
  * The rows that currently belong to a service: its instances and those of its gateways, their nodes with node checks, and
@@ -19,12 +20,12 @@ const NO_NAMES: readonly string[] = [];
  */
 export class ServiceMembership {
   readonly gateways: GatewayMembership;
-  private readonly service: string;
+  private readonly service: StoredName;
   /** node → ids of its instances, in lower case. */
   private readonly members = new Map<string, Set<string>>();
 
-  constructor(service: string, tables: ReadTables) {
-    this.service = service.toLowerCase();
+  constructor(service: StoredName, tables: ReadTables) {
+    this.service = lowerCased(service);
     this.gateways = new GatewayMembership(this.service, tables);
     for (const instance of tables.services.named(service)) this.add(instance);
     for (const instance of tables.services.connectFor(service, this.gateways.all)) this.add(instance);
@@ -33,7 +34,7 @@ export class ServiceMembership {
   next(tables: ReadTables, deltas: readonly Delta[]): Delta[] {
     const out: Delta[] = [];
     const left: ServiceInstance[] = [];
-    let changedGateways: readonly string[] = NO_NAMES;
+    let changedGateways: readonly StoredName[] = NO_NAMES;
     for (const delta of deltas) {
       if (delta.table !== 'entries') this.onDelta(tables, delta, out, left);
       else changedGateways = changedGateways.concat(this.gateways.onEntry(tables, delta, out));
@@ -96,7 +97,7 @@ export class ServiceMembership {
   private drop(tables: ReadTables, instance: ServiceInstance, out: Delta[]): void {
     const now = tables.services.get(instance.node, instance.id);
     if (now && this.belongs(now)) return;
-    const node = instance.node.toLowerCase();
+    const node = lowerCased(instance.node);
     const ids = this.members.get(node);
     if (!ids?.delete(instance.id.toLowerCase())) return;
     this.retract(puts('checks', tables.checks.ofInstance(instance.node, instance.id)), out);

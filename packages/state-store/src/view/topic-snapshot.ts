@@ -1,5 +1,5 @@
 import type { Topic } from '@tribune/protocol';
-import { DEFAULT_TENANT, isQualified } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isQualified, lowerCased, type StoredName } from '@tribune/tenancy';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
 import { hasTenants } from '../queries/tenancy';
 import { allRows } from '../snapshot/chunks';
@@ -55,7 +55,7 @@ function* indexRows(tables: ReadTables, topic: Exclude<Topic, { kind: 'all' }>):
 }
 
 /** The empty prefix covers only the default tenant. */
-function* keyRows(tables: ReadTables, prefix: string): Generator<Delta> {
+function* keyRows(tables: ReadTables, prefix: StoredName): Generator<Delta> {
   const isOfDefault = prefix === '' && hasTenants(tables);
   const tombstones = tables.tombstones.withPrefix(prefix);
   yield* puts('tombstones', tables.tombstones.treesAbove(prefix));
@@ -63,7 +63,7 @@ function* keyRows(tables: ReadTables, prefix: string): Generator<Delta> {
   yield* puts('kv', (isOfDefault ? inTenant(tables, DEFAULT_TENANT) : tables).kv.withPrefix(prefix));
 }
 
-function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {
+function* nodeRows(tables: ReadTables, name: StoredName): Generator<Delta> {
   const node = tables.nodes.get(name);
   if (node) yield put('nodes', node);
   yield* puts('services', tables.services.onNode(name));
@@ -71,11 +71,11 @@ function* nodeRows(tables: ReadTables, name: string): Generator<Delta> {
 }
 
 /** The configuration entries in the topic of a service. Its other rows are about nodes and services. */
-export const serviceEntries = (tables: ReadTables, service: string): Iterable<Delta> =>
+export const serviceEntries = (tables: ReadTables, service: StoredName): Iterable<Delta> =>
   puts('entries', [...possibleGateways(tables, service), ...tables.entries.spellings(SERVICE_DEFAULTS, service)]);
 
 /** A native instance is included twice. A replica stores it once. */
-function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
+function* serviceRows(tables: ReadTables, service: StoredName): Generator<Delta> {
   const names = possibleGateways(tables, service).map(({ name }) => name);
   yield* serviceEntries(tables, service);
   yield* puts(
@@ -83,7 +83,7 @@ function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
     names.flatMap((name) => tables.indexes.find({ name: serviceIndexName(name), index: 0 }) ?? []),
   );
   const instances = [...tables.services.named(service), ...tables.services.connectFor(service, names)];
-  for (const name of new Set(instances.map((instance) => instance.node.toLowerCase()))) {
+  for (const name of new Set(instances.map((instance) => lowerCased(instance.node)))) {
     yield* hostRows(tables, name);
   }
   for (const instance of instances) {
@@ -95,7 +95,7 @@ function* serviceRows(tables: ReadTables, service: string): Generator<Delta> {
 }
 
 /** The rows of a node that are part of the health of each instance on it. */
-export function* hostRows(tables: ReadTables, name: string): Generator<Delta> {
+export function* hostRows(tables: ReadTables, name: StoredName): Generator<Delta> {
   const node = tables.nodes.get(name);
   if (node) yield put('nodes', node);
   yield* puts('checks', tables.checks.ofInstance(name, ''));

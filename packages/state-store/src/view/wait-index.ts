@@ -1,4 +1,5 @@
 import { STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { connectTarget } from '../tables/services';
 import type { Delta } from './delta';
 import { ROW_WATCH, touchRow } from './row-watches';
@@ -136,7 +137,7 @@ function touchCatalog(tables: ReadTables, delta: Delta, touch: (key: WatchKey) =
 }
 
 /** A node's row and its own checks belong to the health of every instance on it. */
-function touchNode(tables: ReadTables, node: string, touch: (key: WatchKey) => void): void {
+function touchNode(tables: ReadTables, node: StoredName, touch: (key: WatchKey) => void): void {
   touch(`node/${node.toLowerCase()}`);
   for (const instance of tables.services.onNode(node)) touchService(instance, touch);
 }

@@ -2,6 +2,7 @@ import { parseGoDuration } from '@tribune/http-api';
 import type { Clock, Timer } from '@tribune/platform';
 import { leasedNodeOf, type LeaseKey, type LeaseRenewal, type ServiceInstance } from '@tribune/model';
 import type { Command, Delta, View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /** As in Consul, the leader ends a session after twice its TTL. */
 const TTL_GRACE = 2;
@@ -61,7 +62,15 @@ export class ExpiryDuties {
     this.set(leaseTimer(id), lease!.ttlMs, () => this.propose({ type: 'lease-end', leases }));
   }
 
-  private timeLockDelay({ key, delayNs, createIndex }: { key: string; delayNs: number; createIndex: number }): void {
+  private timeLockDelay({
+    key,
+    delayNs,
+    createIndex,
+  }: {
+    key: StoredName;
+    delayNs: number;
+    createIndex: number;
+  }): void {
     this.set(delayTimer(key), delayNs / 1e6, () =>
       this.propose({ type: 'lock-delay-expire', keys: [{ key, createIndex }] }),
     );

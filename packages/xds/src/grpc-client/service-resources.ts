@@ -16,6 +16,7 @@ import {
   type Locality,
 } from '@tribune/model';
 import { serviceHealth, type WatchKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { clusterName, type NamedChain } from '../resources/cluster/chain-clusters';
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
@@ -41,7 +42,7 @@ const NOTHING: ReadonlyMap<string, Message> = new Map();
 const ADS: Message = { ads: {}, resourceApiVersion: 'V3' };
 
 /** A service as gRPC clients without a proxy reach it: its instances themselves, by the rules of its discovery chain. */
-export function serviceResources(service: string, sources: ClientSources): ServiceResources {
+export function serviceResources(service: StoredName, sources: ClientSources): ServiceResources {
   const reads = new InstanceReads(sources);
   const { chain, problems } = chainOf(service, sources);
   const clusters = [...chain.nodes.values()]
@@ -63,7 +64,7 @@ export function serviceResources(service: string, sources: ClientSources): Servi
 
 /** Entries that do not fit together have no effect: clients still find the instances. */
 function chainOf(
-  service: string,
+  service: StoredName,
   { tables, datacenter }: Sources,
 ): { readonly chain: DiscoveryChain; readonly problems: readonly string[] } {
   // Names of clusters have it, and nothing else here.
@@ -144,7 +145,7 @@ class InstanceReads {
   }
 
   /** The client's partition sees a service of another one only if it is exported. */
-  private own(service: string, partition: string): readonly CheckServiceNode[] {
+  private own(service: StoredName, partition: string): readonly CheckServiceNode[] {
     const { tables, allTables = tables } = this.sources;
     if (!isUsableIn(entriesIn(tables.entries), service, partition)) return [];
     const { value, watch } = serviceHealth(partitionOfName(service) === partition ? tables : allTables, service);
@@ -152,7 +153,7 @@ class InstanceReads {
     return value;
   }
 
-  private remote(datacenter: string, service: string): readonly CheckServiceNode[] {
+  private remote(datacenter: string, service: StoredName): readonly CheckServiceNode[] {
     const question = { datacenter, service, isDirect: true };
     this.asked.push(question);
     return this.sources.remote?.answer(question) ?? [];

@@ -92,7 +92,7 @@ export const clientTls = (commonTlsContext: Message | undefined, sni: string | u
   extension('tls', `${TLS}.UpstreamTlsContext`, { commonTlsContext, sni });
 
 /** Callers must have a certificate of the mesh. Whether they may connect is decided by a filter. */
-export const inboundTls = (state: CommonState, callers = state.identity): Message =>
+export const inboundTls = (state: CommonState, callers: string = state.identity): Message =>
   serverTls(meshContext({ leaf: state.identity, callers }, state, state.mesh?.TLS?.Incoming), {
     protocol: state.protocol,
     needsClientCertificate: true,

@@ -1,7 +1,7 @@
 import type { Grant } from '@tribune/acl';
 import type { Locality } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
-import { readable, type Tenant } from '@tribune/tenancy';
+import { readable, type StoredName, type Tenant } from '@tribune/tenancy';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { listener, serviceResources, type ServiceResources } from '../grpc-client/service-resources';
@@ -61,7 +61,7 @@ export class ClientConfiguration {
     });
   }
 
-  private service(service: string, tables: ReadTables): ServiceResources {
+  private service(service: StoredName, tables: ReadTables): ServiceResources {
     const { locality } = this.client;
     return serviceResources(service, {
       ...this.options,

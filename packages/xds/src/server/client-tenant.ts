@@ -1,16 +1,28 @@
 import { tenantProblem } from '@tribune/config-entry';
 import { invalidArgument } from '@tribune/protocol';
 import { hasTenants } from '@tribune/state-store';
-import { DEFAULT_TENANT, inPartition, isQualified, qualify, tenant, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  inDefaultTenant,
+  inPartition,
+  isQualified,
+  qualify,
+  tenant,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import type { StateCollaborators } from './followed-state';
 
 /** Turns the names that a client gives into stored names. */
 export interface ClientTenant {
-  name(given: string): string;
-  node(given: string): string;
+  name(given: string): StoredName;
+  node(given: string): StoredName;
 }
 
-const WITHOUT_TENANTS: ClientTenant = { name: (given) => given, node: (given) => given };
+const WITHOUT_TENANTS: ClientTenant = {
+  name: (given) => inDefaultTenant(given),
+  node: (given) => inDefaultTenant(given),
+};
 
 /** The parts that a client leaves empty are those of its token. Throws if it names no valid tenant. */
 export function clientTenant(named: Tenant, token: string, { view, access }: StateCollaborators): ClientTenant {

@@ -12,7 +12,7 @@ import {
 import { partitionOfName } from '@tribune/model';
 import type { CatalogApi } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
-import { displayName, localName, readable } from '@tribune/tenancy';
+import { displayName, localName, readable, type StoredName } from '@tribune/tenancy';
 import { ResourceEncoder } from '../codec/resource-encoder';
 import type { ResourceSet } from '../delta/messages';
 import { certificatesNeeded, type CertificateOwner } from '../resources/certificates';
@@ -34,8 +34,8 @@ export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'access' | 'remo
 
 /** A proxy, and the token that it shows. */
 export interface ProxyKey {
-  readonly node: string;
-  readonly id: string;
+  readonly node: StoredName;
+  readonly id: StoredName;
   readonly token: string;
   readonly envoyVersion: string | undefined;
 }

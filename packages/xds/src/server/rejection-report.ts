@@ -2,7 +2,7 @@ import { messageOf, type Logger } from '@tribune/platform';
 import { PROXY_REJECTION, rejectionName, type ProxyRejection } from '@tribune/model';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type Command, type View } from '@tribune/state-store';
-import { displayName } from '@tribune/tenancy';
+import { displayName, type StoredName } from '@tribune/tenancy';
 import type { Rejection } from '../delta/rejections';
 
 export interface ReportCollaborators {
@@ -38,7 +38,7 @@ export class RejectionReport {
     if (!this.isWriting) void this.write();
   }
 
-  private get shown(): Pick<ProxyRejection, 'node' | 'proxy'> {
+  private get shown(): Record<'node' | 'proxy', string> {
     return { node: displayName(this.proxy.node), proxy: displayName(this.proxy.proxy) };
   }
 
@@ -54,7 +54,7 @@ export class RejectionReport {
   }
 
   /** Reports about proxies that do not exist any more. */
-  private outdated(): readonly string[] {
+  private outdated(): readonly StoredName[] {
     const { entries, services } = this.collaborators.view.tables;
     return entries
       .ofKind(PROXY_REJECTION)
@@ -66,7 +66,7 @@ export class RejectionReport {
   }
 
   /** The log has it in any case. */
-  private async propose(name: string, value: string | undefined): Promise<void> {
+  private async propose(name: StoredName, value: string | undefined): Promise<void> {
     const { state, serviceToken, logger } = this.collaborators;
     const entry = { kind: PROXY_REJECTION, name };
     const command: Command =

@@ -1,6 +1,6 @@
 import { sleep, type Clock } from '@tribune/platform';
 import { ApiError, type AuthorityApi } from '@tribune/protocol';
-import { qualifyLike } from '@tribune/tenancy';
+import { qualify, tenantOf } from '@tribune/tenancy';
 
 /** So few requests fit into the time that a server lets them wait for its rate limit, and into their deadline on a busy machine. */
 const CONCURRENT_MAX = 8;
@@ -28,7 +28,7 @@ export class SigningQueue {
   ) {}
 
   readonly signLeaf: SignLeaf = async (...request) => {
-    const tenant = qualifyLike(request[0].service, '');
+    const tenant = qualify(tenantOf(request[0].service), '');
     const queue = this.queues.get(tenant) ?? { waiting: new Set(), running: 0 };
     this.queues.set(tenant, queue);
     await enter(queue);

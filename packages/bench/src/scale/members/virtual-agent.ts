@@ -13,6 +13,7 @@ import { connectState, ownChange, type StateApi } from '@tribune/protocol';
 import { createReplica, type FeedView } from '@tribune/replica';
 import { encodeCommand, outcomeOf } from '@tribune/state-store';
 import { setTimeout as pause } from 'node:timers/promises';
+import { inDefaultTenant } from '@tribune/tenancy';
 import {
   APP_TOKEN,
   changeIn,
@@ -83,14 +84,14 @@ export class VirtualAgent implements Member {
     const { plan, member, node } = this;
     const { services } = this.view.tables;
     this.isSynced ||=
-      services.get(node, instanceOf(plan, member, 0, this.version).ID) !== undefined &&
-      services.onNode(node).length === plan.instancesPerAgent;
+      services.get(inDefaultTenant(node), inDefaultTenant(instanceOf(plan, member, 0, this.version).ID)) !==
+        undefined && services.onNode(inDefaultTenant(node)).length === plan.instancesPerAgent;
     const holdsSession = !hasSession(member) || this.session.id !== undefined;
     return this.isSynced && holdsSession && this.missingSubscriptions === 0;
   }
 
   get change(): number {
-    return changeIn(this.view.tables.services.named(DATABASE)[0]?.address ?? '');
+    return changeIn(this.view.tables.services.named(inDefaultTenant(DATABASE))[0]?.address ?? '');
   }
 
   get lostSessions(): number {
@@ -113,12 +114,12 @@ export class VirtualAgent implements Member {
     const old = instanceOf(this.plan, this.member, 0, this.version++).ID;
     this.isSynced = false;
     await this.runner.registerService(this.definition(0), { replaceExistingChecks: false });
-    await this.runner.deregisterService(old);
+    await this.runner.deregisterService(inDefaultTenant(old));
   }
 
   private definition(place: number): ServiceDefinition {
     const { definition } = serviceDefinitionFromJson(instanceOf(this.plan, this.member, place, this.version));
-    return { ...definition, token: APP_TOKEN };
+    return inDefaultTenant({ ...definition, token: APP_TOKEN });
   }
 
   /** Keeps the subscription that a blocking query for the health of a service holds. */
@@ -126,7 +127,11 @@ export class VirtualAgent implements Member {
     const applicant = { token: APP_TOKEN, origin: { node: this.node, address: '127.0.0.1' } };
     this.missingSubscriptions++;
     for (; ; await pause(RETRY_MS)) {
-      const permit = await this.view.permits!.get(applicant, { kind: 'service', service }, false);
+      const permit = await this.view.permits!.get(
+        applicant,
+        { kind: 'service', service: inDefaultTenant(service) },
+        false,
+      );
       if (!permit?.isCurrent) continue;
       this.missingSubscriptions--;
       await new Promise<void>((ended) => permit.hold(ended));
@@ -147,7 +152,7 @@ export class VirtualAgent implements Member {
       serviceChecks: null,
     };
     const result = await this.state.propose(
-      encodeCommand({ type: 'session-create', session }),
+      encodeCommand({ type: 'session-create', session: inDefaultTenant(session) }),
       APP_TOKEN,
       ownChange(node),
     );

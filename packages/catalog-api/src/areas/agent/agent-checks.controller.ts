@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { checkRecord, checkUpdate, sortedMap } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
-import { isInTenant, isQualified, localName } from '@tribune/tenancy';
+import { isInTenant, isQualified, localName, unscoped, type StoredName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -94,11 +94,13 @@ export class AgentChecksController {
   }
 
   /** In a namespace, the ID means a check of that namespace, or else one of the node itself. */
-  private async checkIdOf(call: Call): Promise<string> {
+  private async checkIdOf(call: Call): Promise<StoredName> {
     const id = storedTail(call, this.options);
     if (!isQualified(id)) return id;
     const checks = await this.agent.checks(({ checkId }) => checkId === id || checkId === call.tail);
     if (checks.some(({ checkId }) => checkId === id)) return id;
-    return checks.some(({ checkId, serviceId }) => checkId === call.tail && serviceId === '') ? call.tail : id;
+    return checks.some(({ checkId, serviceId }) => checkId === call.tail && serviceId === '')
+      ? unscoped(call.tail)
+      : id;
   }
 }

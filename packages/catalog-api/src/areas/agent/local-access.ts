@@ -3,7 +3,7 @@ import { enforceEnvoyCode } from '@tribune/acl';
 import { proxyDestination, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
-import { DEFAULT_NAME, inPartition, localName } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, localName, withSuffix } from '@tribune/tenancy';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS } from '../../http/tokens';
@@ -43,8 +43,8 @@ export class LocalAccess {
     const owner = token === '' ? caller : caller.as(token);
     // The agent completes what is missing in the same way.
     await this.instance(owner, {
-      id: `${service.id}-sidecar-proxy`,
-      service: given.service || `${service.service}-sidecar-proxy`,
+      id: withSuffix(service.id, '-sidecar-proxy'),
+      service: given.service || withSuffix(service.service, '-sidecar-proxy'),
       kind: given.kind || 'connect-proxy',
       proxy: {
         ...given.proxy,

@@ -3,7 +3,7 @@ import { proxyDefaults, serviceDefaults } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { AgentApi, LocalService, ServiceSelector } from '@tribune/protocol';
 import { overrideOf, type View } from '@tribune/state-store';
-import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
 import { withProxySettings } from '../config-entry/central-config';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS, VIEW } from '../../http/tokens';
@@ -37,7 +37,7 @@ export class LocalServices {
   async listed(): Promise<readonly LocalService[]> {
     const services = await this.all();
     const { nodeName, partition = DEFAULT_NAME } = this.options;
-    const isRemoved = (id: string): boolean =>
+    const isRemoved = (id: StoredName): boolean =>
       overrideOf(this.view.tables, inPartition(partition, nodeName), id)?.removed === true;
     return isRemoved('') ? [] : services.filter(({ service }) => !isRemoved(service.id));
   }

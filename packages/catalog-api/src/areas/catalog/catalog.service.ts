@@ -17,7 +17,7 @@ import {
   type RegisterCommand,
   type ServiceNode,
 } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { mergeCentralConfig, mergeOnNode } from '../config-entry/central-config';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
@@ -47,7 +47,7 @@ export class CatalogService {
     return { index, watch, content: serviceNames(value, hasTenants) };
   }
 
-  instances(tables: ReadTables, service: string, chosen: InstanceFilter, selection: RowSelection): Evaluated {
+  instances(tables: ReadTables, service: StoredName, chosen: InstanceFilter, selection: RowSelection): Evaluated {
     const found = serviceInstances(tables, service, chosen);
     const { index, watch, value } = selection.isMerged ? mergeCentralConfig(tables, found) : found;
     return {
@@ -57,7 +57,7 @@ export class CatalogService {
     };
   }
 
-  node(tables: ReadTables, name: string, selection: RowSelection): Evaluated {
+  node(tables: ReadTables, name: StoredName, selection: RowSelection): Evaluated {
     const { index, watch, value } = nodeServices(tables, name);
     return {
       index,
@@ -66,7 +66,7 @@ export class CatalogService {
     };
   }
 
-  nodeServices(tables: ReadTables, name: string, selection: RowSelection): Evaluated {
+  nodeServices(tables: ReadTables, name: StoredName, selection: RowSelection): Evaluated {
     const found = nodeServices(tables, name);
     const { index, watch, value } = selection.isMerged ? mergeOnNode(tables, found) : found;
     const nothing = { kind: 'json', value: { Node: null, Services: null } } as const;
@@ -77,7 +77,7 @@ export class CatalogService {
     return this.writes.ask(command, by);
   }
 
-  async deregister(node: string, serviceId: string, checkId: string, by: Requester): Promise<boolean> {
+  async deregister(node: StoredName, serviceId: StoredName, checkId: StoredName, by: Requester): Promise<boolean> {
     const command = {
       type: 'deregister',
       node,

@@ -3,6 +3,7 @@ import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries
 import { partitionOfName } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { latestEntryIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Evaluate } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 
@@ -18,15 +19,15 @@ export const mayImport = ({ tenant, authorizer }: Grant, service: string): boole
   tenant.partition !== partitionOfName(service) &&
   canReadImports(authorizer, tenant.partition, tenant.namespace);
 
-export const isImported = (tables: ReadTables, grant: Grant, service: string): boolean =>
+export const isImported = (tables: ReadTables, grant: Grant, service: StoredName): boolean =>
   mayImport(grant, service) && isExportedTo(tables, service, grant.tenant!.partition);
 
 /** Returns the tables for a query about one service. They are not filtered by the token if it imports the service. */
-export const tablesWith = (service: string, tables: ReadTables, grant: Grant): ReadTables =>
+export const tablesWith = (service: StoredName, tables: ReadTables, grant: Grant): ReadTables =>
   tables instanceof VisibleTables && isImported(tables, grant, service) ? tables.all : tables;
 
 /** Makes a query about one service follow the exports to the partition of the token. */
-export function importing({ hasTenants }: Call, service: string, evaluate: Evaluate): Evaluate {
+export function importing({ hasTenants }: Call, service: StoredName, evaluate: Evaluate): Evaluate {
   if (!hasTenants) return evaluate;
   return (tables, grant) => {
     if (!mayImport(grant, service)) return evaluate(tables, grant);

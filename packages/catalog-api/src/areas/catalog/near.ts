@@ -1,6 +1,7 @@
 import { roundTrip } from '@tribune/federation';
 import { chain } from '@tribune/pipeline';
 import type { CoordinateRow, ReadTables, WatchKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
 
 /**
@@ -10,9 +11,9 @@ import type { QueryRun } from '../../http/queries/query-run';
 export function sortNear<T>(
   run: QueryRun,
   tables: ReadTables,
-  near: string,
+  near: StoredName,
   rows: readonly T[],
-  nodeOf: (row: T) => string,
+  nodeOf: (row: T) => StoredName,
 ): readonly T[] | Promise<readonly T[]> {
   if (near === '' || rows.length < 2) return rows;
   const from = tables.coordinates.ofNode(near);
@@ -33,7 +34,7 @@ export function watchNear(near: string, watch: readonly WatchKey[]): readonly Wa
   return near === '' ? watch : [...watch, 'coordinates'];
 }
 
-function secondsTo(tables: ReadTables, from: readonly CoordinateRow[], node: string): number {
+function secondsTo(tables: ReadTables, from: readonly CoordinateRow[], node: StoredName): number {
   const to = tables.coordinates.ofNode(node);
   // Client agents are in one network segment. Who is in several is a server, and in all.
   const { segment = '' } = [to, from].find(({ length }) => length === 1)?.[0] ?? {};

@@ -3,6 +3,7 @@ import type { PrintedType } from '@tribune/http-api';
 import { parseLocality, type Locality } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { Meta } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';
@@ -34,14 +35,14 @@ function localityIn({ query }: Call, agent: Pick<CatalogApiOptions, 'locality'>)
 const isMergeAsked = ({ query }: Call): boolean => query.size > 0 && query.has('merge-central-config');
 
 /** Topics that a read of one service needs. Sorting by distance also needs all coordinates. */
-export function topicsOfService(call: Call, service: string, connect = false): readonly Topic[] {
+export function topicsOfService(call: Call, service: StoredName, connect = false): readonly Topic[] {
   const topics = instanceTopics(service, { connect, isSorted: call.query.get('near') !== '' });
   return isMergeAsked(call) ? [...topics, ...ENTRY_TOPICS] : topics;
 }
 
 /** The entries of the gateways to a service are in its own topic, not in the catalog. */
 export function instanceTopics(
-  service: string,
+  service: StoredName,
   { connect, isSorted }: { readonly connect: boolean; readonly isSorted: boolean },
 ): readonly Topic[] {
   const own = { kind: 'service', service } as const;

@@ -2,7 +2,16 @@ import { badRequest } from '@tribune/platform/http-error';
 import { checkIn, instanceIn, markedNameOf } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { RegisterCommand, Registration } from '@tribune/state-store';
-import { inPartition, isQualified, localName, type Tenant } from '@tribune/tenancy';
+import {
+  inDefaultTenant,
+  inPartition,
+  isQualified,
+  localName,
+  unscoped,
+  type Local,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Throws 400 if a name in these records would pose as a name of another tenant. */
@@ -12,8 +21,12 @@ export function refuseMarkedNames(...records: readonly (object | null | undefine
 }
 
 /** Qualifies the command that was made from a request. The service and each check can name their own namespace. */
-export function qualifiedRegistration(call: Call, request: Registration, command: RegisterCommand): RegisterCommand {
-  if (!call.hasTenants) return command;
+export function qualifiedRegistration(
+  call: Call,
+  request: Registration,
+  command: Local<RegisterCommand>,
+): RegisterCommand {
+  if (!call.hasTenants) return inDefaultTenant(command);
   refuseMarkedNames(command.node, command.service, ...command.checks);
   const checks = [...(request.checks ?? []), request.check].filter((check) => check !== null);
   const named = [request, request.service, ...checks].map((record) => record?.partition?.toLowerCase());
@@ -27,22 +40,26 @@ export function qualifiedRegistration(call: Call, request: Registration, command
 
 type Registered = Pick<RegisterCommand, 'node' | 'service' | 'checks'>;
 
-export const registrationIn = <Given extends Registered>(
+export const registrationIn = <Given extends Local<Registered>>(
   tenant: Tenant,
   given: Given,
   tenantOfCheck: (at: number) => Tenant = () => tenant,
-): Given => ({
+): Given & Registered => ({
   ...given,
   node: { ...given.node, node: given.node.node && inPartition(tenant.partition, given.node.node) },
-  ...(given.service && { service: instanceIn(tenant, given.service) }),
+  ...((given.service && { service: instanceIn(tenant, given.service) }) as Pick<Registered, 'service'>),
   checks: given.checks.map((check, at) => checkIn(tenantOfCheck(at), check)),
 });
 
 /** In a namespace, the ID of a check means one of that namespace, or else one of the node itself. */
-export async function meantCheckId(fence: Pick<Fence, 'read'>, node: string, checkId: string): Promise<string> {
+export async function meantCheckId(
+  fence: Pick<Fence, 'read'>,
+  node: StoredName,
+  checkId: StoredName,
+): Promise<StoredName> {
   if (!isQualified(checkId)) return checkId;
   const { value: isOfNode } = await fence.read([{ kind: 'node', node }], false, ({ checks }) => {
-    return !checks.get(node, checkId) && checks.get(node, localName(checkId))?.serviceId === '';
+    return !checks.get(node, checkId) && checks.get(node, unscoped(localName(checkId)))?.serviceId === '';
   });
-  return isOfNode ? localName(checkId) : checkId;
+  return isOfNode ? unscoped(localName(checkId)) : checkId;
 }

@@ -1,7 +1,7 @@
 import { distanceBetween, levelsOf, type Locality } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
-import type { Tenancy } from '@tribune/tenancy';
+import type { StoredName, Tenancy } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import type { RowMemo } from '../../http/answers/row-memo';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
@@ -11,7 +11,7 @@ import { sortNear } from './near';
 export interface RowSelection extends Tenancy {
   readonly filter: RowFilter | undefined;
   /** `?near=`: name of the node from which distances are measured; '' for no sorting. */
-  readonly near: string;
+  readonly near: StoredName;
   /** `?locality=`: the place whose instances come first; null for no sorting. */
   readonly locality: Locality | null;
   /** `?merge-central-config` */
@@ -21,7 +21,7 @@ export interface RowSelection extends Tenancy {
 /** How one kind of row is filtered, sorted and encoded. */
 export interface RowForm<T> {
   readonly json: RowMemo<T>;
-  readonly nodeOf: (row: T) => string;
+  readonly nodeOf: (row: T) => StoredName;
   /** Of instances. */
   readonly placeOf?: (row: T) => Locality | null;
 }

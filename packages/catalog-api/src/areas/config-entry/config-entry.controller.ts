@@ -5,6 +5,7 @@ import { passedBy } from '@tribune/forwarding';
 import { asksForPast, asksForRestore } from '@tribune/http-api';
 import { Query } from '@tribune/platform/http';
 import { badRequest, HttpError, notFound, serverError } from '@tribune/platform/http-error';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
@@ -102,7 +103,7 @@ export class ConfigEntryController {
 }
 
 /** The name may contain slashes. It is returned as it is stored. */
-function partsOf(call: Call): readonly [kind: string, name: string | undefined] {
+function partsOf(call: Call): readonly [kind: string, name: StoredName | undefined] {
   const { tail } = call;
   const slash = tail.indexOf('/');
   if (slash < 0) return [tail, undefined];
@@ -110,8 +111,8 @@ function partsOf(call: Call): readonly [kind: string, name: string | undefined] 
   return [kind, storedName(call, kindNamed(kind), tail.slice(slash + 1))];
 }
 
-function storedName(call: Call, kind: Kind | undefined, name: string): string {
-  if (!call.hasTenants || !kind) return name;
+function storedName(call: Call, kind: Kind | undefined, name: string): StoredName {
+  if (!call.hasTenants || !kind) return inDefaultTenant(name);
   const problem = scopeProblem(kind, call.tenant);
   if (problem !== undefined) throw badRequest(problem);
   return kind.scope ? call.qualifyNode(name) : call.qualify(name);

@@ -6,7 +6,7 @@ import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { shownName, type Tenant } from '@tribune/tenancy';
+import { shownName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { RowMemo } from '../../http/answers/row-memo';
 import { filterProblem } from '../../http/queries/filter/filter';
@@ -51,7 +51,7 @@ export class ConfigEntryService {
     };
   }
 
-  get(tables: ReadTables, kind: string, name: string, grant: Grant, hasTenants: boolean): Evaluated {
+  get(tables: ReadTables, kind: string, name: StoredName, grant: Grant, hasTenants: boolean): Evaluated {
     enforceEntryRead(grant, { kind, name });
     const row = tables.entries.named(kind, name);
     if (row) enforceEntryRead(grant, row);
@@ -80,7 +80,7 @@ export class ConfigEntryService {
   }
 
   /** False if the condition does not hold. Deleting what does not exist succeeds. All spellings of the name are deleted. */
-  async delete(kind: Kind, name: string, condition: ConfigEntryCondition, by: Requester): Promise<boolean> {
+  async delete(kind: Kind, name: StoredName, condition: ConfigEntryCondition, by: Requester): Promise<boolean> {
     refuseManaged(kind);
     const problem = kind.normalize && nameProblem(kind, name);
     if (problem !== undefined) throw serverError(problem);
@@ -94,7 +94,7 @@ export class ConfigEntryService {
 
   private async write(
     kind: Kind,
-    name: string,
+    name: StoredName,
     { cas }: ConfigEntryCondition,
     entryOf: (entries: StoredEntries) => Entry | undefined,
     by: Requester,
@@ -125,7 +125,7 @@ function refuseManaged({ refusal }: Kind): void {
 }
 
 /** Some kinds have a single entry with a fixed name. */
-function nameProblem(kind: Kind, name: string): string | undefined {
+function nameProblem(kind: Kind, name: StoredName): string | undefined {
   const entry = kind.normalize!({ ...kind.type.zero, Kind: kind.kind, Name: name });
   const problem = kind.problemOf(entry, filterProblem);
   return problem?.startsWith('invalid name (') ? problem : undefined;

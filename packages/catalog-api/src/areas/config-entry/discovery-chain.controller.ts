@@ -5,6 +5,7 @@ import { activeRoot } from '@tribune/mesh';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { CERTIFICATE_ROOT, CHOSEN_ADDRESSES, namedPort, trustDomainOf, VIRTUAL_ADDRESS } from '@tribune/model';
 import { entries, type ReadTables } from '@tribune/state-store';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -60,7 +61,7 @@ export class DiscoveryChainController {
 
   private evaluate(
     tables: ReadTables,
-    request: { readonly service: string; readonly datacenter: string; readonly overrides: ChainOverrides },
+    request: { readonly service: StoredName; readonly datacenter: string; readonly overrides: ChainOverrides },
     hasTenants: boolean,
   ): Evaluated {
     if (!this.options.connect) throw connectDisabled();
@@ -69,7 +70,7 @@ export class DiscoveryChainController {
     const trustDomain = trustDomainOf(root);
     try {
       const compiled = compileChain({ ...request, trustDomain }, new StoredEntries(tables));
-      const address = tables.entries.get(VIRTUAL_ADDRESS, request.service.toLowerCase());
+      const address = tables.entries.get(VIRTUAL_ADDRESS, lowerCased(request.service));
       const virtual = address && {
         own: JSON.parse(address.value) as string,
         chosen: chosenAddresses(tables, request.service),

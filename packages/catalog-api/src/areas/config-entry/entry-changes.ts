@@ -4,9 +4,10 @@ import { inconsistency, KIND_NAMES, textOf, type Entry, type Kind } from '@tribu
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { serverError } from '@tribune/platform/http-error';
 import { EntryWrites, type Requester } from '@tribune/replica';
+import type { StoredName } from '@tribune/tenancy';
 
 export interface PlannedChange {
-  readonly name: string;
+  readonly name: StoredName;
   /** Undefined deletes it. */
   readonly entry: Entry | undefined;
   /** Whether the caller's condition is met; otherwise nothing is written. @default true */

@@ -1,20 +1,21 @@
 import { Injectable } from '@nestjs/common';
 import { Fence } from '@tribune/replica';
+import { decodedName, unscoped, type StoredName } from '@tribune/tenancy';
 import type { RowNames } from '../history/past-table';
 import { RowHistory } from '../history/row-history';
 import { JournalReads } from '../journal/journal-reads';
 
 export interface EntryName {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
 }
 
 /** `service-router/web` */
-const pathOf = ({ kind, name }: EntryName): string => `${kind}/${name}`;
+const pathOf = ({ kind, name }: EntryName): StoredName => unscoped(`${kind}/${name}`);
 
 function partsOf(path: string): EntryName {
   const slash = path.indexOf('/');
-  return { kind: path.slice(0, slash), name: path.slice(slash + 1) };
+  return { kind: path.slice(0, slash), name: decodedName(path.slice(slash + 1)) };
 }
 
 const ENTRIES: RowNames<'entries'> = {
@@ -36,7 +37,7 @@ export class EntryHistory extends RowHistory<'entries'> {
   }
 
   /** The path that its versions have, whatever the letter case of the given name. */
-  async storedPath({ kind, name }: EntryName): Promise<string> {
+  async storedPath({ kind, name }: EntryName): Promise<StoredName> {
     const topics = [{ kind: 'entries', of: kind }] as const;
     const { value } = await this.fence.read(topics, false, ({ entries }) => entries.named(kind, name)?.name);
     return pathOf({ kind, name: value ?? name });

@@ -13,6 +13,7 @@ import {
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { namedPort } from '@tribune/model';
 import { frozenTables, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { QueryRun } from '../../http/queries/query-run';
 import { meshServicesIn, meshServicesNamed } from './mesh-services';
@@ -70,9 +71,9 @@ export function gatewayServicesOf(
 /** Names of the gateways that lead to a service. Clients choose the name, so this never reads all services. */
 export function gatewaysTo(
   tables: ReadTables,
-  service: string,
+  service: StoredName,
   kind: 'api-gateway' | 'ingress-gateway',
-): readonly string[] {
+): readonly StoredName[] {
   const entries = new StoredEntries(tables);
   const port = namedPort(service);
   const services = [service, ...(port ? [port.service] : [])].flatMap((name) => meshServicesNamed(tables, name));

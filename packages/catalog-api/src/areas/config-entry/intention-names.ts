@@ -8,11 +8,11 @@ import {
 } from '@tribune/config-entry';
 import { quoteGo } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
-import { DEFAULT_NAME, tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, inDefaultTenant, tenant, type Local, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Returns the stored form of a name in the parameter `name`. */
-export const matchedName = (call: Call, given: string): string => storedName(call, nameIn('name', given));
+export const matchedName = (call: Call, given: string): StoredName => storedName(call, nameIn('name', given));
 
 /** Reads accept empty names. */
 export function checkedPair(call: Call, allowsPeer: boolean): Pair {
@@ -33,10 +33,10 @@ export const writtenPair = (call: Call): Pair =>
   );
 
 /** Intentions with ids name their namespaces in the body, and exist only in the default partition. */
-export function withLegacyNames(call: Call, intention: Intention): Intention {
-  if (!call.hasTenants) return intention;
+export function withLegacyNames(call: Call, intention: Local<Intention>): Intention {
+  if (!call.hasTenants) return inDefaultTenant(intention);
   if (call.tenant.partition !== DEFAULT_NAME) throw badRequest('Cannot use a partition with this endpoint');
-  const stored = (name: string, namespace: string): string =>
+  const stored = (name: string, namespace: string): StoredName =>
     storedName(call, { peer: '', partition: '', namespace, name });
   return {
     ...intention,
@@ -76,8 +76,8 @@ function storedPair(call: Call, { source, destination }: NamedPair): Pair {
 }
 
 /** The parts that a name leaves out are those of the request. */
-function storedName(call: Call, { partition, namespace, name }: QualifiedName): string {
-  if (!call.hasTenants || name === '') return name;
+function storedName(call: Call, { partition, namespace, name }: QualifiedName): StoredName {
+  if (!call.hasTenants || name === '') return inDefaultTenant(name);
   const named = tenant(partition || call.tenant.partition, namespace || call.tenant.namespace);
   const problem = tenantProblem({ Partition: named.partition, Namespace: named.namespace }, name === '*');
   if (problem !== undefined) throw badRequest(`${quoteGo(name)} is invalid: ${problem}`);

@@ -22,7 +22,7 @@ import { intentionRecord, intentionRequest, quoteGo } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
-import { isInTenant, localName } from '@tribune/tenancy';
+import { isInTenant, localName, type Local } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
@@ -178,7 +178,7 @@ export class IntentionController {
     return withLegacyNames(call, intention);
   }
 
-  private async body(call: Call, prefix: string, error: typeof badRequest): Promise<Intention> {
+  private async body(call: Call, prefix: string, error: typeof badRequest): Promise<Local<Intention>> {
     const body = await call.body(this.options.limits.bodyBytesMax);
     return { ...decodeBytes(call, body, intentionRequest, true, prefix, error), CreatedAt: null, UpdatedAt: null };
   }

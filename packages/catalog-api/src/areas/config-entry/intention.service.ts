@@ -13,6 +13,7 @@ import {
 import type { Clock, Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
+import type { StoredName } from '@tribune/tenancy';
 import { CLOCK, RANDOM } from '../../http/tokens';
 import { EntryChanges, type PlannedChange } from './entry-changes';
 
@@ -32,7 +33,7 @@ export class IntentionService {
     );
   }
 
-  delete(source: string, destination: string, by: Requester): Promise<void> {
+  delete(source: StoredName, destination: StoredName, by: Requester): Promise<void> {
     return this.apply((entries) => planned(deleteIntention(entries.get(serviceIntentions, destination), source)), by);
   }
 

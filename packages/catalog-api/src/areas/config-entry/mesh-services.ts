@@ -1,10 +1,11 @@
 import type { RegisteredService } from '@tribune/config-entry';
 import type { ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
 
 /** The service with this name, in each letter case, unless it is a proxy or a gateway. */
-export function meshServicesNamed(tables: ReadTables, name: string): readonly RegisteredService[] {
+export function meshServicesNamed(tables: ReadTables, name: StoredName): readonly RegisteredService[] {
   const found = new MeshServices(tables);
   for (const instance of tables.services.named(name)) found.add(instance);
   return found.all;

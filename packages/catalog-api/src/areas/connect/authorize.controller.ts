@@ -14,7 +14,7 @@ import { identifiedService, partitionOfName } from '@tribune/model';
 import type { IntentionPolicy } from '@tribune/protocol';
 import type { Permits } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';
@@ -30,8 +30,8 @@ import { connectDisabled } from './connect-disabled';
 import { isAllowedByDefault } from './default-intention';
 
 interface Connection {
-  readonly source: string;
-  readonly destination: string;
+  readonly source: StoredName;
+  readonly destination: StoredName;
   readonly policy: IntentionPolicy;
 }
 
@@ -60,12 +60,12 @@ export class AuthorizeController {
       localTenant(call, this.options, { namespace: Namespace, partition: Partition }),
     );
     const client = identifiedService(ClientCertURI);
-    const source = client && !call.hasTenants ? localName(client) : client;
+    const source = client && !call.hasTenants ? call.qualify(localName(client)) : client;
     if (source === undefined) throw badRequest('ClientCertURI not a valid Connect identifier');
     if (source === '') throw badRequest('ClientCertURI not a valid Service identifier');
     if (this.options.server && !this.options.connect) throw connectDisabled();
     const policy = this.permits?.intentionPolicy ?? this.options.defaultIntentionPolicy ?? 'acl';
-    const connection = { source, destination, policy };
+    const connection: Connection = { source, destination, policy };
     return this.reads.serve(call, {
       topics: call.hasTenants ? ENTRY_TOPICS : INTENTION_TOPICS,
       access: needs('service', 'write', destination),

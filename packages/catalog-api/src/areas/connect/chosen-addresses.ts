@@ -1,6 +1,7 @@
 import { CHOSEN_ADDRESSES, partitionOfName, VIRTUAL_ADDRESS } from '@tribune/model';
 import type { EntryWrite, EntryWrites, Requester } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { lowerCased, type StoredName } from '@tribune/tenancy';
 
 /** Value of an entry of the kind {@link CHOSEN_ADDRESSES}, named as its service in lower case. */
 interface Chosen {
@@ -10,8 +11,8 @@ interface Chosen {
 }
 
 /** The virtual addresses that somebody has chosen for a service. */
-export function chosenAddresses(tables: ReadTables, service: string): readonly string[] {
-  const row = tables.entries.get(CHOSEN_ADDRESSES, service.toLowerCase());
+export function chosenAddresses(tables: ReadTables, service: StoredName): readonly string[] {
+  const row = tables.entries.get(CHOSEN_ADDRESSES, lowerCased(service));
   return (row && validAddresses(tables, row)) ?? [];
 }
 
@@ -23,13 +24,13 @@ function validAddresses(tables: ReadTables, { name, value }: EntryRow): readonly
 type Step =
   | { readonly kind: 'done'; readonly found: boolean }
   /** `from`: the other service that loses addresses. */
-  | { readonly kind: 'write'; readonly write: EntryWrite; readonly from?: string };
+  | { readonly kind: 'write'; readonly write: EntryWrite; readonly from?: StoredName };
 
 export interface Assignment {
   /** Whether the service has a virtual address of its own. */
   readonly found: boolean;
   /** Other services that had some of the addresses. */
-  readonly unassignedFrom: readonly string[];
+  readonly unassignedFrom: readonly StoredName[];
 }
 
 /**
@@ -38,16 +39,16 @@ export interface Assignment {
  */
 export async function chooseAddresses(
   writes: EntryWrites,
-  service: string,
+  service: StoredName,
   addresses: readonly string[],
   by: Requester,
 ): Promise<Assignment> {
   const wanted = [...new Set(addresses)].sort();
-  const unassignedFrom: string[] = [];
+  const unassignedFrom: StoredName[] = [];
   for (;;) {
     let step = undefined as Step | undefined;
     const plan = (tables: ReadTables): EntryWrite | undefined => {
-      step = nextStep(tables, service.toLowerCase(), wanted);
+      step = nextStep(tables, lowerCased(service), wanted);
       return step.kind === 'write' ? step.write : undefined;
     };
     await writes.write(CHOSEN_ADDRESSES, plan, by, [CHOSEN_ADDRESSES, VIRTUAL_ADDRESS]);
@@ -56,7 +57,7 @@ export async function chooseAddresses(
   }
 }
 
-function nextStep(tables: ReadTables, service: string, wanted: readonly string[]): Step {
+function nextStep(tables: ReadTables, service: StoredName, wanted: readonly string[]): Step {
   const own = tables.entries.get(VIRTUAL_ADDRESS, service);
   if (!own) return { kind: 'done', found: false };
   for (const row of tables.entries.ofKind(CHOSEN_ADDRESSES)) {
@@ -74,4 +75,4 @@ function nextStep(tables: ReadTables, service: string, wanted: readonly string[]
   return { kind: 'write', write: entryOf(service, { addresses: wanted, since: own.createIndex }) };
 }
 
-const entryOf = (name: string, chosen: Chosen): EntryWrite => ({ name, value: JSON.stringify(chosen) });
+const entryOf = (name: StoredName, chosen: Chosen): EntryWrite => ({ name, value: JSON.stringify(chosen) });

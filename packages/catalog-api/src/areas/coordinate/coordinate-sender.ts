@@ -3,7 +3,7 @@ import { messageOf, sleep, type Clock, type Logger, type Random, type Startable 
 import { segmentsOf } from '@tribune/model';
 import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type CoordinateRow } from '@tribune/state-store';
-import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT_TOKEN, CLOCK, LOGGER, MEMBERSHIP, OPTIONS, RANDOM, STATE } from '../../http/tokens';
 
@@ -28,7 +28,7 @@ export class CoordinateSender implements Startable {
   /** Why the last update was refused; '' if it was not. */
   private refusal = '';
   private readonly node: string;
-  private readonly storedName: string;
+  private readonly storedName: StoredName;
   private readonly logger: Logger;
 
   constructor(

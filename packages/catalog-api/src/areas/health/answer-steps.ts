@@ -1,6 +1,7 @@
 import { AccessError, VisibleTables, type AccessControl } from '@tribune/acl';
 import { healthy, withTag, type CheckServiceNode } from '@tribune/model';
 import { serviceHealth, type HealthFilter, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { RowSelection } from '../catalog/row-selection';
 import type { DnsRules } from '../../http/options';
 import { instancesOf } from './instances';
@@ -24,7 +25,7 @@ const because =
 /** What a request asks for, and the rows that its token may read. */
 export interface AskedInstances {
   readonly tables: ReadTables;
-  readonly service: string;
+  readonly service: StoredName;
   readonly chosen: HealthFilter;
   readonly selection: RowSelection;
 }
@@ -63,7 +64,7 @@ export function* grpcSteps({ tables, service, chosen }: AskedInstances): Generat
 /** `[<tag>.]<service>.service`, with the token that DNS uses. */
 export async function* dnsSteps(
   all: ReadTables,
-  { service, tag }: { readonly service: string; readonly tag: string },
+  { service, tag }: { readonly service: StoredName; readonly tag: string },
   dns: DnsRules | undefined,
   access: AccessControl,
 ): AsyncGenerator<AnswerStep> {

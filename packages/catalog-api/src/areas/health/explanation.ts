@@ -12,7 +12,7 @@ import {
   type Locality,
 } from '@tribune/model';
 import type { HealthFilter, ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { SingleResult } from '../../http/answers/single-reads';
 import { sortNear } from '../catalog/near';
 import { nearestFirst, type RowSelection } from '../catalog/row-selection';
@@ -42,7 +42,7 @@ export class Explanation {
   async of(
     all: ReadTables,
     { authorizer }: Grant,
-    asked: { readonly service: string; readonly chosen: HealthFilter; readonly selection: RowSelection },
+    asked: { readonly service: StoredName; readonly chosen: HealthFilter; readonly selection: RowSelection },
     run: QueryRun,
   ): Promise<SingleResult> {
     const visible = new VisibleTables(all, authorizer);
@@ -91,7 +91,7 @@ export class Explanation {
   }
 
   /** Those at the place that the request names; otherwise those at this agent who get the nearest instances first. */
-  private nearCallers(tables: ReadTables, service: string, asked: Locality | null): NearCallers | undefined {
+  private nearCallers(tables: ReadTables, service: StoredName, asked: Locality | null): NearCallers | undefined {
     const dns = this.dns();
     const onlyPassing = dns?.onlyPassing ?? false;
     if (asked) return { locality: asked, where: `for ${localityText(asked)}`, onlyPassing };

@@ -11,6 +11,7 @@ import {
   type Meta,
   type ReadTables,
 } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { checkRows } from '../catalog/catalog.json';
 import { watchNear } from '../catalog/near';
@@ -38,7 +39,7 @@ export const protectionHeaders = (instances: readonly CheckServiceNode[]): reado
 /** Health checks, and service instances with their node and checks. */
 @Injectable()
 export class HealthService {
-  instances(tables: ReadTables, service: string, chosen: HealthFilter, selection: RowSelection): Evaluated {
+  instances(tables: ReadTables, service: StoredName, chosen: HealthFilter, selection: RowSelection): Evaluated {
     const { index, watch, value } = this.found(tables, service, chosen, selection);
     return {
       index,
@@ -75,7 +76,7 @@ export class HealthService {
   /** Before they are filtered and sorted. */
   found(
     tables: ReadTables,
-    service: string,
+    service: StoredName,
     chosen: HealthFilter,
     { isMerged }: RowSelection,
   ): Indexed<readonly CheckServiceNode[]> {
@@ -84,7 +85,7 @@ export class HealthService {
   }
 
   /** Instances of the gateways through which requests from outside the mesh reach a service. */
-  ingress(tables: ReadTables, service: string, chosen: HealthFilter, selection: RowSelection): Evaluated {
+  ingress(tables: ReadTables, service: StoredName, chosen: HealthFilter, selection: RowSelection): Evaluated {
     const found = gatewaysTo(tables, service, 'ingress-gateway').map((gateway) =>
       serviceHealth(tables, gateway, chosen),
     );
@@ -97,11 +98,11 @@ export class HealthService {
     };
   }
 
-  onNode(tables: ReadTables, node: string, selection: RowSelection): Evaluated {
+  onNode(tables: ReadTables, node: StoredName, selection: RowSelection): Evaluated {
     return checks(tables, nodeChecks(tables, node), selection);
   }
 
-  ofService(tables: ReadTables, service: string, nodeMeta: Meta | undefined, selection: RowSelection): Evaluated {
+  ofService(tables: ReadTables, service: StoredName, nodeMeta: Meta | undefined, selection: RowSelection): Evaluated {
     return checks(tables, serviceChecks(tables, service, { nodeMeta }), selection);
   }
 

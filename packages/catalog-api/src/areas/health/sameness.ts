@@ -3,12 +3,12 @@ import { EXPORT_KINDS, isExportedTo, samenessMembers } from '@tribune/config-ent
 import { importedTables } from '@tribune/federation';
 import { movedTo } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
-import { inPartition, isQualified, tenantOf } from '@tribune/tenancy';
+import { inPartition, isQualified, tenantOf, type StoredName } from '@tribune/tenancy';
 import { EXPORT_WATCHES, tablesWith } from '../catalog/imports';
 
 /** A member of a sameness group, with the stored name that the service has there. */
 export interface GroupPlace {
-  readonly service: string;
+  readonly service: StoredName;
   /** It is '' for a partition of this cluster. */
   readonly peer: string;
 }
@@ -25,7 +25,7 @@ const groupIn: typeof samenessMembers = (tables, partition, group) =>
   isQualified(group) ? undefined : samenessMembers(tables, partition, group);
 
 /** Returns the members in the order of failover, without the partitions that do not export the service to the group's own. */
-export function groupPlaces(tables: ReadTables, service: string, group: string): readonly GroupPlace[] | undefined {
+export function groupPlaces(tables: ReadTables, service: StoredName, group: string): readonly GroupPlace[] | undefined {
   const own = tenantOf(service).partition;
   return groupIn(tables, own, group)?.members.flatMap(({ partition, peer }) => {
     if (peer !== undefined) return [{ service, peer }];
@@ -38,7 +38,7 @@ export function groupPlaces(tables: ReadTables, service: string, group: string):
 export function failoverPlaces(
   tables: ReadTables,
   grant: Grant,
-  service: string,
+  service: StoredName,
   group: string,
 ): Indexed<readonly ReadablePlace[]> | string {
   const { partition, namespace } = tenantOf(service);

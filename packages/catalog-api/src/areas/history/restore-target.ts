@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import type { Requester } from '@tribune/replica';
+import type { StoredName } from '@tribune/tenancy';
 import { HistoryError } from '../../http/history-error';
 import type { Moment } from './moment';
 import type { PastTable, RowSubject } from './past-table';
@@ -20,7 +21,7 @@ export type RestoreAim = Moment | { readonly undo: number | 'last' };
 export class RestoreTarget<T extends PastTable> {
   private constructor(
     readonly revision: number,
-    readonly rows: ReadonlyMap<string, PastRow<T>>,
+    readonly rows: ReadonlyMap<StoredName, PastRow<T>>,
     /** The newest change below the prefix since that revision; 0: none. */
     readonly lastChange: number,
     readonly reason: string,
@@ -63,8 +64,8 @@ function undoing<T extends PastTable>(
   { name, isPrefix }: RowSubject,
   undone: number,
   { changed }: RowsSince<T>,
-): ReadonlyMap<string, PastRow<T>> {
-  const keys = new Map<string, PastRow<T>>();
+): ReadonlyMap<StoredName, PastRow<T>> {
+  const keys = new Map<StoredName, PastRow<T>>();
   for (const [key, { entry, isKnown, firstChange, lastChange }] of changed)
     if (firstChange === undone) keys.set(key, { entry, isKnown, isChangedSince: lastChange > undone });
   if (keys.size > 0) return keys;
@@ -73,7 +74,7 @@ function undoing<T extends PastTable>(
 }
 
 /** To restore one row never deletes it: whoever names the revision of its deletion wants it back. */
-function isThere<T extends PastTable>(history: RowHistory<T>, name: string, since: RowsSince<T>): boolean {
+function isThere<T extends PastTable>(history: RowHistory<T>, name: StoredName, since: RowsSince<T>): boolean {
   return since.changed.get(name)?.isKnown === false || history.entryIn(since, name) !== undefined;
 }
 

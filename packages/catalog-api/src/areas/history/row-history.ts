@@ -2,6 +2,7 @@ import { formatTime, quoteGo } from '@tribune/http-api';
 import type { JournalApi, JournalPage } from '@tribune/protocol';
 import type { Fence } from '@tribune/replica';
 import { frozenTables, type ReadTables, type Rows } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { HistoryError } from '../../http/history-error';
 import type { Moment } from './moment';
 import type { PastTable, RowNames, RowSubject } from './past-table';
@@ -42,7 +43,11 @@ export class RowHistory<T extends PastTable> {
     this.journal = new RowJournal(journal, names);
   }
 
-  async versions(name: string, { limit, before = Infinity }: VersionQuery, reader: Reader): Promise<RowVersions<T>> {
+  async versions(
+    name: StoredName,
+    { limit, before = Infinity }: VersionQuery,
+    reader: Reader,
+  ): Promise<RowVersions<T>> {
     const { revision } = await this.read(name, () => undefined);
     // Revision 0 has no entries, but stands for no condition.
     const query = { throughRevision: Math.max(1, Math.min(before - 1, revision)), order: 'newestFirst' } as const;
@@ -88,11 +93,11 @@ export class RowHistory<T extends PastTable> {
   }
 
   /** A row as it was; undefined if it did not exist. */
-  async entryAt(name: string, moment: Moment, reader: Reader): Promise<Rows[T] | undefined> {
+  async entryAt(name: StoredName, moment: Moment, reader: Reader): Promise<Rows[T] | undefined> {
     return this.entryIn(await this.since({ name, isPrefix: false }, moment, reader), name);
   }
 
-  entryIn({ changed, tables }: RowsSince<T>, name: string): Rows[T] | undefined {
+  entryIn({ changed, tables }: RowsSince<T>, name: StoredName): Rows[T] | undefined {
     return changed.has(name) ? changed.get(name)!.entry : this.names.find(tables, name);
   }
 
@@ -117,7 +122,7 @@ export class RowHistory<T extends PastTable> {
     return Math.min(begin!.completeAfter, through);
   }
 
-  private read<Result>(name: string, query: (tables: ReadTables) => Result) {
+  private read<Result>(name: StoredName, query: (tables: ReadTables) => Result) {
     return this.fence.read([this.names.topicOf(name)], false, query);
   }
 
@@ -129,7 +134,7 @@ export class RowHistory<T extends PastTable> {
   }
 
   /** Whether newer versions have taken the place of this one. The journal may have none of them, either. */
-  private isReplaced(name: string, { revision, tables, changed }: RowsSince<T>): boolean {
+  private isReplaced(name: StoredName, { revision, tables, changed }: RowsSince<T>): boolean {
     const known = changed.get(name);
     return known ? !known.isKnown : (this.names.find(tables, name)?.modifyIndex ?? 0) > revision;
   }

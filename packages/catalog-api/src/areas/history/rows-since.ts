@@ -1,5 +1,6 @@
 import { withinMemory } from '@tribune/platform';
 import type { ReadTables, Rows } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { PastTable, RowNames } from './past-table';
 import { tooMany } from './row-journal';
 import { entryBefore, type RowVersion } from './row-version';
@@ -21,7 +22,7 @@ export interface RowsSince<T extends PastTable> {
   /** The state with which that revision was compared. */
   readonly tables: ReadTables;
   readonly tablesRevision: number;
-  readonly changed: ReadonlyMap<string, ChangedRow<T>>;
+  readonly changed: ReadonlyMap<StoredName, ChangedRow<T>>;
 }
 
 /** Of the values that are kept in memory until an answer or a write is made of them. */
@@ -29,7 +30,7 @@ const BYTES_MAX = withinMemory(64 << 20, 1 / 16);
 
 /** Collects changes in the order in which they were made. */
 export class ChangeCollector<T extends PastTable> {
-  readonly changed = new Map<string, ChangedRow<T>>();
+  readonly changed = new Map<StoredName, ChangedRow<T>>();
   private bytes = 0;
 
   constructor(

@@ -2,12 +2,13 @@ import { quoteGo } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { JOURNAL_KINDS, type JournalKind, type JournalQuery } from '@tribune/protocol';
+import type { Local } from '@tribune/tenancy';
 import { limitOf } from '../../http/limit';
 import { momentOf } from './moment';
 import { parseSubject } from './subject';
 
 /** Reads `kind subject by since until limit cursor`. */
-export function eventQuery(query: Query, nowMs: number): JournalQuery {
+export function eventQuery(query: Query, nowMs: number): Local<JournalQuery> {
   const subject = query.get('subject');
   return {
     kinds: kindsOf(query.all('kind')),

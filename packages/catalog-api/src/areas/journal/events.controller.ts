@@ -3,6 +3,7 @@ import type { Clock, Random } from '@tribune/platform';
 import type { JournalPage, JournalQuery } from '@tribune/protocol';
 import { Fence } from '@tribune/replica';
 import { decodeChange, type ReadTables, type View } from '@tribune/state-store';
+import type { Local } from '@tribune/tenancy';
 import { encodeContent, type Encoded } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, FRESH, indexHeaders } from '../../http/answers/reads';
@@ -84,7 +85,7 @@ export class EventsController {
   }
 }
 
-const queryIn = (call: Call, query: JournalQuery): JournalQuery => ({
+const queryIn = (call: Call, query: Local<JournalQuery>): JournalQuery => ({
   ...query,
   tenant: call.tenant,
   subject: query.subject && subjectIn(call, query.subject),

@@ -3,7 +3,7 @@ import { entryKind, isKeyChange, PARTITION, TENANCY } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { JournalSubject } from '@tribune/protocol';
 import { isIncident, SETTING, type Change } from '@tribune/state-store';
-import { ANY_NAMESPACE, shownName } from '@tribune/tenancy';
+import { ANY_NAMESPACE, shownName, unscoped, type Local } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 
@@ -36,7 +36,7 @@ function subjectParts({ table, row }: Change): readonly [of: string, name: strin
 }
 
 /** The reverse. `key/app/`, which ends in a slash, includes everything below it. */
-export function parseSubject(text: string): JournalSubject {
+export function parseSubject(text: string): Local<JournalSubject> {
   const slash = text.indexOf('/');
   const [of, name] = [text.slice(0, slash), text.slice(slash + 1)];
   if (of === 'key') return { of: name === '' || name.endsWith('/') ? 'keyPrefix' : 'key', name };
@@ -48,9 +48,9 @@ export function parseSubject(text: string): JournalSubject {
 }
 
 /** Returns the subject with its stored name in the tenant of the request. */
-export function subjectIn(call: Call, subject: JournalSubject): JournalSubject {
+export function subjectIn(call: Call, subject: Local<JournalSubject>): JournalSubject {
   if (subject.of === 'node') return { ...subject, name: call.qualifyNode(subject.name) };
-  if (subject.of === 'entry' && hasPlainName(subject.kind)) return subject;
+  if (subject.of === 'entry' && hasPlainName(subject.kind)) return { ...subject, name: unscoped(subject.name) };
   if (subject.of !== 'keyPrefix' && call.tenant.namespace === ANY_NAMESPACE) throw noWildcard();
   return { ...subject, name: call.qualify(subject.name) };
 }

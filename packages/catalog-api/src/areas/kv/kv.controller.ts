@@ -5,7 +5,7 @@ import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -41,7 +41,7 @@ export class KvController {
     private readonly watches: Watches,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {
-    this.staged = stagedTopics(options.nodeName);
+    this.staged = stagedTopics(options.nodeName, '');
   }
 
   @Serves('GET /v1/kv/{key}')
@@ -94,8 +94,8 @@ export class KvController {
     return json(await this.kv.write(operation, call.caller));
   }
 
-  private serve(call: Call, key: string, read: KeyRead): Answering | Promise<Answering> {
-    const topics = [...keyTopics(key), ...this.staged];
+  private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
+    const topics = [...keyTopics(key), ...(isQualified(key) ? stagedTopics(this.options.nodeName, key) : this.staged)];
     const { access, evaluate } = read;
     const fromKey = read.isPrefix ? undefined : formOf(call.query, call.hasTenants);
     const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate, fromKey });
@@ -106,7 +106,7 @@ export class KvController {
     });
   }
 
-  private readOf({ query, hasTenants }: Call, key: string): KeyRead {
+  private readOf({ query, hasTenants }: Call, key: StoredName): KeyRead {
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
       return listing(key, (tables, { authorizer }) => this.kv.keys(tables, key, separator, authorizer, hasTenants));
@@ -118,7 +118,7 @@ export class KvController {
     return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
   }
 
-  private keyOf(call: Call): string {
+  private keyOf(call: Call): StoredName {
     return call.qualify(kvKey(call.tail, !call.keyLimits.allowsAnyKey));
   }
 }
@@ -141,7 +141,7 @@ function requireKey(key: string): void {
 }
 
 /** The write operation that the query parameters select; the body is read afterwards. */
-function operationOf(key: string, query: Query, flags: bigint): (value: Uint8Array) => KvOperation {
+function operationOf(key: StoredName, query: Query, flags: bigint): (value: Uint8Array) => KvOperation {
   if (query.has('cas')) {
     const index = indexOf(query.get('cas'));
     return (value) => ({ verb: 'cas', key, value, flags, index });
@@ -151,7 +151,7 @@ function operationOf(key: string, query: Query, flags: bigint): (value: Uint8Arr
   return (value) => ({ verb: 'set', key, value, flags });
 }
 
-function deletionOf(key: string, query: Query): KvOperation {
+function deletionOf(key: StoredName, query: Query): KvOperation {
   if (query.has('recurse')) return { verb: 'delete-tree', key };
   if (query.has('cas')) return { verb: 'delete-cas', key, index: indexOf(query.get('cas')) };
   return { verb: 'delete', key };

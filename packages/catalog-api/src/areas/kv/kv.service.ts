@@ -4,7 +4,7 @@ import { encodeString } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
 import { kvKeys, kvList, spansNamespaces, type Indexed, type KvOperation, type ReadTables } from '@tribune/state-store';
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, qualifyLike, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { encodeKvEntry, kvEntryJson } from './kv.json';
 
@@ -35,7 +35,7 @@ export const asRaw = ({ index, watch, value }: Indexed<KvEntry | undefined>): Ev
 export class KvService {
   constructor(private readonly writes: Writes) {}
 
-  list(tables: ReadTables, prefix: string, rules: Authorizer, hasTenants: boolean): Evaluated {
+  list(tables: ReadTables, prefix: StoredName, rules: Authorizer, hasTenants: boolean): Evaluated {
     const { index, watch, value: all } = kvList(tables, prefix);
     const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
     const encode = (entry: KvEntry, isIndented: boolean): string => encodeKvEntry(entry, isIndented, hasTenants);
@@ -44,7 +44,7 @@ export class KvService {
   }
 
   /** Without any key: `[]` for the empty prefix, otherwise 404. */
-  keys(tables: ReadTables, prefix: string, separator: string, rules: Authorizer, hasTenants: boolean): Evaluated {
+  keys(tables: ReadTables, prefix: StoredName, separator: string, rules: Authorizer, hasTenants: boolean): Evaluated {
     const { index, watch, value: all } = kvKeys(tables, prefix, separator);
     const value = hasTenants ? localKeys(all, prefix, rules) : all;
     if (value.length === 0 && localName(prefix) !== '') return { index, watch, content: NOT_FOUND };
@@ -59,11 +59,11 @@ export class KvService {
 const NOT_FOUND = { kind: 'notFound' } as const;
 
 /** Whether the token may list the prefix in the namespace of this key. */
-const mayList = (rules: Authorizer, prefix: string, key: string): boolean =>
+const mayList = (rules: Authorizer, prefix: string, key: StoredName): boolean =>
   rules.allows('key', 'list', qualifyLike(key, localName(prefix)));
 
 /** A list of names cannot tell namespaces apart, so a key that several of them have is in it once. */
-const localKeys = (keys: readonly string[], prefix: string, rules: Authorizer): readonly string[] =>
+const localKeys = (keys: readonly StoredName[], prefix: string, rules: Authorizer): readonly string[] =>
   spansNamespaces(prefix)
     ? [...new Set(keys.filter((key) => mayList(rules, prefix, key)).map(localName))]
     : keys.map(localName);

@@ -2,14 +2,15 @@ import { Controller, Inject } from '@nestjs/common';
 import { parseGoDuration } from '@tribune/http-api';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import {
-  instanceIn,
   LEASED_NODE,
   leaseRegistrationFromJson,
+  leaseRegistrationIn,
   type LeaseKey,
   type ServiceInstance,
 } from '@tribune/model';
 import { ApiError, type Topic } from '@tribune/protocol';
 import { nodeServices, serviceInstances, type Indexed, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { readDefinition } from '../agent/agent-request';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
@@ -39,7 +40,7 @@ export class LeaseController {
       leaseRegistrationFromJson(value, call.hasTenants),
     );
     if (call.hasTenants) refuseMarkedNames(definition.service);
-    const registration = { ...definition, service: instanceIn(call.tenantWith(tenant), definition.service) };
+    const registration = leaseRegistrationIn(call.tenantWith(tenant), definition);
     return answered(async () => leasedInstanceJson(await this.leases.register(registration, call.caller)));
   }
 
@@ -86,12 +87,12 @@ function leasesOf({ index, watch, value }: Indexed<readonly ServiceInstance[]>, 
   return { index, watch, content: { kind: 'json', value: leased.map((row) => leaseRowJson(row, hasTenants)) } };
 }
 
-function allOf(tables: ReadTables, node: string): Indexed<readonly ServiceInstance[]> {
+function allOf(tables: ReadTables, node: StoredName): Indexed<readonly ServiceInstance[]> {
   const { value, ...rest } = nodeServices(tables, node);
   return { ...rest, value: value?.services ?? [] };
 }
 
-function ofService(tables: ReadTables, name: string): Indexed<readonly ServiceInstance[]> {
+function ofService(tables: ReadTables, name: StoredName): Indexed<readonly ServiceInstance[]> {
   const { value, ...rest } = serviceInstances(tables, name);
   return { ...rest, value: value.map(({ service }) => service) };
 }

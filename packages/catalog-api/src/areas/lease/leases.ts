@@ -4,7 +4,7 @@ import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstan
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
-import { inPartition, localName, tenantOf } from '@tribune/tenancy';
+import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
 import { leaseCommand } from './registration';
@@ -33,7 +33,7 @@ export class Leases {
     if (!UUID.test(lease)) throw invalidArgument('lease', `${lease} is not a UUID`);
     if (registration.lease !== undefined && service.id === '')
       throw invalidArgument('id', 'is empty: whose is the lease?');
-    const id = service.id || `${service.service}-${random.uuid().slice(0, 8)}`;
+    const id = service.id || withSuffix(service.service, `-${random.uuid().slice(0, 8)}`);
     const address = await this.addressOf(by.origin, id);
     const command = leaseCommand(
       registration,
@@ -99,7 +99,9 @@ export class Leases {
   private async addressOf({ node, address }: Sender, instance: string): Promise<string> {
     if (address !== '' && !isLocalClient(address)) return address;
     const { view, membership } = this;
-    const known = view.tables.nodes.get(inPartition(tenantOf(instance).partition, node)) ?? view.tables.nodes.get(node);
+    const known =
+      view.tables.nodes.get(inPartition(tenantOf(instance).partition, node)) ??
+      view.tables.nodes.get(inDefaultTenant(node));
     if (known) return known.address;
     // An agent that has just started is not in the catalog yet.
     const members = await membership?.members('lan');

@@ -22,7 +22,7 @@ import {
 } from '@tribune/model';
 import { invalidArgument } from '@tribune/protocol';
 import type { RegisterCommand } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 
 const CHECKS_MAX = 8;
 const CHECK_INTERVAL_MIN_NS = 1e9;
@@ -30,7 +30,7 @@ const PORT_MAX = 65_535;
 
 /** What the registration leaves to this server. */
 export interface LeaseChoices {
-  readonly id: string;
+  readonly id: StoredName;
   readonly lease: string;
   /** Of the connection. */
   readonly address: string;
@@ -102,7 +102,7 @@ function checkRow(
   const own = check.checkId || (count > 1 ? String(at + 1) : '');
   return {
     node: instance.node,
-    checkId: derivedCheckId('service:', `${instance.id}${own && `:${own}`}`),
+    checkId: derivedCheckId('service:', instance.id, own && `:${own}`),
     name: check.name || `Service '${localName(instance.service)}' check`,
     // None: that of the same check before.
     status: check.status,

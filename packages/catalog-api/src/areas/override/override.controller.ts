@@ -6,7 +6,7 @@ import { badRequest, notFound } from '@tribune/platform/http-error';
 import { overrideKind } from '@tribune/model';
 import { Writes } from '@tribune/replica';
 import { entries, overridesOn, type OverrideCommand, type ReadTables } from '@tribune/state-store';
-import { isInTenant, localName, type Tenant } from '@tribune/tenancy';
+import { isInTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../http/answers/reads';
@@ -92,11 +92,11 @@ function instanceOf(call: Call): Required<Subject> {
 }
 
 /** What is set for an instance that is not there is only for those who may write its node. */
-function overridesFor(tables: ReadTables, node: string, tenant: Tenant, { authorizer }: Grant): Evaluated {
+function overridesFor(tables: ReadTables, node: StoredName, tenant: Tenant, { authorizer }: Grant): Evaluated {
   const { index, watch } = entries(tables, overrideKind(node));
   // The index of the entries ends with the last one, which changes one of these tables.
   const others = ['nodes', 'services', 'checks'].map((table) => tables.indexes.get(table));
-  const isVisible = (id: string): boolean =>
+  const isVisible = (id: StoredName): boolean =>
     (id === '' ? tables.nodes.get(node) : tables.services.get(node, id)) !== undefined ||
     authorizer.allows('node', 'write', node);
   const visible = [...overridesOn(tables, node)].filter(

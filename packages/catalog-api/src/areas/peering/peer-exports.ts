@@ -3,7 +3,7 @@ import { hasWildcard, namedExports } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
 import type { PeerMesh, PeerService } from '@tribune/model';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
-import { isQualified } from '@tribune/tenancy';
+import { isQualified, type StoredName } from '@tribune/tenancy';
 import { meshServicesIn } from '../config-entry/mesh-services';
 import type { QueryRun } from '../../http/queries/query-run';
 
@@ -12,7 +12,7 @@ export class PeerExports {
   private constructor(
     private readonly peer: string,
     private readonly tables: ReadTables,
-    private readonly registered: readonly string[],
+    private readonly registered: readonly StoredName[],
   ) {}
 
   /** @param tables that do not change */
@@ -25,7 +25,7 @@ export class PeerExports {
     );
   }
 
-  get services(): readonly string[] {
+  get services(): readonly StoredName[] {
     return namedExports(this.tables, this.peer, this.registered);
   }
 
@@ -52,10 +52,10 @@ export class PeerExports {
 const isPlain = (name: string): boolean => !isQualified(name);
 
 /** The services that a wildcard export stands for. It reads one instance of each service, so it is quick enough for a list of peerings. */
-export function wildcardServices(tables: ReadTables, partition: string): readonly string[] {
+export function wildcardServices(tables: ReadTables, partition: string): readonly StoredName[] {
   if (!hasWildcard(tables, partition)) return [];
-  const names: string[] = [];
-  for (let after: string | undefined; ;) {
+  const names: StoredName[] = [];
+  for (let after: StoredName | undefined; ;) {
     const [first] = tables.services.byName(after);
     if (!first) return names;
     if (first.kind === '') names.push(first.service);

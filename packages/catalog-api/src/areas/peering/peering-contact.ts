@@ -3,6 +3,7 @@ import { mesh, meshOf } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
+import { CONSUL_SERVICE_NAME } from '@tribune/model';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
@@ -50,7 +51,7 @@ export class PeeringContact {
 /** The `advertise_addr_wan` of each server, by its Raft address. Other clusters may be unable to reach the latter. */
 const wanAddressesIn = (tables: ReadTables): ReadonlyMap<string, string> =>
   new Map(
-    serviceHealth(tables, 'consul').value.map(({ node, service }) => [
+    serviceHealth(tables, CONSUL_SERVICE_NAME).value.map(({ node, service }) => [
       joinHostPort(node.address, service.port),
       node.taggedAddresses?.['wan'] || node.address,
     ]),

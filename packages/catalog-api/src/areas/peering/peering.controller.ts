@@ -18,7 +18,7 @@ import { chain, type Caller } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { partitionOfName, PEERING } from '@tribune/model';
 import { entries, frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { isInTenant } from '@tribune/tenancy';
+import { isInTenant, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { RowFilter } from '../../http/queries/filter/row-filter';
@@ -170,7 +170,7 @@ export class PeeringController {
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
       if (peer === '') throw serverError('must provide PeerName');
       const peering = peeringNamed(tables, call.qualifyNode(peer));
-      const exported = async (run: QueryRun): Promise<readonly string[]> =>
+      const exported = async (run: QueryRun): Promise<readonly StoredName[]> =>
         peering ? (await PeerExports.of(peering.Name, frozenTables(tables), run)).services : [];
       return {
         index: entriesIndex(tables),
@@ -196,7 +196,7 @@ export class PeeringController {
     });
   }
 
-  private toJson(tables: ReadTables, row: EntryRow, services: readonly string[], hasTenants: boolean): object {
+  private toJson(tables: ReadTables, row: EntryRow, services: readonly StoredName[], hasTenants: boolean): object {
     const peering = peeringOf(row);
     const { Name, stream } = peering;
     const status = stream ? this.streams.status(peering) : this.peers.status(Name);
@@ -236,7 +236,7 @@ export class PeeringController {
   }
 }
 
-function storedName(call: Call, peer: string, partition: string): string {
+function storedName(call: Call, peer: string, partition: string): StoredName {
   if (partition !== '' && !call.hasTenants) throw serverError(PARTITIONS);
   return call.qualifyNode(peer, call.tenantWith({ partition }));
 }

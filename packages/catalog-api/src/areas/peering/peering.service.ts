@@ -23,7 +23,7 @@ import { inPartitionOf, metadataProblem, partitionOfName, PEER_MESH, PEERING, ty
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
-import { isQualified, localName } from '@tribune/tenancy';
+import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';
 import { EarlierPeerings, type Introduction } from './earlier-peerings';
@@ -50,7 +50,7 @@ export class PeeringService {
   ) {}
 
   /** Returns the token that the other cluster needs. An earlier one for the same peer becomes invalid. */
-  async generateToken(caller: Caller, name: string, meta: Meta, external: readonly string[]): Promise<string> {
+  async generateToken(caller: Caller, name: StoredName, meta: Meta, external: readonly string[]): Promise<string> {
     checkName(name);
     checkMeta(meta);
     await caller.require('peering', 'write', inPartitionOf(name, ''));
@@ -81,7 +81,7 @@ export class PeeringService {
   }
 
   /** Uses a token of another cluster: both then know each other. */
-  async establish(caller: Caller, name: string, text: string, meta: Meta): Promise<void> {
+  async establish(caller: Caller, name: StoredName, text: string, meta: Meta): Promise<void> {
     checkName(name);
     const token = decoded(text);
     checkMeta(meta);
@@ -98,7 +98,7 @@ export class PeeringService {
   }
 
   /** Also on the other side, if it answers. */
-  async delete(caller: Caller, name: string): Promise<void> {
+  async delete(caller: Caller, name: StoredName): Promise<void> {
     await caller.require('peering', 'write', inPartitionOf(name, ''));
     const peering = await this.earlier.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
@@ -114,7 +114,7 @@ export class PeeringService {
   /** False if the other cluster has an earlier version of Tribune, or a server here. */
   private async establishStream(
     caller: Caller,
-    name: string,
+    name: StoredName,
     { PeerID, EstablishmentSecret, Remote }: PeeringToken,
     contact: PeerContact,
     Meta: Meta,
@@ -149,7 +149,7 @@ export class PeeringService {
 
   private async introduce(
     caller: Caller,
-    name: string,
+    name: StoredName,
     token: PeeringToken,
     contact: PeerContact,
     meta: Meta,
@@ -180,7 +180,7 @@ export class PeeringService {
 
   private write(
     caller: Caller,
-    name: string,
+    name: StoredName,
     change: (before: Peering | undefined) => Peering | undefined,
   ): Promise<void> {
     const plan = (tables: ReadTables) => {
@@ -192,7 +192,7 @@ export class PeeringService {
 }
 
 /** What mesh gateways need to know of a peer from whom nothing was heard yet. */
-function routeTo(name: string, { Datacenter: datacenter }: PeeringToken['Remote'], contact: PeerContact) {
+function routeTo(name: StoredName, { Datacenter: datacenter }: PeeringToken['Remote'], contact: PeerContact) {
   const { serverName, addresses, authorities: roots } = contact;
   const trustDomain = trustDomainIn(serverName) ?? '';
   const nothing = { ownName: '', gateways: [], services: [] };
@@ -201,7 +201,7 @@ function routeTo(name: string, { Datacenter: datacenter }: PeeringToken['Remote'
 }
 
 /** Throws if the cluster that made the token cannot be a peer with this name. */
-function checkPeer(tables: ReadTables, name: string, token: PeeringToken): void {
+function checkPeer(tables: ReadTables, name: StoredName, token: PeeringToken): void {
   // A peering of a cluster with itself would show every service twice.
   if (tables.entries.ofKind(PEERING).some((row) => (JSON.parse(row.value) as Peering).ID === token.PeerID))
     throw serverError(

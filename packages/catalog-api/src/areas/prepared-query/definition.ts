@@ -1,6 +1,6 @@
 import { preparedQuery, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import type { EntryRow } from '@tribune/state-store';
-import { isQualified, qualify, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
+import { isQualified, qualify, tenant, tenantNameProblem, type StoredName, type Tenant } from '@tribune/tenancy';
 
 export const isTemplate = ({ Template }: PreparedQuery): boolean => Template.Type !== '';
 
@@ -18,7 +18,7 @@ export function tenantProblem(named: Named): string | undefined {
 }
 
 /** Returns the stored name of the service. It is undefined if a template has made a name that no service can have. */
-export const serviceOf = (query: ServiceQuery): string | undefined =>
+export const serviceOf = (query: ServiceQuery): StoredName | undefined =>
   isQualified(query.Service) || tenantProblem(query) !== undefined
     ? undefined
     : qualify(tenantOfQuery(query), query.Service);

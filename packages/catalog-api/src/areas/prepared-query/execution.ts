@@ -2,16 +2,16 @@ import type { ServiceQuery } from '@tribune/http-api';
 import { shuffle, type Random } from '@tribune/platform';
 import type { CheckServiceNode, HealthCheck } from '@tribune/model';
 import { metaTest, serviceHealth, type ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, qualify, type StoredName } from '@tribune/tenancy';
 
 /** The healthy instances that a query selects, and the protected ones, in random order. `service` is the stored name. */
 export function executeQuery(
   tables: ReadTables,
   query: ServiceQuery,
   random: Random,
-  options: { readonly connect: boolean; readonly service?: string },
+  options: { readonly connect: boolean; readonly service?: StoredName },
 ): CheckServiceNode[] {
-  const { value } = serviceHealth(tables, options.service ?? query.Service, {
+  const { value } = serviceHealth(tables, options.service ?? qualify(DEFAULT_TENANT, query.Service), {
     connect: query.Connect || options.connect,
     nodeMeta: query.NodeMeta ?? undefined,
   });

@@ -1,6 +1,7 @@
 import type { PreparedQuery } from '@tribune/http-api';
 import { PREPARED_QUERY } from '@tribune/model';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import { isTemplate } from './definition';
 import { compileTemplate, type Render } from './template';
 
@@ -29,7 +30,7 @@ export const stored = (row: EntryRow): StoredQuery => ({ query: parsed(row).quer
 /** By id, or by name, or else the template with the longest name that the given name starts with. */
 export function findQuery(tables: ReadTables, idOrName: string, segment = ''): StoredQuery | undefined {
   if (idOrName === '') throw new Error('Missing Query ID');
-  const byId = malformedUuid(idOrName) === undefined && tables.entries.get(PREPARED_QUERY, idOrName);
+  const byId = malformedUuid(idOrName) === undefined && tables.entries.get(PREPARED_QUERY, unscoped(idOrName));
   if (byId) {
     if (isTemplate(parsed(byId).query))
       throw new Error('prepared query templates can only be resolved up by name, not by ID');
@@ -81,5 +82,7 @@ export function conflictOf(tables: ReadTables, query: PreparedQuery): string | u
     return isTaken ? 'a query template with an empty name already exists' : undefined;
   }
   if (isOther(byName.get(name))) return `name '${query.Name}' aliases an existing query name`;
-  return tables.entries.get(PREPARED_QUERY, name) ? `name '${query.Name}' aliases an existing query ID` : undefined;
+  return tables.entries.get(PREPARED_QUERY, unscoped(name))
+    ? `name '${query.Name}' aliases an existing query ID`
+    : undefined;
 }

@@ -10,7 +10,7 @@ import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
-import { inPartition, tenantOf } from '@tribune/tenancy';
+import { inDefaultTenant, inPartition, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
 import { sortNear } from '../catalog/near';
@@ -98,7 +98,7 @@ export class PreparedQueryService {
     const malformed = malformedUuid(id);
     if (malformed !== undefined) throw serverError(`failed prepared query lookup: ${malformed}`);
     const { index, watch } = entries(tables, PREPARED_QUERY);
-    const row = tables.entries.get(PREPARED_QUERY, id);
+    const row = tables.entries.get(PREPARED_QUERY, unscoped(id));
     if (!row) throw notFound('Query not found');
     const found = stored(row);
     // Who knows the id of a query without a name may read it.
@@ -122,9 +122,9 @@ export class PreparedQueryService {
     await this.entryWrites.write(
       PREPARED_QUERY,
       (tables, grant) => {
-        enforceEntry(grant, { kind: PREPARED_QUERY, name: id }, tables);
+        enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(id) }, tables);
         requireExisting(tables, id);
-        return { name: id };
+        return { name: unscoped(id) };
       },
       by,
     );
@@ -253,10 +253,15 @@ export class PreparedQueryService {
   private segmentOf(tables: ReadTables, agentNode = this.local.nodeName): string | undefined {
     if (agentNode === this.local.nodeName) return this.local.segment;
     // Another agent has passed the request on to this server, which knows all nodes.
-    return tables.nodes.get(agentNode)?.meta?.['consul-network-segment'];
+    return tables.nodes.get(inDefaultTenant(agentNode))?.meta?.['consul-network-segment'];
   }
 
-  private nodeOf(tables: ReadTables, near: string, { clientAddress, agentNode }: Execution, partition: string): string {
+  private nodeOf(
+    tables: ReadTables,
+    near: string,
+    { clientAddress, agentNode }: Execution,
+    partition: string,
+  ): StoredName {
     const named = near === '_agent' ? (agentNode ?? this.local.nodeName) : near;
     if (near !== '_ip') return named && inPartition(partition, named);
     for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
@@ -266,7 +271,7 @@ export class PreparedQueryService {
   private async sorted(
     tables: ReadTables,
     instances: readonly CheckServiceNode[],
-    near: string,
+    near: StoredName,
   ): Promise<readonly CheckServiceNode[]> {
     if (near === '') return instances;
     const run = new QueryRun(this.resources, () => true);
@@ -281,13 +286,13 @@ export class PreparedQueryService {
       PREPARED_QUERY,
       (tables, grant) => {
         const value = JSON.stringify(query);
-        enforceEntry(grant, { kind: PREPARED_QUERY, name: query.ID, value }, tables);
+        enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(query.ID), value }, tables);
         if (isUpdate) requireExisting(tables, query.ID);
         const problem = problemOf(query, hasTenants);
         if (problem !== undefined) throw serverError(`Invalid prepared query: ${problem}`);
         const conflict = conflictOf(tables, query) ?? templateProblem(query);
         if (conflict !== undefined) throw serverError(`raft apply failed: ${conflict}`);
-        return { name: query.ID, value, session: query.Session };
+        return { name: unscoped(query.ID), value, session: query.Session };
       },
       by,
     );
@@ -311,7 +316,8 @@ function requireExisting(tables: ReadTables, id: string): void {
   const malformed = malformedUuid(id);
   if (malformed !== undefined)
     throw serverError(`Prepared Query lookup failed: failed prepared query lookup: ${malformed}`);
-  if (!tables.entries.get(PREPARED_QUERY, id)) throw serverError(`Cannot modify non-existent prepared query: '${id}'`);
+  if (!tables.entries.get(PREPARED_QUERY, unscoped(id)))
+    throw serverError(`Cannot modify non-existent prepared query: '${id}'`);
 }
 
 function templateProblem(query: PreparedQuery): string | undefined {

@@ -7,6 +7,7 @@ import {
   qualify,
   tenant,
   tenantNameProblem,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 
@@ -43,5 +44,5 @@ export function unmarked(field: string, name = ''): string {
 }
 
 /** Returns the stored form of a name. An empty one stays empty, so that the API reports it as missing. */
-export const storedName = (of: Tenant, field: string, name: string): string =>
+export const storedName = (of: Tenant, field: string, name: string): StoredName =>
   name && qualify(of, unmarked(field, name));

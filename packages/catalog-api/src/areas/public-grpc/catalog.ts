@@ -37,7 +37,15 @@ import {
 } from '@tribune/protocol';
 import { succeeded, type Fence } from '@tribune/replica';
 import { hasTenants, listNodes, listServices, type Command, type ReadTables, type View } from '@tribune/state-store';
-import { DEFAULT_TENANT, inPartition, localName, qualify, tenantOf } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  inPartition,
+  localName,
+  lowerCased,
+  qualify,
+  tenantOf,
+  type StoredName,
+} from '@tribune/tenancy';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
 import type { PreparedQueryService } from '../prepared-query/prepared-query.service';
@@ -167,14 +175,14 @@ export class PublicCatalog implements CatalogApi {
     return { revision: view.revision, value: { ...this.result(Service.Service, instances), ...found } };
   }
 
-  async virtualAddress(service: string, peer = ''): Promise<string> {
+  async virtualAddress(service: StoredName, peer = ''): Promise<string> {
     if (service === '') throw invalidArgument('service', 'is empty');
     const addressOf = ({ entries }: ReadTables, { authorizer }: Grant): string => {
       const isAllowed =
         peer === '' ? authorizer.allows('service', 'read', service) : mayReadImported(authorizer, tenantOf(service));
       const entry =
         peer === ''
-          ? entries.get(VIRTUAL_ADDRESS, service.toLowerCase())
+          ? entries.get(VIRTUAL_ADDRESS, lowerCased(service))
           : entries.get(PEER_ADDRESS, peerAddressName(inPartitionOf(service, localName(peer)), service));
       return entry && isAllowed ? (JSON.parse(entry.value) as string) : '';
     };
@@ -186,7 +194,7 @@ export class PublicCatalog implements CatalogApi {
   }
 
   async *watch(
-    service: string,
+    service: StoredName,
     { connect = false, kind, tenant = DEFAULT_TENANT, ...options }: WatchOptions & WatchedInstances,
     signal: AbortSignal,
   ): Watch<ServiceWatchEvent> {
@@ -215,7 +223,7 @@ export class PublicCatalog implements CatalogApi {
   }
 
   async *watchNodes(
-    { node, tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant & { readonly node?: string },
+    { node, tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant & { readonly node?: StoredName },
     signal: AbortSignal,
   ): Watch<NodesWatchEvent> {
     const name = node === undefined ? inPartition(tenant.partition, 'node-rows') : `node-row/${node.toLowerCase()}`;
@@ -255,7 +263,7 @@ function serviceFrom(json: string, isOn: boolean, { partition, namespace } = DEF
 
 /** Searches all instances; used for reverse DNS, which is rare. */
 function withAddress(tables: ReadTables, address: string, query: InstancesQuery): readonly CheckServiceNode[] {
-  const services = new Set<string>();
+  const services = new Set<StoredName>();
   for (const instance of tables.services.rows()) if (instance.address === address) services.add(instance.service);
   return [...services].sort().flatMap((service) => instancesOf(tables, service, query));
 }

@@ -33,7 +33,7 @@ import {
   type Outcome,
   type TxnOperation,
 } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { actionOf } from '../journal/action';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
@@ -41,7 +41,7 @@ import type { KeyHistory } from '../kv/history/key-history';
 import { withApiErrors } from './api-errors';
 import type { PublicState } from './public-state';
 
-const under = (prefix: string): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
+const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
 const NO_BYTES = new Uint8Array(0);
 
@@ -55,7 +55,7 @@ export class PublicKv implements KvApi {
     },
   ) {}
 
-  async get(key: string, { revision, ...options }: KvGet = {}): Promise<Revisioned<KvEntry | undefined>> {
+  async get(key: StoredName, { revision, ...options }: KvGet = {}): Promise<Revisioned<KvEntry | undefined>> {
     checkKey('key', key);
     if (revision !== undefined) return { revision, value: await this.entryAt(key, revision) };
     return this.collaborators.state.readKeys(key, options, (tables) => kvGet(tables, key).value, {
@@ -108,7 +108,7 @@ export class PublicKv implements KvApi {
     );
   }
 
-  listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly string[]>> {
+  listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly StoredName[]>> {
     const { prefix, separator = '', ...options } = request;
     return this.collaborators.state.readKeys(
       prefix,
@@ -141,7 +141,7 @@ export class PublicKv implements KvApi {
     return txnOutcome(revision, value.outcome, value.grant);
   }
 
-  private entryAt(key: string, revision: number): Promise<KvEntry | undefined> {
+  private entryAt(key: StoredName, revision: number): Promise<KvEntry | undefined> {
     return this.withHistory(key, (history, reader) => history.entryAt(key, { revision }, reader));
   }
 
@@ -154,7 +154,7 @@ export class PublicKv implements KvApi {
     });
   }
 
-  async *watch(prefix: string, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
+  async *watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
     const { state } = this.collaborators;
     const forget = await state.watchesKeys(prefix);
     try {

@@ -14,7 +14,7 @@ import {
 import type { KvEntry } from '@tribune/model';
 import type { Committed, LeaderWatch, StateError, Writes } from '@tribune/replica';
 import { resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
 import { watcherOf } from '../kv/watchers/watching-clients';
 import type { Projection } from '../../watch/projections/projection';
 import { watchSubject } from '../../watch/watch-subject';
@@ -62,12 +62,12 @@ export class PublicState {
 
   /** The same for keys that begin like this, with the values that this client gets. */
   readKeys<T>(
-    prefix: string,
+    prefix: StoredName,
     { consistency }: ReadOptions,
     query: (tables: ReadTables) => T,
     requires: Requirement,
   ): Promise<Revisioned<T>> {
-    const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node)];
+    const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node, prefix)];
     const scope = { topics, keys: prefix, tenant: tenantOf(prefix), access: { requires, isFiltered: true } };
     return this.evaluate(scope, query, consistency === 'stale');
   }
@@ -127,7 +127,7 @@ export class PublicState {
 
   /** It also ends when some clients get other values, or no longer. */
   watchKeys(
-    prefix: string,
+    prefix: StoredName,
     options: WatchOptions,
     signal: AbortSignal,
     requires: Requirement,

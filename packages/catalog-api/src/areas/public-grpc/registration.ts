@@ -10,6 +10,7 @@ import {
 } from '@tribune/model';
 import { invalidArgument, type CatalogDeregistration, type CatalogRegistration } from '@tribune/protocol';
 import { completeInstance, type RegisterCommand } from '@tribune/state-store';
+import { unscoped, type StoredName } from '@tribune/tenancy';
 
 type Check = Unindexed<HealthCheck>;
 
@@ -76,8 +77,8 @@ function checkUint16(field: string, value: number): void {
 }
 
 /** The default of the id is the name. The default status is critical until the first check has run. */
-function completeCheck(check: Check, field: string, node: string, service: InstanceDraft | undefined): Check {
-  const checkId = check.checkId === '' ? check.name : check.checkId;
+function completeCheck(check: Check, field: string, node: StoredName, service: InstanceDraft | undefined): Check {
+  const checkId = check.checkId === '' ? unscoped(check.name) : check.checkId;
   if (checkId === '') throw invalidArgument(`${field}.check_id`, 'is empty');
   if (check.node !== '' && check.node.toLowerCase() !== node.toLowerCase())
     throw invalidArgument(`${field}.node`, `${check.node} is not ${node}`);

@@ -9,6 +9,7 @@ import {
   type Callers,
   type CallSender,
   type GrpcServer,
+  type LocalCalls,
   type PublicClient,
   type RelayOptions,
   type Sender,
@@ -39,15 +40,15 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
       addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
   server.add(
     'tribune.catalog.v1.Catalog',
-    catalogService((...call) => api.catalogFor(...clientOf(...call)), options.tenancy),
+    catalogService((...call) => ofApplication(api.catalogFor(...clientOf(...call))), options.tenancy),
   );
   server.add(
     'tribune.kv.v1.KV',
-    kvService((...call) => api.kvFor(...clientOf(...call)), options.tenancy),
+    kvService((...call) => ofApplication(api.kvFor(...clientOf(...call))), options.tenancy),
   );
   server.add(
     'tribune.lease.v1.Leases',
-    leaseService((...call) => api.leasesFor(...clientOf(...call))),
+    leaseService((...call) => ofApplication(api.leasesFor(...clientOf(...call)))),
   );
 }
 
@@ -57,3 +58,6 @@ function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions):
   // An older agent does not send its limit.
   return given.relayed ? { valueBytesMax: KV_VALUE_BYTES_MAX, ...sender } : { ...sender, isComponent: true };
 }
+
+/** An API that was made with a tenant takes local names. */
+const ofApplication = <Api>(api: Api): LocalCalls<Api> => api as LocalCalls<Api>;

@@ -3,6 +3,7 @@ import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries
 import { isAnswered, partitionOfName, type CheckServiceNode } from '@tribune/model';
 import { ApiError, type InstanceKey, type InstancesQuery } from '@tribune/protocol';
 import { changesEntry, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { instanceProjection } from '../../watch/projections/instances';
 import { watchedBy, type Projection } from '../../watch/projections/projection';
 import { EXPORT_TOPICS, EXPORT_WATCHES, isImported, mayImport, tablesWith } from '../catalog/imports';
@@ -37,7 +38,7 @@ function placesOf(
 
 /** Projects the instances of a service for a token that may import it. Watchers get a snapshot when the exports change. */
 export function importProjection(
-  service: string,
+  service: StoredName,
   connect: boolean,
   grant: Grant,
 ): Projection<CheckServiceNode, InstanceKey> {

@@ -1,6 +1,6 @@
-import { instanceIn, markedNameOf, type LeaseKey } from '@tribune/model';
-import type { CatalogApi, KvApi, KvTxnOp, LeaseApi, LeasedInstance } from '@tribune/protocol';
-import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/tenancy';
+import { leaseRegistrationIn, markedNameOf, type LeaseKey } from '@tribune/model';
+import type { CatalogApi, KvApi, KvTxnOp, LeaseApi, LeasedInstance, LocalCalls } from '@tribune/protocol';
+import { DEFAULT_NAME, localName, qualify, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import { registrationIn } from '../catalog/registration-tenant';
 import { storedName, unmarked, type CallTenant } from './call-tenant';
 
@@ -8,7 +8,7 @@ import { storedName, unmarked, type CallTenant } from './call-tenant';
 
 const wholePartition = ({ partition }: Tenant): Tenant => ({ partition, namespace: DEFAULT_NAME });
 
-export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): CatalogApi {
+export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): LocalCalls<CatalogApi> {
   return {
     register({ checks = [], ...registration }) {
       const tenant = tenantOfCall();
@@ -52,8 +52,8 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
 }
 
 export function kvInTenant(kv: KvApi, tenantOfCall: CallTenant): KvApi {
-  const storedKey = (key: string): string => storedName(tenantOfCall(), 'key', key);
-  const storedPrefix = (prefix: string): string => qualify(tenantOfCall(), unmarked('prefix', prefix));
+  const storedKey = (key: string): StoredName => storedName(tenantOfCall(), 'key', key);
+  const storedPrefix = (prefix: string): StoredName => qualify(tenantOfCall(), unmarked('prefix', prefix));
   return {
     get: (key, options) => kv.get(storedKey(key), options),
     history: (request) => kv.history({ ...request, key: storedKey(request.key) }),
@@ -74,7 +74,7 @@ export function kvInTenant(kv: KvApi, tenantOfCall: CallTenant): KvApi {
   };
 }
 
-function operationIn(tenant: Tenant, operation: KvTxnOp, field: string): KvTxnOp {
+function operationIn(tenant: Tenant, operation: Local<KvTxnOp>, field: string): KvTxnOp {
   const { verb, key } = operation;
   const isTree = verb === 'get-tree' || verb === 'delete-tree';
   return { ...operation, key: isTree ? qualify(tenant, unmarked(field, key)) : storedName(tenant, field, key) };
@@ -91,7 +91,7 @@ export function leasesInTenant(leases: LeaseApi, tenantOfCall: CallTenant): Leas
     async register(registration) {
       const tenant = tenantOfCall();
       unmarked('name', markedNameOf(registration.service));
-      return local(await leases.register({ ...registration, service: instanceIn(tenant, registration.service) }));
+      return local(await leases.register(leaseRegistrationIn(tenant, registration)));
     },
     renew: async (key) => local(await leases.renew(stored(key))),
     release: (key, drainMs) => leases.release(stored(key), drainMs),

@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { Matches, type Position, type Step, type Visited } from './finding';
 import type { SearchScope } from './search-scope';
 
@@ -26,7 +26,7 @@ class ServiceGroup {
   private readonly matches: Matches;
 
   constructor(
-    private readonly name: string,
+    private readonly name: StoredName,
     scope: SearchScope,
   ) {
     this.matches = new Matches(scope);

@@ -1,4 +1,5 @@
 import { badRequest } from '@tribune/platform/http-error';
+import { decodedNames } from '@tribune/tenancy';
 import type { Position } from './finding';
 
 /** Where a page ended. The client gets it as an opaque text. */
@@ -16,7 +17,7 @@ export function readCursor(text: string, areas: ReadonlyMap<string, number>): Cu
   const [area, ...position] = parts;
   if (area === undefined || position.length !== areas.get(area))
     throw badRequest('cursor: it must be the Cursor of an earlier answer, unchanged');
-  return { area, position };
+  return { area, position: decodedNames(position) };
 }
 
 function partsOf(text: string): readonly string[] {

@@ -1,4 +1,4 @@
-import { tenantOf, type Tenancy } from '@tribune/tenancy';
+import { tenantOf, type StoredName, type Tenancy } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 import { matchIn, type Match } from './match';
 import type { Needle } from './needle';
@@ -23,7 +23,7 @@ export interface Visited {
   readonly finding: Finding | undefined;
 }
 
-export type Position = readonly string[];
+export type Position = readonly StoredName[];
 
 /** A service can have thousands of tags that match. */
 const MATCHES_MAX = 10;

@@ -2,6 +2,7 @@ import { canReadRow, type Authorizer } from '@tribune/acl';
 import type { Searched } from '@tribune/http-api';
 import type { KvEntry, Node, ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Needle } from './needle';
 
 /** What is looked for, where, and for whom. */
@@ -23,7 +24,7 @@ export class SearchScope {
   }
 
   /** The outputs to search, of an instance or a node that the token may read. `serviceId` is '' for a node. */
-  outputsOf(node: string, serviceId: string): readonly string[] {
+  outputsOf(node: StoredName, serviceId: StoredName): readonly string[] {
     if (!this.searched.has('outputs')) return [];
     return this.tables.checks
       .ofInstance(node, serviceId)

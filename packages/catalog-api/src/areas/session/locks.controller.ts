@@ -1,13 +1,13 @@
 import { Controller } from '@nestjs/common';
 import type { KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { isUnder, localName, qualify } from '@tribune/tenancy';
+import { isUnder, localName, qualify, type StoredName } from '@tribune/tenancy';
 import { SingleReads } from '../../http/answers/single-reads';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 
-const sessionsAndKeys = (prefix: string): readonly Topic[] => [{ kind: 'sessions' }, { kind: 'kvPrefix', prefix }];
+const sessionsAndKeys = (prefix: StoredName): readonly Topic[] => [{ kind: 'sessions' }, { kind: 'kvPrefix', prefix }];
 
 /** Which keys sessions have locked. In Consul only a key tells its session. */
 @Controller()

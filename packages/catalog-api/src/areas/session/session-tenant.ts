@@ -1,9 +1,13 @@
 import type { Session, Unindexed } from '@tribune/model';
-import { isDefaultTenant, localName, qualify, type Tenant } from '@tribune/tenancy';
+import { isDefaultTenant, localName, qualify, unscoped, type Local, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */
-export async function sessionIn(call: Call, tenant: Tenant, given: Unindexed<Session>): Promise<Unindexed<Session>> {
+export async function sessionIn(
+  call: Call,
+  tenant: Tenant,
+  given: Local<Unindexed<Session>>,
+): Promise<Unindexed<Session>> {
   const serviceChecks = given.serviceChecks?.map(({ id, namespace }) => {
     const own = call.tenantWith({ partition: tenant.partition, namespace: namespace || tenant.namespace });
     return { id: call.qualify(id, own), namespace: own.namespace };
@@ -15,7 +19,7 @@ export async function sessionIn(call: Call, tenant: Tenant, given: Unindexed<Ses
   return {
     ...given,
     node: call.qualifyNode(given.node, tenant),
-    nodeChecks: given.nodeChecks?.map((id) => localName(call.qualify(id, tenant))) ?? null,
+    nodeChecks: given.nodeChecks?.map((id) => unscoped(localName(call.qualify(id, tenant)))) ?? null,
     serviceChecks: serviceChecks ?? null,
     ...(!isDefaultTenant(tenant) && { tenant }),
   };

@@ -13,7 +13,7 @@ import { leasedNode, leasedNodeOf, SERF_HEALTH_CHECK_ID, type Session, type Unin
 import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
 import { decodeDeltas, nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
-import { DEFAULT_TENANT, isSameTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, inDefaultTenant, isSameTenant, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';
@@ -41,7 +41,7 @@ export class SessionService {
     return { index, watch, content: { kind: 'json', value: value ? [sessionRecord.print(value, hasTenants)] : [] } };
   }
 
-  onNode(tables: ReadTables, node: string, hasTenants: boolean): Evaluated {
+  onNode(tables: ReadTables, node: StoredName, hasTenants: boolean): Evaluated {
     const { index, watch, value } = nodeSessions(tables, node);
     return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one, hasTenants)) } };
   }
@@ -67,7 +67,9 @@ export class SessionService {
       nodeChecks: nodeChecksOf(request),
       serviceChecks: request.serviceChecks,
     } as const;
-    const created = call.hasTenants ? await sessionIn(call, call.tenantWith(request), given) : given;
+    const created = call.hasTenants
+      ? await sessionIn(call, call.tenantWith(request), given)
+      : inDefaultTenant<Unindexed<Session>>(given);
     const placed = call.hasTenants && request.node === call.agentNode ? await this.placed(created, call) : created;
     const outcome = await this.writes.propose({ type: 'session-create', session: placed }, call.caller);
     return outcome.kind === 'session' ? outcome.id : '';
@@ -88,7 +90,7 @@ export class SessionService {
   }
 
   /** Only a missing node needs a current view. */
-  private async hasNode(node: string): Promise<boolean> {
+  private async hasNode(node: StoredName): Promise<boolean> {
     return this.view.withTopics([{ kind: 'node', node }], async () => {
       if (!this.view.tables.nodes.get(node)) await this.fence.pass();
       return this.view.tables.nodes.get(node) !== undefined;

@@ -5,7 +5,7 @@ import { badRequest } from '@tribune/platform/http-error';
 import type { CheckServiceNode, KvEntry } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { resumptionStart, type KeyReader } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName, qualify, tenantOf, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, localName, qualify, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 import { tenantJson } from '../../http/tenant-json';
@@ -89,7 +89,7 @@ const removedText = (scope: Tenant, member: string, name: string): string =>
     ? encodeJson({ [member]: localName(name), ...tenantJson(tenantOf(name), true) })
     : encodeString(localName(name));
 
-const summaries = (name: string, summary: Summary, { tenant, hasTenants }: Call): Topic<SummaryRow, string> => ({
+const summaries = (name: string, summary: Summary, { tenant, hasTenants }: Call): Topic<SummaryRow, StoredName> => ({
   name,
   open: ({ watches, clock }, rules) =>
     watches.take(
@@ -119,7 +119,7 @@ const events = ({ tenant, hasTenants }: Call): Topic<RecordedEvent, never> => ({
   keyText: String,
 });
 
-const keys = (topic: string, prefix: string, hasTenants: boolean): Topic<KvEntry, string> => ({
+const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvEntry, StoredName> => ({
   name: topic,
   // Only with `enable_key_list_policy`. For `*`, every namespace must allow it.
   requires: { resource: 'key', permission: 'list', name: prefix },
@@ -129,7 +129,7 @@ const keys = (topic: string, prefix: string, hasTenants: boolean): Topic<KvEntry
   keyText: (key) => removedText(tenantOf(prefix), 'Key', key),
 });
 
-const instances = (topic: string, service: string, hasTenants: boolean): Topic<CheckServiceNode, InstanceKey> => ({
+const instances = (topic: string, service: StoredName, hasTenants: boolean): Topic<CheckServiceNode, InstanceKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
     watches.rows(`service/${service.toLowerCase()}`, rules, (own) => instanceProjection(service, false, own)),
@@ -139,7 +139,7 @@ const instances = (topic: string, service: string, hasTenants: boolean): Topic<C
 
 const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const;
 
-const onNode = (topic: string, node: string, { tenant, hasTenants }: Call): Topic<RowOnNode, RowOnNodeKey> => ({
+const onNode = (topic: string, node: StoredName, { tenant, hasTenants }: Call): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
   open: ({ watches }, rules) =>
     watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) =>

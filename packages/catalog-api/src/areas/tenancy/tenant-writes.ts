@@ -8,7 +8,7 @@ import { sleep, type Clock, type Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { EntryWrites, Fence } from '@tribune/replica';
 import { namespaceOf, partitionOf, type ReadTables, type View } from '@tribune/state-store';
-import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, unscoped, type StoredName, type Tenant } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import { CLOCK, RANDOM, VIEW } from '../../http/tokens';
 import { TENANT_TOPICS } from './tenant-reads';
@@ -47,7 +47,7 @@ export class TenantWrites {
 
   async storePartition(caller: Caller, partition: string, value: Partition): Promise<void> {
     let isNew = false;
-    await this.store(caller, PARTITION, partition, (tables) => {
+    await this.store(caller, PARTITION, unscoped(partition), (tables) => {
       const stored = partitionOf(tables, partition);
       isNew = !stored;
       return { ID: stored ? stored.ID : this.random.uuid(), ...value };
@@ -62,7 +62,7 @@ export class TenantWrites {
 
   deletePartition(caller: Caller, name: string): Promise<void> {
     if (name === DEFAULT_NAME) throw badRequest('The partition "default" cannot be deleted');
-    return this.delete(caller, PARTITION, name, (tables) => partitionOf(tables, name));
+    return this.delete(caller, PARTITION, unscoped(name), (tables) => partitionOf(tables, name));
   }
 
   /** Waits while the tenant is being deleted, at most for `limitMs`. */
@@ -73,7 +73,7 @@ export class TenantWrites {
   }
 
   /** Marks the tenant. The leader then removes its contents, and at last its entry. */
-  private async delete(caller: Caller, kind: string, name: string, find: FindTenant): Promise<void> {
+  private async delete(caller: Caller, kind: string, name: StoredName, find: FindTenant): Promise<void> {
     await this.store(caller, kind, name, (tables) => {
       const stored = find(tables);
       return stored && !stored.DeletedAt ? { ...stored, DeletedAt: formatTime(this.clock.wallMs()) } : undefined;
@@ -86,7 +86,7 @@ export class TenantWrites {
   private store(
     caller: Caller,
     kind: string,
-    name: string,
+    name: StoredName,
     plan: (tables: ReadTables) => object | undefined,
   ): Promise<void> {
     return this.entries.write(

@@ -2,7 +2,7 @@ import { namedDefaults } from '@tribune/acl';
 import { namespaceRecord, partitionRecord, quotaRecord } from '@tribune/http-api';
 import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY, type Quota } from '@tribune/model';
 import { namespaceOf, partitionOf, type ReadTables } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import { unscoped, type Tenant } from '@tribune/tenancy';
 
 /** Returns undefined if the namespace does not exist. */
 export function namespaceJson(tables: ReadTables, tenant: Tenant): object | undefined {
@@ -45,6 +45,6 @@ export function storedQuota(given: Required<Quota>): Quota | undefined {
 
 /** The built-in partition has existed since the switch was turned on. */
 function partitionIndexes({ entries }: ReadTables, name: string): { CreateIndex: number; ModifyIndex: number } {
-  const row = entries.get(PARTITION, name) ?? entries.get(TENANCY.kind, TENANCY.name);
+  const row = entries.get(PARTITION, unscoped(name)) ?? entries.get(TENANCY.kind, TENANCY.name);
   return { CreateIndex: row?.createIndex ?? 0, ModifyIndex: row?.modifyIndex ?? 0 };
 }

@@ -1,10 +1,11 @@
 import type { Tables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { HealthRecord, SeverityOf } from './health-record';
 import type { Severity } from './severity';
 import { StatusRuns } from './status-runs';
 
 interface Earlier {
-  readonly name: string;
+  readonly name: StoredName;
   /** At the time that has been reached. */
   severity: Severity;
   /** What came after that, the newest first. */
@@ -22,7 +23,7 @@ export class EarlierHealth {
   ) {}
 
   /** Before its rows change. */
-  touch(name: string): void {
+  touch(name: StoredName): void {
     const key = name.toLowerCase();
     let earlier = this.found.get(key);
     if (!earlier) this.found.set(key, (earlier = { name, severity: this.severityOf(this.tables, name), later: [] }));

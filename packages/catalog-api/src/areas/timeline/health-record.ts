@@ -1,13 +1,13 @@
 import type { ReadTables } from '@tribune/state-store';
-import { isInTenant, type Tenant } from '@tribune/tenancy';
+import { isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
 import { ABSENT, type Severity } from './severity';
 import { StatusRuns } from './status-runs';
 
-export type SeverityOf = (tables: ReadTables, name: string) => Severity;
+export type SeverityOf = (tables: ReadTables, name: StoredName) => Severity;
 
 /** A service or node whose health has changed. */
 export interface Changed {
-  readonly name: string;
+  readonly name: StoredName;
   readonly runs: StatusRuns;
 }
 
@@ -18,7 +18,7 @@ export const EARLIER_MINUTES = 7 * 24 * 60;
 
 /** A service or node whose health has not changed since this minute. */
 export interface LastChange {
-  readonly name: string;
+  readonly name: StoredName;
   readonly minute: number;
 }
 
@@ -29,38 +29,38 @@ export class HealthRecord {
   private readonly changed = new Map<string, Changed>();
   private readonly earlier = new Map<string, LastChange>();
   /** Their rows have changed since they were looked at. */
-  private touched = new Map<string, string>();
+  private touched = new Map<string, StoredName>();
 
   constructor(private readonly severityOf: SeverityOf) {}
 
-  touch(name: string): void {
+  touch(name: StoredName): void {
     this.touched.set(name.toLowerCase(), name);
   }
 
-  takeTouched(): readonly string[] {
+  takeTouched(): readonly StoredName[] {
     const names = [...this.touched.values()];
     this.touched = new Map();
     return names;
   }
 
   /** Its health before all changes that follow. */
-  begin(tables: ReadTables, name: string): void {
+  begin(tables: ReadTables, name: StoredName): void {
     const key = name.toLowerCase();
     if (!this.present.has(key)) this.present.set(key, this.severityOf(tables, name));
   }
 
   /** What is known from the time before this record. */
-  recall(name: string, runs: StatusRuns): void {
+  recall(name: StoredName, runs: StatusRuns): void {
     this.changed.set(name.toLowerCase(), { name, runs });
   }
 
   /** What is known from the time before that. */
-  recallEarlier(name: string, minute: number): void {
+  recallEarlier(name: StoredName, minute: number): void {
     const key = name.toLowerCase();
     if (!this.changed.has(key) && !this.earlier.has(key)) this.earlier.set(key, { name, minute });
   }
 
-  look(tables: ReadTables, name: string, minute: number): void {
+  look(tables: ReadTables, name: StoredName, minute: number): void {
     const key = name.toLowerCase();
     const before = this.present.get(key) ?? ABSENT;
     const severity = this.severityOf(tables, name);

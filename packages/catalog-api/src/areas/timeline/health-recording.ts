@@ -3,7 +3,7 @@ import { NAMESPACE, PARTITION } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import type { JournalPage, JournalQuery } from '@tribune/protocol';
 import { frozenTables, type Delta, type Tables, type View } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { JournalReads } from '../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { EARLIER_MINUTES, HealthRecord, MINUTES, type Changed, type LastChange } from './health-record';
@@ -128,7 +128,7 @@ export class HealthRecording {
     return journal.pages(query, serverSecret(view.tables) ?? '');
   }
 
-  private touch(record: HealthRecord, name: string): void {
+  private touch(record: HealthRecord, name: StoredName): void {
     record.touch(name);
     this.timer ??= this.collaborators.clock.setTimer(LOOK_MS, () => {
       this.timer = undefined;

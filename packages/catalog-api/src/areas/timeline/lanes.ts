@@ -1,6 +1,6 @@
 import type { HealthCheck } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 
 /** Something that has changed, and what it was before its first change. */
 interface Lane {
@@ -29,14 +29,14 @@ type InstanceRow = Extract<Change, { readonly table: 'services' }>['row'];
 export class Lanes {
   private readonly nodes = new Map<string, Place>();
   private readonly instances = new Map<string, Place>();
-  private readonly storedNames = new Set<string>();
+  private readonly storedNames = new Set<StoredName>();
 
   /** The nodes that were named. */
-  get nodeNames(): readonly string[] {
+  get nodeNames(): readonly StoredName[] {
     return [...this.storedNames];
   }
 
-  addNode(node: string, checks: readonly HealthCheck[]): void {
+  addNode(node: StoredName, checks: readonly HealthCheck[]): void {
     this.nodeNamed(node).AtStart = REGISTERED;
     for (const check of checks) this.laneOf(check).AtStart = check.status;
   }
@@ -83,7 +83,7 @@ export class Lanes {
     return lane;
   }
 
-  private nodeNamed(node: string): Place {
+  private nodeNamed(node: StoredName): Place {
     const key = node.toLowerCase();
     let place = this.nodes.get(key);
     if (!place) {

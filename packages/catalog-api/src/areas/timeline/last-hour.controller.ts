@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
-import { isInTenant, localName, tenantOf } from '@tribune/tenancy';
+import { isInTenant, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { CATALOG, serveDiscovery } from '../../http/answers/discovery';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -20,7 +20,7 @@ import { minuteOf, type HealthRecords } from './recall';
 const MEMBERS = { services: 'Services', nodes: 'Nodes' } as const;
 
 /** Whether a token may know the health of something: it must be allowed to read all that this consists of. */
-type MayKnow = (authorizer: Authorizer, tables: ReadTables, name: string) => boolean;
+type MayKnow = (authorizer: Authorizer, tables: ReadTables, name: StoredName) => boolean;
 
 const mayKnowService: MayKnow = (authorizer, { services }, name) =>
   authorizer.allows('service', 'read', name) &&
@@ -55,7 +55,7 @@ export class LastHourController {
     const isOwn = (name: string): boolean =>
       of === 'nodes' ? tenantOf(name).partition === tenant.partition : isInTenant(tenant, name);
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
-      const isVisible = (name: string): boolean =>
+      const isVisible = (name: StoredName): boolean =>
         isOwn(name) && (authorizer.isUnlimited || mayKnow(authorizer, this.view.tables, name));
       return {
         ...catalogVersion(tables),
@@ -67,7 +67,11 @@ export class LastHourController {
     return serveDiscovery(this.reads, call, evaluate, CATALOG, variant);
   }
 
-  private async list(of: keyof HealthRecords, isVisible: (name: string) => boolean, run: QueryRun): Promise<Content> {
+  private async list(
+    of: keyof HealthRecords,
+    isVisible: (name: StoredName) => boolean,
+    run: QueryRun,
+  ): Promise<Content> {
     const { start, changed, earlier } = await this.lastHour.pulses(of);
     const pulses = new Map<string, string>();
     await run.each(changed, ({ name, runs }) => {

@@ -1,5 +1,6 @@
 import type { JournalPage } from '@tribune/protocol';
 import { decodeChange, type Tables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
 import { EarlierHealth } from './earlier-health';
 import type { HealthRecord } from './health-record';
@@ -30,7 +31,7 @@ export async function recall(
 ): Promise<void> {
   const services = new EarlierHealth(tables, severityOfService);
   const nodes = new EarlierHealth(tables, severityOfNode);
-  const touch = { service: (name: string) => services.touch(name), node: (name: string) => nodes.touch(name) };
+  const touch = { service: (name: StoredName) => services.touch(name), node: (name: StoredName) => nodes.touch(name) };
   let stepMs = 0;
   const look = (): void => [services, nodes].forEach((health) => health.look(minuteOf(stepMs)));
   for await (const { entries } of pages)

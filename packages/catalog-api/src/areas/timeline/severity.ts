@@ -1,5 +1,6 @@
 import { isOverrideCheck, type HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /** How bad the health of something is; the worst of its parts counts. `absent`: it is not registered. */
 export const SEVERITIES = ['absent', 'passing', 'maintenance', 'warning', 'critical'] as const;
@@ -13,11 +14,11 @@ const WARNING = SEVERITIES.indexOf('warning');
 const CRITICAL = SEVERITIES.indexOf('critical');
 
 /** Of all instances. Those in maintenance or drained are out of use on purpose, whatever their checks say. */
-export const severityOfService = (tables: ReadTables, service: string): Severity =>
+export const severityOfService = (tables: ReadTables, service: StoredName): Severity =>
   worst(tables.services.named(service), ({ node, id }) => severityOfInstance(tables, node, id));
 
 /** Of the node itself and its instances. */
-export function severityOfNode(tables: ReadTables, node: string): Severity {
+export function severityOfNode(tables: ReadTables, node: StoredName): Severity {
   if (!tables.nodes.get(node)) return ABSENT;
   const own = severityOf(tables.checks.ofInstance(node, ''));
   if (own === MAINTENANCE) return own;
@@ -28,7 +29,7 @@ export function severityOfNode(tables: ReadTables, node: string): Severity {
 }
 
 /** A check of its node counts as one of its own. */
-export function severityOfInstance({ checks }: ReadTables, node: string, id: string): Severity {
+export function severityOfInstance({ checks }: ReadTables, node: StoredName, id: StoredName): Severity {
   const ofNode = severityOf(checks.ofInstance(node, ''));
   const own = severityOf(checks.ofInstance(node, id));
   return ofNode === MAINTENANCE || own === MAINTENANCE ? MAINTENANCE : Math.max(ofNode, own);

@@ -3,7 +3,7 @@ import { serverSecret } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { eventJson, timeJson } from '../journal/entry.json';
 import { JournalReads } from '../journal/journal-reads';
@@ -32,7 +32,7 @@ const PAGE = 1_000;
 export class TimelineService {
   constructor(private readonly journal: JournalReads) {}
 
-  async ofService(name: string, span: Span, run: QueryRun): Promise<Content> {
+  async ofService(name: StoredName, span: Span, run: QueryRun): Promise<Content> {
     const { services, checks, nodes } = span.tables;
     const reading = await Reading.begin(this.journal, span, run);
     const { lanes } = reading;
@@ -45,7 +45,7 @@ export class TimelineService {
     return reading.content;
   }
 
-  async ofNode(name: string, span: Span, run: QueryRun): Promise<Content> {
+  async ofNode(name: StoredName, span: Span, run: QueryRun): Promise<Content> {
     const { services, checks, nodes } = span.tables;
     const reading = await Reading.begin(this.journal, span, run);
     const { lanes } = reading;

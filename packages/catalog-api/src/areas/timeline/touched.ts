@@ -1,9 +1,10 @@
 import type { Delta, ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /** Gets the names of services and nodes whose health can be different after a change. */
 export interface Touch {
-  service(name: string): void;
-  node(name: string): void;
+  service(name: StoredName): void;
+  node(name: StoredName): void;
 }
 
 type Row<T extends Delta['table']> = Extract<Delta, { readonly table: T }>['row'];

@@ -1,7 +1,7 @@
 import { checkIn, instanceIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import { localName, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
@@ -10,7 +10,7 @@ import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant'
 export async function storedOperation(
   call: Call,
   fence: Fence,
-  operation: TxnOperation,
+  operation: Local<TxnOperation>,
   named: NamedTenant,
 ): Promise<TxnOperation> {
   const ofRequest = namedTenant({ ...call.reach, tenancy: 'namespace' }, call.headers, call.query);
@@ -22,12 +22,12 @@ export async function storedOperation(
   if (stored.kind !== 'check' || stored.check.serviceId !== '' || ['set', 'cas'].includes(stored.verb)) return stored;
   // An operation on an existing check need not say whether it is of a service or of the node.
   const { check } = stored;
-  const checkId = await meantCheckId(fence, check.node, call.qualify(check.checkId, tenant));
+  const checkId = await meantCheckId(fence, check.node, call.qualify(localName(check.checkId), tenant));
   return { ...stored, check: { ...check, checkId } };
 }
 
-function qualified(call: Call, tenant: Tenant, operation: TxnOperation): TxnOperation {
-  const nodeIn = (name: string): string => name && call.qualifyNode(name, tenant);
+function qualified(call: Call, tenant: Tenant, operation: Local<TxnOperation>): TxnOperation {
+  const nodeIn = (name: string): StoredName => name && call.qualifyNode(name, tenant);
   switch (operation.kind) {
     case 'kv':
       return { kind: 'kv', operation: { ...operation.operation, key: call.qualify(operation.operation.key, tenant) } };

@@ -5,6 +5,7 @@ import { countRead, TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter, FRESH, queryMetaJson } from '../../http/answers/reads';
@@ -54,7 +55,7 @@ export class TxnController {
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter, call.hasTenants);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
-      : given;
+      : inDefaultTenant<readonly TxnOperation[]>(given);
     if (isReadOnly && this.limits) await countRead(call, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);

@@ -26,7 +26,7 @@ import {
   type TxnOperation,
   type TxnResult,
 } from '@tribune/state-store';
-import { withLocalNames } from '@tribune/tenancy';
+import { withLocalNames, type Local } from '@tribune/tenancy';
 import { goBytes } from '../../http/go-bytes';
 import type { NamedTenant } from '../../http/request-tenant';
 import { kvEntryJson } from '../kv/kv.json';
@@ -77,7 +77,7 @@ const CATALOG_VERBS = new Set(['get', 'set', 'cas', 'delete', 'delete-cas']);
 const NO_VALUE = new Uint8Array(0);
 
 export interface ReadOperations {
-  readonly operations: readonly TxnOperation[];
+  readonly operations: readonly Local<TxnOperation>[];
   /** What each operation says about its tenant. */
   readonly tenants: readonly NamedTenant[];
   readonly errors: readonly TxnError[];
@@ -86,7 +86,7 @@ export interface ReadOperations {
 /** The operations, and the errors found before any is applied. An empty operation is ignored. */
 export function operationsOf(request: TxnRequest, datacenter: string, hasTenants: boolean): ReadOperations {
   const isWrite = request.some(writes);
-  const operations: TxnOperation[] = [];
+  const operations: Local<TxnOperation>[] = [];
   const tenants: NamedTenant[] = [];
   const errors: TxnError[] = [];
   request.forEach((op, opIndex) => {
@@ -118,7 +118,7 @@ function operationOf(
   datacenter: string,
   isWrite: boolean,
   hasTenants: boolean,
-): TxnOperation | string | undefined {
+): Local<TxnOperation> | string | undefined {
   if (op.KV) return kvOperationOf(op.KV);
   // Reads are not validated, even in a transaction with writes.
   const isValidated = isWrite && writes(op);
@@ -127,7 +127,7 @@ function operationOf(
   return op.Check ? checkOperationOf(op.Check) : undefined;
 }
 
-function kvOperationOf(op: KvOp): TxnOperation | string {
+function kvOperationOf(op: KvOp): Local<TxnOperation> | string {
   const { Verb: verb, Key: key, Flags: flags, Session: session } = op;
   const value = op.Value ?? NO_VALUE;
   const index = indexFrom(op.Index);
@@ -167,7 +167,7 @@ function nodeOperationOf(
   op: NonNullable<TxnOp['Node']>,
   datacenter: string,
   isValidated: boolean,
-): TxnOperation | string {
+): Local<TxnOperation> | string {
   const { Verb: verb, Node: given } = op;
   const problem = peerProblem([given]) ?? nodeProblem(given.node, isValidated ? given.id : '');
   if (problem !== undefined) return problem;
@@ -179,7 +179,7 @@ function serviceOperationOf(
   op: NonNullable<TxnOp['Service']>,
   isValidated: boolean,
   hasTenants: boolean,
-): TxnOperation | string {
+): Local<TxnOperation> | string {
   const { Verb: verb, Service: given } = op;
   const instance = instanceOf(given);
   const problem = peerProblem([given]) ?? (isValidated ? instanceProblem(instance, hasTenants) : undefined);
@@ -195,7 +195,7 @@ function serviceOperationOf(
   };
 }
 
-function checkOperationOf(op: NonNullable<TxnOp['Check']>): TxnOperation | string {
+function checkOperationOf(op: NonNullable<TxnOp['Check']>): Local<TxnOperation> | string {
   const { Verb: verb, Check: given } = op;
   const problem = peerProblem([given]);
   if (problem !== undefined) return problem;

@@ -11,7 +11,7 @@ import {
 } from '@tribune/config-entry';
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { isWildcard, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
-import { isInTenant, localName, tenantOf, type Tenancy, type Tenant } from '@tribune/tenancy';
+import { isInTenant, localName, tenantOf, type StoredName, type Tenancy, type Tenant } from '@tribune/tenancy';
 import { gatewayLinks } from '../config-entry/gateways';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
@@ -72,20 +72,20 @@ function endsJson(source: string, destination: string, hasTenants: boolean): obj
   };
 }
 
-const seesIntentions = (authorizer: Authorizer, name: string): boolean =>
+const seesIntentions = (authorizer: Authorizer, name: StoredName): boolean =>
   canReadEntry(authorizer, { kind: serviceIntentions.kind, name });
 
-function accessOf(decisions: Decisions, source: string): 'allow' | 'some' | 'deny' {
+function accessOf(decisions: Decisions, source: StoredName): 'allow' | 'some' | 'deny' {
   const { Allowed, HasPermissions } = decisions.with(source);
   return HasPermissions ? 'some' : Allowed ? 'allow' : 'deny';
 }
 
 class MeshCalls {
   /** For each destination, its sources and whether a registration names the call. */
-  readonly callers = new Map<string, Map<string, boolean>>();
+  readonly callers = new Map<StoredName, Map<StoredName, boolean>>();
   isCut = false;
   private count = 0;
-  private readonly targets = new Map<string, readonly string[]>();
+  private readonly targets = new Map<string, readonly StoredName[]>();
 
   constructor(
     private readonly request: MeshCallsRequest,
@@ -102,12 +102,12 @@ class MeshCalls {
     }
   }
 
-  addUpstream(source: string, upstream: string): void {
+  addUpstream(source: StoredName, upstream: StoredName): void {
     if (!this.targets.has(upstream)) this.targets.set(upstream, this.targetsOf(upstream));
     for (const target of this.targets.get(upstream)!) this.add(source, target, true);
   }
 
-  add(source: string, destination: string, isRegistered: boolean): void {
+  add(source: StoredName, destination: StoredName, isRegistered: boolean): void {
     if (source === destination || this.callers.get(destination)?.has(source)) return;
     const isShown = (name: string): boolean =>
       !isWildcard(name) && this.request.authorizer.allows('service', 'read', name);
@@ -118,12 +118,12 @@ class MeshCalls {
     this.count++;
     this.callers.set(
       destination,
-      (this.callers.get(destination) ?? new Map<string, boolean>()).set(source, isRegistered),
+      (this.callers.get(destination) ?? new Map<StoredName, boolean>()).set(source, isRegistered),
     );
   }
 
   /** Intentions apply to the services to which routers, splitters and resolvers send the requests. */
-  private targetsOf(service: string): readonly string[] {
+  private targetsOf(service: StoredName): readonly StoredName[] {
     const { entries } = this;
     if (ROUTING_KINDS.every((kind) => entries.get(kind, service) === undefined)) return [service];
     const { datacenter } = this.request;

@@ -2,6 +2,7 @@ import { boundApiGateway, leadsTo, servicesLinkedTo, upstreamName } from '@tribu
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { partitionOfName, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
 import { gatewayLinks } from '../config-entry/gateways';
 import { isTransparent } from './service-summary';
@@ -9,12 +10,12 @@ import { isTransparent } from './service-summary';
 /** Who connects to whom, as seen from one service. */
 export class MeshLinks {
   /** Services that its proxies name, or that are behind the gateway. */
-  readonly upstreams = new Set<string>();
+  readonly upstreams = new Set<StoredName>();
   /** Services and gateways that name it. */
-  readonly downstreams = new Set<string>();
+  readonly downstreams = new Set<StoredName>();
   /** All services of its partition that are neither proxies nor gateways. */
-  readonly services = new Set<string>();
-  readonly ingressGateways = new Set<string>();
+  readonly services = new Set<StoredName>();
+  readonly ingressGateways = new Set<StoredName>();
   /** Services that need not name their upstreams: they have a transparent proxy, or none. */
   readonly unbound = new Set<string>();
 
@@ -24,7 +25,7 @@ export class MeshLinks {
     private readonly sources: ReadonlySet<string>,
   ) {}
 
-  static async of(service: string, datacenter: string, tables: ReadTables, run: QueryRun): Promise<MeshLinks> {
+  static async of(service: StoredName, datacenter: string, tables: ReadTables, run: QueryRun): Promise<MeshLinks> {
     const entries = new StoredEntries(tables);
     const sources = new Set<string>();
     await run.each(servicesLinkedTo(service, entries), (name) => {
@@ -51,7 +52,7 @@ export class MeshLinks {
       if (upstream.DestinationType !== 'prepared_query') this.add(downstream, upstreamName(service, upstream, entries));
   }
 
-  private add(downstream: string, upstream: string): void {
+  private add(downstream: StoredName, upstream: StoredName): void {
     if (downstream === this.service) this.upstreams.add(upstream);
     if (this.sources.has(upstream)) this.downstreams.add(downstream);
   }

@@ -1,6 +1,7 @@
 import type { Decisions } from '@tribune/config-entry';
 import type { ServiceInstance } from '@tribune/model';
 import { instanceHealth, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
 import { ServiceSummaries, summaryJson } from './service-summary';
 
@@ -17,12 +18,12 @@ type Source =
 export interface Side {
   readonly service: string;
   /** Those that registrations name. */
-  readonly registered: ReadonlySet<string>;
+  readonly registered: ReadonlySet<StoredName>;
   /** Those that belong to it if intentions allow the connection. */
-  readonly candidates: readonly string[];
+  readonly candidates: readonly StoredName[];
   readonly decisions: Decisions;
   /** The datacenter to show for a service without instances; undefined: it is not shown. */
-  readonly routedTo?: (name: string) => string | undefined;
+  readonly routedTo?: (name: StoredName) => string | undefined;
 }
 
 /** Kinds that are shown. Proxies and other gateways only pass on the requests of these. */
@@ -58,8 +59,8 @@ export async function neighboursJson(
 async function sourcesOf(
   { service, registered, candidates, decisions }: Side,
   run: QueryRun,
-): Promise<Map<string, Source>> {
-  const sources = new Map<string, Source>();
+): Promise<Map<StoredName, Source>> {
+  const sources = new Map<StoredName, Source>();
   for (const name of registered) sources.set(name, 'proxy-registration');
   await run.each(candidates, (name) => {
     if (sources.has(name) || name === service || name === 'consul' || !decisions.mayConnect(name)) return;
@@ -70,7 +71,7 @@ async function sourcesOf(
 }
 
 /** With their proxies, whose checks count as well. */
-async function summariesOf(names: readonly string[], tables: ReadTables, run: QueryRun): Promise<ServiceSummaries> {
+async function summariesOf(names: readonly StoredName[], tables: ReadTables, run: QueryRun): Promise<ServiceSummaries> {
   const summaries = new ServiceSummaries();
   const seen = new Set<ServiceInstance>();
   await run.each(names, (name) => {

@@ -1,6 +1,7 @@
 import { nodeInfoRecord } from '@tribune/http-api';
 import type { HealthCheck } from '@tribune/model';
 import type { NodeServices, ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 import type { RowFilter } from '../../http/queries/filter/row-filter';
 import type { CatalogQuery } from './whole-catalog';
@@ -32,7 +33,7 @@ export const nodesQuery =
   };
 
 /** Undefined if there is no such node. */
-export function nodeInfoNamed(tables: ReadTables, name: string, hasTenants: boolean): object | undefined {
+export function nodeInfoNamed(tables: ReadTables, name: StoredName, hasTenants: boolean): object | undefined {
   const node = tables.nodes.get(name);
   return node && nodeInfoRows.toJson(nodeInfo(tables, node), hasTenants);
 }

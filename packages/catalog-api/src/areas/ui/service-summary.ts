@@ -6,7 +6,7 @@ import {
   type HealthCheck,
   type JsonObject,
 } from '@tribune/model';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { InstanceHealth } from './instance-health';
 import { tenantJson } from '../../http/tenant-json';
 
@@ -28,7 +28,7 @@ export class ServiceSummary {
   readonly addresses = new Set<string>();
   readonly health = new InstanceHealth();
 
-  constructor(readonly name: string) {}
+  constructor(readonly name: StoredName) {}
 
   add(row: CheckServiceNode): void {
     const { node, service, checks } = row;
@@ -61,7 +61,7 @@ export class ServiceSummaries {
     return this.byName.get(name);
   }
 
-  named(name: string): ServiceSummary {
+  named(name: StoredName): ServiceSummary {
     let summary = this.byName.get(name);
     if (!summary) this.byName.set(name, (summary = new ServiceSummary(name)));
     return summary;

@@ -11,14 +11,14 @@ import {
 import { externalIn, StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { ReadTables } from '@tribune/state-store';
 import { partitionOfName } from '@tribune/model';
-import type { Tenancy } from '@tribune/tenancy';
+import type { StoredName, Tenancy } from '@tribune/tenancy';
 import { MeshLinks } from './mesh-links';
 import { neighboursJson, type Side } from './neighbours';
 import { isTransparent } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
 
 export interface TopologyRequest extends Tenancy {
-  readonly service: string;
+  readonly service: StoredName;
   readonly kind: string;
   readonly datacenter: string;
   /** This decides about a call that no intention matches. */
@@ -44,7 +44,7 @@ export const topologyQuery =
 
 function upstreamsOf(request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side {
   const { service, kind, datacenter } = request;
-  const isRouted = (name: string): boolean => ROUTING_KINDS.some((one) => entries.get(one, name) !== undefined);
+  const isRouted = (name: StoredName): boolean => ROUTING_KINDS.some((one) => entries.get(one, name) !== undefined);
   const routed = ROUTING_KINDS.flatMap((one) => entries.ofKind(one))
     .map(({ Name }) => Name)
     .filter((name) => partitionOfName(name) === partitionOfName(service));
@@ -75,7 +75,7 @@ function decisionsOf(
 }
 
 /** The UI warns when only some of the proxies are transparent. */
-function isFullyTransparent(tables: ReadTables, service: string): boolean {
+function isFullyTransparent(tables: ReadTables, service: StoredName): boolean {
   const proxies = tables.services.connectFor(service);
   return proxies.length > 0 && proxies.every(({ proxy }) => isTransparent(proxy));
 }

@@ -14,6 +14,7 @@ import type { KvEntry } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import type { Indexed, ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Call } from '../call';
 import { tooManyQueries } from '../http-error';
 import type { CatalogApiOptions } from '../options';
@@ -60,7 +61,7 @@ const JITTER_STEPS = 16;
 export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   readonly topics: readonly Topic[];
   readonly access: ReadAccess;
-  readonly keys: string | undefined;
+  readonly keys: StoredName | undefined;
   readonly crossesTenants: boolean | undefined;
   readonly acceptsAnyToken: boolean | undefined;
   readonly needsServerSettings: ReadSpec['needsServerSettings'];

@@ -4,6 +4,7 @@ import { encodeJson, parseJson, writeIndented } from '@tribune/http-api';
 import { PEER_EXPORTS } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Call } from '../call';
 import type { Content, Evaluated } from './content';
 import type { ReadSpec } from './http-query';
@@ -39,7 +40,7 @@ function checkImported(tables: ReadTables, call: Call, { authorizer }: Grant): v
   if (importedNames(tables, peerOf(call)) && !mayReadImported(authorizer, call.tenant)) throw forbidden();
 }
 
-const peerOf = (call: Call): string => call.qualifyNode(call.query.get('peer'));
+const peerOf = (call: Call): StoredName => call.qualifyNode(call.query.get('peer'));
 
 /** Rows name the peer that they are from. */
 export function namedByPeer(content: Content, peer: string): Content {

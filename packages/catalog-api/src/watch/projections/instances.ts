@@ -17,14 +17,14 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isInTenant, lowerCased, type StoredName } from '@tribune/tenancy';
 import { PastRows } from '../past-rows';
 import type { RevisionChanges } from '../recent-changes';
 import { ROW_BYTES, visibleTo, type Projection } from './projection';
 
 /** The instances of a service with their nodes and checks. With `connect`, those that accept its Connect traffic. */
 export function instanceProjection(
-  service: string,
+  service: StoredName,
   connect: boolean,
   rules: Authorizer,
 ): Projection<CheckServiceNode, InstanceKey> {
@@ -38,7 +38,7 @@ export function instanceProjection(
   };
 }
 
-function connectProjection(service: string, rules: Authorizer): Projection<CheckServiceNode, InstanceKey> {
+function connectProjection(service: StoredName, rules: Authorizer): Projection<CheckServiceNode, InstanceKey> {
   const name = service.toLowerCase();
   const isReadable = rules.allows('service', 'read', service);
   return {
@@ -49,13 +49,13 @@ function connectProjection(service: string, rules: Authorizer): Projection<Check
     ...instanceChanges(rules, (tables) => {
       const { names } = linkedGateways(tables, service);
       return (one) =>
-        isReadable && (connectTarget(one)?.toLowerCase() === name || names.includes(one.service.toLowerCase()));
+        isReadable && (connectTarget(one)?.toLowerCase() === name || names.includes(lowerCased(one.service)));
     }),
   };
 }
 
 /** Whether one of these revisions can have changed which terminating gateways lead to the service. */
-function changesGateways(service: string, tables: ReadTables, revisions: readonly RevisionChanges[]): boolean {
+function changesGateways(service: StoredName, tables: ReadTables, revisions: readonly RevisionChanges[]): boolean {
   const { hasWildcard } = linkedGateways(tables, service);
   const decides = (row: EntryRow): boolean => mayLeadTo(row, service) || (hasWildcard && isDefaultsOf(row, service));
   if (revisions.some(({ deltas }) => deltas.some((delta) => changesEntry(delta, decides)))) return true;
@@ -130,7 +130,7 @@ const textOf = ({ node, serviceId }: InstanceKey): string => `${node}\0${service
 
 /** Instances whose node, checks or own row this change concerns. */
 function touchedBy(delta: Delta, rows: PastRows): readonly InstanceKey[] {
-  const everyOn = (node: string): readonly InstanceKey[] =>
+  const everyOn = (node: StoredName): readonly InstanceKey[] =>
     rows.instancesOn(node).map(({ id }) => ({ node, serviceId: id }));
   if (delta.table === 'services') return [{ node: delta.row.node, serviceId: delta.row.id }];
   if (delta.table === 'nodes') return everyOn(delta.row.node);

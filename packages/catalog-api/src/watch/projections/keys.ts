@@ -1,5 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
-import { STAGED_KEY, type KvEntry } from '@tribune/model';
+import { inPartitionOf, STAGED_KEY, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import {
   coversKey,
@@ -11,24 +11,28 @@ import {
   StagedTables,
   type KeyReader,
 } from '@tribune/state-store';
-import { isQualified, tenantOf } from '@tribune/tenancy';
+import { isQualified, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { rowChanges, visibleTo, type Projection } from './projection';
 
-/** Values that some clients get first, and the metadata of the node by which they are chosen. */
-export const stagedTopics = (node: string): readonly Topic[] => [
+/** Values that some clients get first, and the metadata of the node by which they are chosen, which is in the partition of the keys. */
+export const stagedTopics = (node: string, keys: StoredName): readonly Topic[] => [
   { kind: 'entries', of: STAGED_KEY },
-  ...(node === '' ? [] : [{ kind: 'node', node } as const]),
+  ...(node === '' ? [] : [{ kind: 'node', node: inPartitionOf(keys, localName(node)) } as const]),
 ];
 
 /** The topics that have all keys below a prefix. */
-export const keyTopics = (prefix: string): readonly Topic[] =>
+export const keyTopics = (prefix: StoredName): readonly Topic[] =>
   isQualified(prefix) ? plainPrefixes(prefix).map(topicOf) : [topicOf(prefix)];
 
-const topicOf = (prefix: string): Topic => ({ kind: 'kvPrefix', prefix });
+const topicOf = (prefix: StoredName): Topic => ({ kind: 'kvPrefix', prefix });
 
 /** The entries below a prefix of keys. */
-export const keyProjection = (prefix: string, rules: Authorizer, reader?: KeyReader): Projection<KvEntry, string> => ({
-  topics: [...keyTopics(prefix), ...stagedTopics(reader?.node ?? '')],
+export const keyProjection = (
+  prefix: StoredName,
+  rules: Authorizer,
+  reader?: KeyReader,
+): Projection<KvEntry, StoredName> => ({
+  topics: [...keyTopics(prefix), ...stagedTopics(reader?.node ?? '', prefix)],
   watch: prefixWatch(prefix),
   past: { kinds: ['kv'], subject: { of: 'keyPrefix', name: prefix } },
   bytesOf: ({ key, value }) => 128 + key.length + value.length,

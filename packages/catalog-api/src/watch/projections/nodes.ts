@@ -1,11 +1,15 @@
 import type { Authorizer } from '@tribune/acl';
 import type { Node } from '@tribune/model';
 import { inTenant, listNodes, rowAfter } from '@tribune/state-store';
-import { DEFAULT_TENANT, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
 /** All nodes of a partition, or the one with this name. */
-export function nodeProjection(rules: Authorizer, only?: string, tenant = DEFAULT_TENANT): Projection<Node, string> {
+export function nodeProjection(
+  rules: Authorizer,
+  only?: StoredName,
+  tenant = DEFAULT_TENANT,
+): Projection<Node, StoredName> {
   const wanted = only?.toLowerCase();
   const isWanted = (name: string): boolean =>
     (wanted === undefined ? tenantOf(name).partition === tenant.partition : name.toLowerCase() === wanted) &&

@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import type { HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { inTenant, isRowIn, type Delta, type ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
 import { ROW_BYTES, rowChanges, visibleTo, type Projection } from './projection';
 
 /** A row that belongs to a node. */
@@ -15,7 +15,7 @@ export type RowOnNodeKey = string;
 
 /** A node, the instances of a tenant on it, and their checks, each as a row of its own. */
 export function onNodeProjection(
-  name: string,
+  name: StoredName,
   rules: Authorizer,
   tenant = DEFAULT_TENANT,
 ): Projection<RowOnNode, RowOnNodeKey> {
@@ -30,7 +30,7 @@ export function onNodeProjection(
     bytesOf: ({ table, row }) => ROW_BYTES + (table === 'checks' ? row.output.length : 0),
     items: (tables) => rowsOn(visibleTo(rules, inTenant(tables, tenant)), name),
     changes: (_tables, revisions) =>
-      rowChanges<RowOnNode>(revisions, (delta, changed) => {
+      rowChanges<RowOnNode, RowOnNodeKey>(revisions, (delta, changed) => {
         const one = rowOf(delta);
         if (one?.row.node.toLowerCase() !== wanted) return;
         const before = delta.op === 'put' && delta.before ? rowOf({ ...delta, row: delta.before } as Delta) : undefined;
@@ -45,7 +45,7 @@ export function onNodeProjection(
 const readsService = (rules: Authorizer, service: string): boolean =>
   service === '' || rules.allows('service', 'read', service);
 
-function rowsOn(tables: ReadTables, name: string): readonly RowOnNode[] {
+function rowsOn(tables: ReadTables, name: StoredName): readonly RowOnNode[] {
   const node = tables.nodes.get(name);
   if (!node) return [];
   return [

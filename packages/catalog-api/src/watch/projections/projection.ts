@@ -1,6 +1,7 @@
 import { VisibleTables, type Authorizer } from '@tribune/acl';
 import type { JournalQuery, Topic } from '@tribune/protocol';
 import type { Delta, ReadTables, WatchKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Change } from '../change-log';
 import type { RevisionChanges } from '../recent-changes';
 
@@ -36,15 +37,15 @@ export const visibleTo = (rules: Authorizer, tables: ReadTables): ReadTables =>
   rules.isUnlimited ? tables : new VisibleTables(tables, rules);
 
 /** Rows by key; undefined: deleted. If a revision changes a row several times, the last change counts. */
-export type ChangedRows<Row> = Map<string, Row | undefined>;
+export type ChangedRows<Row, Key> = Map<Key, Row | undefined>;
 
 /** Changes whose items are rows of a table. */
-export function* rowChanges<Row>(
+export function* rowChanges<Row, Key = StoredName>(
   revisions: readonly RevisionChanges[],
-  collect: (delta: Delta, changed: ChangedRows<Row>) => void,
-): Generator<Change<Row, string>> {
+  collect: (delta: Delta, changed: ChangedRows<Row, Key>) => void,
+): Generator<Change<Row, Key>> {
   for (const { revision, deltas } of revisions) {
-    const changed: ChangedRows<Row> = new Map();
+    const changed: ChangedRows<Row, Key> = new Map();
     for (const delta of deltas) collect(delta, changed);
     if (changed.size === 0) continue;
     const upserts = [...changed.values()].filter((row) => row !== undefined);

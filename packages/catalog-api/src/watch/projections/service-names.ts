@@ -1,11 +1,14 @@
 import type { Authorizer } from '@tribune/acl';
 import { inTenant, listServices, type Delta } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isInTenant, type StoredName } from '@tribune/tenancy';
 import { PastRows } from '../past-rows';
 import { visibleTo, type Projection } from './projection';
 
 /** The names of a tenant's services that have instances. */
-export const serviceNameProjection = (rules: Authorizer, tenant = DEFAULT_TENANT): Projection<string, string> => ({
+export const serviceNameProjection = (
+  rules: Authorizer,
+  tenant = DEFAULT_TENANT,
+): Projection<StoredName, StoredName> => ({
   topics: [{ kind: 'catalog' }],
   watch: ['services'],
   bytesOf: (name) => name.length,
@@ -13,7 +16,7 @@ export const serviceNameProjection = (rules: Authorizer, tenant = DEFAULT_TENANT
   *changes(tables, revisions) {
     const rows = new PastRows(tables, revisions);
     // The name can have another letter case than that of other instances.
-    const exists = (name: string): boolean =>
+    const exists = (name: StoredName): boolean =>
       rows.someInstance(name, ({ service, node }) => service === name && rules.allows('node', 'read', node));
     for (const { revision, deltas } of revisions) {
       const names = [...new Set(deltas.flatMap(comingOrGoing))].filter(
@@ -30,7 +33,7 @@ export const serviceNameProjection = (rules: Authorizer, tenant = DEFAULT_TENANT
 });
 
 /** Names that this change can have added or removed: none, if an instance only has other details. */
-function comingOrGoing(delta: Delta): readonly string[] {
+function comingOrGoing(delta: Delta): readonly StoredName[] {
   if (delta.table !== 'services') return [];
   const { service } = delta.row;
   const before = delta.op === 'put' ? delta.before?.service : undefined;

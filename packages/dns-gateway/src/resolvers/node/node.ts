@@ -10,13 +10,14 @@ import { onlyNamesBelow } from '../places';
 import { found, nameError, noData, type Resolution } from '../resolution';
 import { reachedNode } from '../wan-addresses';
 import type { Node } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 const HAS_NODE_RECORDS: ReadonlySet<number> = new Set([TYPE.A, TYPE.AAAA, TYPE.TXT, TYPE.ANY]);
 
 /** `<node>.node`: its address, or the alias when that is a host name; TXT of its metadata. */
 export function resolveNode(
   question: DomainQuestion,
-  nodeName: string,
+  nodeName: StoredName,
   context: ResolverContext,
   resolveName: ResolveName,
   depth: number,

@@ -1,4 +1,5 @@
 import { healthy, portNameOf } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { serviceTtl } from '../../options';
 import { soaRecord, type ResolveName, type ResolverContext } from '../context';
 import type { DomainQuestion } from '../question';
@@ -11,7 +12,7 @@ import { answerOf } from './instance-records';
  */
 export function resolveGateways(
   question: DomainQuestion,
-  { kind, service, port }: { readonly kind: string; readonly service: string; readonly port: string },
+  { kind, service, port }: { readonly kind: string; readonly service: StoredName; readonly port: string },
   context: ResolverContext,
   resolveName: ResolveName,
   depth: number,

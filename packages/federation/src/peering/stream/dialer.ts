@@ -1,7 +1,7 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import { DELETED_PEERING, PEERING } from '@tribune/model';
 import { RpcStatus, type PeerConnection } from '@tribune/protocol';
-import { displayName } from '@tribune/tenancy';
+import { displayName, inDefaultTenant } from '@tribune/tenancy';
 import type { SingleTask } from '../../replication/single-tasks';
 import { peeringOf, peeringWithId, usesStreams, type Peering } from '../peering';
 import { adviceFor } from './advice';
@@ -67,8 +67,10 @@ export class PeerDialer implements SingleTask {
     const { nodes, checks, entries } = view.tables;
     const isGone = (server: string | undefined): boolean =>
       server !== undefined &&
-      (!nodes.get(server) ||
-        checks.onNode(server).some(({ checkId, status }) => checkId === 'serfHealth' && status === 'critical'));
+      (!nodes.get(inDefaultTenant(server)) ||
+        checks
+          .onNode(inDefaultTenant(server))
+          .some(({ checkId, status }) => checkId === 'serfHealth' && status === 'critical'));
     for (const { ID, State, stream, isFailing } of entries.ofKind(PEERING).map(peeringOf))
       if (State === 'ACTIVE' && !isFailing && isGone(stream?.server))
         await this.streams.markFailing(ID, { wasAt: isGone }).catch(() => undefined);

@@ -7,7 +7,7 @@ import {
   type HealthCheck,
 } from '@tribune/model';
 import type { InstanceRecord } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { localName, type Local } from '@tribune/tenancy';
 import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';
 
@@ -51,13 +51,13 @@ export function exportedGateway(stored: CheckServiceNode, place: number, service
   };
 }
 
-const withExportedNames = ({ node, service, checks }: CheckServiceNode): CheckServiceNode => ({
+const withExportedNames = ({ node, service, checks }: CheckServiceNode): Local<CheckServiceNode> => ({
   node: { ...node, node: localName(node.node) },
   service: { ...service, id: exportedName(service.id), service: exportedName(service.service) },
   checks: checks.map((check) => ({ ...check, checkId: localName(check.checkId) })),
 });
 
-function recordOf(instance: CheckServiceNode): InstanceRecord {
+function recordOf(instance: Local<CheckServiceNode>): InstanceRecord {
   const { Node, Service } = serviceHealthRecord.print({ ...instance, checks: [] }, false) as unknown as InstanceRecord;
   const { CreateIndex: _c, ModifyIndex: _m, Partition: _p, ...node } = Node!;
   const {
@@ -79,7 +79,7 @@ function recordOf(instance: CheckServiceNode): InstanceRecord {
 }
 
 /** The worst of its checks. An instance without checks has none. */
-function overallCheck(instance: CheckServiceNode, id: string, name: string): InstanceRecord['Checks'] {
+function overallCheck(instance: Local<CheckServiceNode>, id: string, name: string): InstanceRecord['Checks'] {
   const { service, checks } = instance;
   if (checks.length === 0) return [];
   const worst = [...checks].sort((a, b) => rankOf(b) - rankOf(a))[0]!;
@@ -87,9 +87,10 @@ function overallCheck(instance: CheckServiceNode, id: string, name: string): Ins
   return [oneCheck(instance, id, name, service.isProtected ? RANK[0]! : RANK[rankOf(worst)]!)];
 }
 
-const oneCheck = ({ node }: CheckServiceNode, ServiceID: string, ServiceName: string, Status: string) => ({
+const oneCheck = ({ node }: Local<CheckServiceNode>, ServiceID: string, ServiceName: string, Status: string) => ({
   ...{ Node: node.node, CheckID: `${ServiceID}:overall-check`, Name: 'overall-check' },
   ...{ Status, ServiceID, ServiceName },
 });
 
-const rankOf = (check: HealthCheck): number => (isMaintenance(check) ? 2 : Math.max(0, RANK.indexOf(check.status)));
+const rankOf = (check: Local<HealthCheck>): number =>
+  isMaintenance(check) ? 2 : Math.max(0, RANK.indexOf(check.status));

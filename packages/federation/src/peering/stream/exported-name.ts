@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, localName, qualify, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, localName, qualify, tenantOf, type StoredName } from '@tribune/tenancy';
 
 const NAMESPACED = /^default\/([a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?)\/(.+)$/s;
 
@@ -12,7 +12,7 @@ export function exportedName(name: string): string {
 }
 
 /** Returns the stored name of an {@link exportedName} in the importing partition. */
-export function importedName(partition: string, exported: string): string {
+export function importedName(partition: string, exported: string): StoredName {
   const [, namespace = DEFAULT_NAME, name = exported] = NAMESPACED.exec(exported) ?? [];
   return qualify({ partition, namespace }, name);
 }

@@ -26,14 +26,23 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { inPartition, isQualified, localName, qualifyLike } from '@tribune/tenancy';
+import {
+  inDefaultTenant,
+  inPartition,
+  isQualified,
+  localName,
+  qualifyLike,
+  unscoped,
+  type Local,
+  type StoredName,
+} from '@tribune/tenancy';
 import { exportedName, importedName } from './exported-name';
 import { sidecarOf } from './imports';
 
 /** An entry to write, or to delete if it has no value. */
 export interface ImportedEntry {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   readonly value?: string;
 }
 
@@ -55,7 +64,11 @@ export function instanceEntries(
 }
 
 /** The names of the services of a peer. All that belongs to others is deleted. */
-export function serviceEntries(tables: ReadTables, peer: string, names: readonly string[]): readonly ImportedEntry[] {
+export function serviceEntries(
+  tables: ReadTables,
+  peer: StoredName,
+  names: readonly string[],
+): readonly ImportedEntry[] {
   const kinds = new Set(names.flatMap((name) => [name, sidecarOf(name)]).map((name) => peerInstances(peer, name)));
   const value = JSON.stringify(names);
   const isNew = tables.entries.get(PEER_EXPORTS, peer)?.value !== value;
@@ -67,17 +80,17 @@ export function serviceEntries(tables: ReadTables, peer: string, names: readonly
 }
 
 /** Everything that was imported from a peer. */
-export const allImported = ({ entries }: ReadTables, peer: string): readonly ImportedEntry[] =>
+export const allImported = ({ entries }: ReadTables, peer: StoredName): readonly ImportedEntry[] =>
   [...entries.spellings(PEER_EXPORTS, peer), ...entries.ofKinds(peerInstances(peer))].map(({ kind, name }) => ({
     kind,
     name,
   }));
 
 /** Returns the stored names of a peer's services, or undefined as long as it has told nothing. Rows keep the peer's own names. */
-export function importedNames(tables: ReadTables, peer: string): readonly string[] | undefined {
+export function importedNames(tables: ReadTables, peer: StoredName): readonly StoredName[] | undefined {
   const row = tables.entries.get(PEER_EXPORTS, peer);
   const names = row && (JSON.parse(row.value) as string[]);
-  if (!names || !hasTenants(tables)) return names;
+  if (!names || !hasTenants(tables)) return inDefaultTenant<StoredName[] | undefined>(names);
   return names.filter((name) => !isQualified(name)).map((name) => importedName(partitionOfName(peer), name));
 }
 
@@ -101,20 +114,20 @@ export function importedInstances(tables: ReadTables, peer: string, service: str
   });
 }
 
-function withStoredNames({ node, service, checks }: CheckServiceNode, partition: string): CheckServiceNode {
+function withStoredNames({ node, service, checks }: Local<CheckServiceNode>, partition: string): CheckServiceNode {
   const nodeName = inPartition(partition, node.node);
   const name = importedName(partition, service.service);
   const local = (exported: unknown): string =>
     localName(importedName(partition, typeof exported === 'string' ? exported : ''));
-  const stored = (exported: string): string => qualifyLike(name, local(exported));
+  const stored = (exported: string): StoredName => qualifyLike(name, local(exported));
   const proxy = service.proxy && {
     ...service.proxy,
     DestinationServiceName: local(service.proxy['DestinationServiceName']),
     DestinationServiceID: local(service.proxy['DestinationServiceID']),
   };
-  const storedCheck = (check: HealthCheck): HealthCheck =>
+  const storedCheck = (check: Local<HealthCheck>): HealthCheck =>
     check.serviceId === ''
-      ? { ...check, node: nodeName, checkId: inPartition(partition, check.checkId) }
+      ? { ...inDefaultTenant<HealthCheck>(check), node: nodeName, checkId: inPartition(partition, check.checkId) }
       : {
           ...check,
           node: nodeName,
@@ -130,7 +143,10 @@ function withStoredNames({ node, service, checks }: CheckServiceNode, partition:
 }
 
 /** How the proxies here reach the services of a peer, which its mesh gateways tell. */
-export function importedMesh(tables: ReadTables, peer: string): Pick<PeerMesh, 'gateways' | 'services' | 'ownName'> {
+export function importedMesh(
+  tables: ReadTables,
+  peer: StoredName,
+): Pick<PeerMesh, 'gateways' | 'services' | 'ownName'> {
   const services: PeerService[] = [];
   const gateways = new Map<string, Endpoint>();
   let ownName = '';
@@ -173,8 +189,8 @@ const peerMetaIn = ({ value }: EntryRow): PeerMeta =>
   (JSON.parse(value) as { readonly Service?: { readonly Connect?: { readonly PeerMeta?: PeerMeta } } }).Service?.Connect
     ?.PeerMeta ?? {};
 
-const nameOf = ({ Node = {}, Service = {} }: InstanceRecord): string =>
-  `${String(Node['Node'])}/${String(Service['ID'] ?? Service['Service'])}`;
+const nameOf = ({ Node = {}, Service = {} }: InstanceRecord): StoredName =>
+  unscoped(`${String(Node['Node'])}/${String(Service['ID'] ?? Service['Service'])}`);
 
 /** Indexes and the name of the peer change with who sends it, and say nothing here. */
 function storedRecord({ Node = {}, Service = {}, Checks = [] }: InstanceRecord): InstanceRecord {
@@ -188,8 +204,8 @@ function storedRecord({ Node = {}, Service = {}, Checks = [] }: InstanceRecord):
 function instanceIn(row: EntryRow): CheckServiceNode {
   const { node, service, checks } = decodeJson(row.value, importedHealthRecord, false);
   return {
-    node: indexedNode(nodeOf(node, ''), row),
-    service: indexedService({ ...completeInstance(instanceOf(service)), node: node.node }, row),
-    checks: (checks ?? []).map((check) => indexedCheck(checkOf(check, node.node), row)),
+    node: indexedNode(inDefaultTenant(nodeOf(node, '')), row),
+    service: indexedService(inDefaultTenant({ ...completeInstance(instanceOf(service)), node: node.node }), row),
+    checks: (checks ?? []).map((check) => indexedCheck(inDefaultTenant(checkOf(check, node.node)), row)),
   };
 }

@@ -1,6 +1,6 @@
 import { PEER_EXPORTS } from '@tribune/model';
 import { hasTenants, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
 import { sidecarOf } from './imports';
 import { importedInstances, importedNames, instancesKind } from './imported-rows';
 
@@ -14,7 +14,7 @@ export interface ImportedTables {
 /** Of one service with its proxies, or of all in a tenant. */
 export function importedTables(
   tables: ReadTables,
-  peer: string,
+  peer: StoredName,
   wanted: string | Tenant = DEFAULT_TENANT,
 ): ImportedTables {
   const names =

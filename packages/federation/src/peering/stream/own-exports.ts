@@ -14,14 +14,18 @@ import {
 } from '@tribune/model';
 import { PEER_MESSAGE_BYTES_MAX, PEER_RESOURCES } from '@tribune/protocol';
 import { serviceHealth, serviceIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { exportedGateway, exportedInstance } from './exported-instance';
 import { exportedName } from './exported-name';
 import { sidecarOf } from './imports';
 import type { OwnResource } from './session';
 
 /** Services that the configuration entry exports to a peer. `services` are those that a wildcard stands for. */
-export function namedExports(tables: ReadTables, peer: string, services: readonly string[] = []): readonly string[] {
+export function namedExports(
+  tables: ReadTables,
+  peer: string,
+  services: readonly StoredName[] = [],
+): readonly StoredName[] {
   const all = resolvedExports(new StoredEntries(tables), partitionOfName(peer), services);
   return all.filter(({ Consumers }) => Consumers.Peers?.includes(localName(peer))).map(({ Service }) => Service);
 }
@@ -56,7 +60,7 @@ export class Exporter {
   private trustedMs: number | undefined;
 
   constructor(
-    private readonly peer: string,
+    private readonly peer: StoredName,
     private readonly datacenter: string,
     private readonly clock: Pick<Clock, 'monotonicMs'>,
     /** Is told of services that are too large to be sent. */
@@ -113,7 +117,7 @@ export class Exporter {
 
   private addMesh(
     mesh: ExportedMesh,
-    names: readonly string[],
+    names: readonly StoredName[],
     trustDomain: string,
     keep: (type: 'ExportedService', id: string, version: readonly unknown[], encode: () => Buffer) => void,
   ): void {
@@ -156,7 +160,7 @@ export const hasWildcard = (tables: ReadTables, partition: string): boolean =>
   (exportsOf(new StoredEntries(tables), partition)?.Services ?? []).some(({ Name }) => isWildcard(Name));
 
 /** Those of the catalog, and those that only entries define. */
-const allServices = (mesh: ExportedMesh): readonly string[] => [
+const allServices = (mesh: ExportedMesh): readonly StoredName[] => [
   ...mesh.catalog.registeredServices().map(({ name }) => name),
   ...mesh.virtualServices,
 ];

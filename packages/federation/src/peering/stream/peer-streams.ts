@@ -2,7 +2,7 @@ import { secretName } from '@tribune/acl';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DELETED_PEERING, PEERING } from '@tribune/model';
 import type { PeerCall } from '@tribune/protocol';
-import { displayName } from '@tribune/tenancy';
+import { displayName, unscoped } from '@tribune/tenancy';
 import { peeringOf, peeringWithId, type Peering, type PeerStatus } from '../peering';
 import { ImportWriter } from './import-writer';
 import { importedNames } from './imported-rows';
@@ -149,6 +149,6 @@ export const isSameSecret = (known: string | undefined, given: string): boolean 
   Boolean(known) && secretName(known!) === secretName(given);
 
 export const deletedPeering = ({ rows }: PeerStreams, id: string): Peering | undefined => {
-  const row = rows.view.tables.entries.get(DELETED_PEERING, id);
+  const row = rows.view.tables.entries.get(DELETED_PEERING, unscoped(id));
   return row && peeringOf(row);
 };

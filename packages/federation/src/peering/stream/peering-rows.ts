@@ -2,6 +2,7 @@ import { sleep, type Clock } from '@tribune/platform';
 import { DELETED_PEERING, PEER_EXPORTS, PEER_MESH, PEERING } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { unscoped, type StoredName } from '@tribune/tenancy';
 import type { ServerWrites } from '../../replication/server-writes';
 import { peeringOf, peeringWithId, type Peering } from '../peering';
 import { allImported, type ImportedEntry } from './imported-rows';
@@ -54,7 +55,7 @@ export class PeeringRows {
   }
 
   /** Everything that was imported from a peer. */
-  async forget(peer: string): Promise<void> {
+  async forget(peer: StoredName): Promise<void> {
     const { tables } = this.view;
     const mesh = tables.entries.spellings(PEER_MESH, peer).map(({ kind, name }) => ({ kind, name }));
     await this.write([...mesh, ...allImported(tables, peer)]);
@@ -86,12 +87,15 @@ export class PeeringRows {
   rememberDeleted(peering: Peering): Promise<void> {
     const known = this.view.tables.entries.ofKind(DELETED_PEERING).sort((a, b) => b.createIndex - a.createIndex);
     const former = known.slice(DELETED_MAX - 1).map(({ kind, name }) => ({ kind, name }));
-    return this.write([...former, { kind: DELETED_PEERING, name: peering.ID, value: JSON.stringify(peering) }]);
+    return this.write([
+      ...former,
+      { kind: DELETED_PEERING, name: unscoped(peering.ID), value: JSON.stringify(peering) },
+    ]);
   }
 
   /** Waits for a moment until the other cluster knows that it was deleted. */
   async farewell({ ID }: Peering, clock: Clock): Promise<void> {
-    const isKnown = (): boolean => this.view.tables.entries.get(DELETED_PEERING, ID) === undefined;
+    const isKnown = (): boolean => this.view.tables.entries.get(DELETED_PEERING, unscoped(ID)) === undefined;
     const endMs = clock.monotonicMs() + FAREWELL_MS;
     while (!isKnown() && clock.monotonicMs() < endMs)
       await sleep(clock, FAREWELL_MS, undefined, (wake) => this.view.park([`entries/${DELETED_PEERING}`], wake));
@@ -103,5 +107,5 @@ export class PeeringRows {
   }
 
   /** The other cluster knows it. */
-  forgetDeleted = ({ ID }: Peering): Promise<void> => this.write([{ kind: DELETED_PEERING, name: ID }]);
+  forgetDeleted = ({ ID }: Peering): Promise<void> => this.write([{ kind: DELETED_PEERING, name: unscoped(ID) }]);
 }

@@ -1,6 +1,6 @@
 import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, type Trust } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
-import { displayName } from '@tribune/tenancy';
+import { displayName, type StoredName } from '@tribune/tenancy';
 
 /** The trust domain in the name of a server, as peered clusters know it; undefined for other names. */
 export const trustDomainIn = (serverName: string): string | undefined => /\.peering\.(.+)$/.exec(serverName)?.[1];
@@ -13,7 +13,7 @@ export function otherWithDomain({ entries }: ReadTables, domain: string, peer: s
 }
 
 /** Throws if a peer changes to a trust domain that is in use: it would take it from a peer that came later. */
-export function checkKeepsDomain(tables: ReadTables, domain: string, peer: string): void {
+export function checkKeepsDomain(tables: ReadTables, domain: string, peer: StoredName): void {
   const row = tables.entries.get(PEER_MESH, peer);
   const other = row && domainOf(row.value) !== domain ? otherWithDomain(tables, domain, peer) : undefined;
   if (other !== undefined)

@@ -1,5 +1,6 @@
 import type { KvEntry } from '@tribune/model';
 import type { View } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { ChangedRows } from '../changed-rows';
 import { nameIn, type ReplicationRule } from './rule';
 
@@ -18,7 +19,7 @@ export class ChangedKeys extends ChangedRows<string> {
       const name = nameIn(key, prefix, rule);
       if (name !== undefined) this.add(name, name);
     };
-    view.tables.kv.eachWithPrefix(prefix, take);
+    view.tables.kv.eachWithPrefix(inDefaultTenant(prefix), take);
     this.follow(view, 'kv', take);
   }
 }

@@ -1,5 +1,6 @@
 import type { KvEntry } from '@tribune/model';
 import type { Command } from '@tribune/state-store';
+import { DEFAULT_TENANT, qualify, type StoredName } from '@tribune/tenancy';
 import type { KeyStore } from '../../datacenters/remote-state';
 import { timeOf } from './change-times';
 import { changeTimes } from './change-times-task';
@@ -61,8 +62,8 @@ export class KeyCopier {
     return !(await this.showsAll) && !(await readable.include(this.keyIn('source', name)));
   }
 
-  private keyIn(side: Side, name: string): string {
-    return (side === 'source' ? this.rule.prefix : this.rule.destination) + name;
+  private keyIn(side: Side, name: string): StoredName {
+    return qualify(DEFAULT_TENANT, (side === 'source' ? this.rule.prefix : this.rule.destination) + name);
   }
 
   private entry(side: Side, name: string): KvEntry | undefined {
@@ -80,7 +81,7 @@ export class KeyCopier {
   }
 }
 
-function replacing(key: string, present: KvEntry | undefined, wanted: KvEntry | undefined): Command {
+function replacing(key: StoredName, present: KvEntry | undefined, wanted: KvEntry | undefined): Command {
   const index = present?.modifyIndex ?? 0;
   const operation = wanted
     ? ({ verb: 'cas', key, value: wanted.value, flags: wanted.flags, index } as const)

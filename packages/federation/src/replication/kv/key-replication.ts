@@ -2,6 +2,7 @@ import { sleep } from '@tribune/platform';
 import { CHANGE_TIMES, COPIED_KEYS } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { Datacenters } from '../../datacenters/datacenters';
 import type { KeyStore, RemoteState } from '../../datacenters/remote-state';
 import { ReplicationTask, type ReplicationPorts } from '../replication-task';
@@ -35,7 +36,7 @@ const GATHER_MS = 20;
 const INTERVAL_MS = 1_000;
 
 export const topicsOf = ({ prefix }: ReplicationRule): readonly Topic[] => [
-  { kind: 'kvPrefix', prefix },
+  { kind: 'kvPrefix', prefix: inDefaultTenant(prefix) },
   { kind: 'entries', of: CHANGE_TIMES.kind },
   { kind: 'entries', of: COPIED_KEYS.kind },
 ];

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { SYNCED_KEYS } from '@tribune/model';
 import type { View } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import type { ServerWrites } from '../server-writes';
 
 interface StoredPart {
@@ -41,7 +42,7 @@ export class SyncedKeys {
 
   async save(): Promise<void> {
     for (const id of this.changed) {
-      const where = { kind: SYNCED_KEYS, name: `${this.rule}/${id}` };
+      const where = { kind: SYNCED_KEYS, name: unscoped(`${this.rule}/${id}`) };
       const part = this.part(id);
       const stored: StoredPart = { restored: this.restored, keys: Object.fromEntries(part) };
       const value = JSON.stringify(stored);
@@ -55,7 +56,7 @@ export class SyncedKeys {
   private part(id: string): Map<string, string> {
     let part = this.parts.get(id);
     if (!part) {
-      const row = this.view.tables.entries.get(SYNCED_KEYS, `${this.rule}/${id}`);
+      const row = this.view.tables.entries.get(SYNCED_KEYS, unscoped(`${this.rule}/${id}`));
       const stored = row && (JSON.parse(row.value) as StoredPart);
       part = new Map(Object.entries(stored?.restored === this.restored ? stored.keys : {}));
       this.parts.set(id, part);

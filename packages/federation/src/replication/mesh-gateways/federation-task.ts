@@ -3,6 +3,7 @@ import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
 import { connectsDatacenters, FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
 import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
+import { unscoped } from '@tribune/tenancy';
 import type { Datacenters } from '../../datacenters/datacenters';
 import type { ServerWrites } from '../server-writes';
 import type { SingleTask } from '../single-tasks';
@@ -57,7 +58,7 @@ export class FederationTask implements SingleTask {
     const { datacenter, primaryDatacenter } = this.options;
     const { view, writes, clock } = this.collaborators;
     const { tables } = view;
-    const known = tables.entries.get(FEDERATION_STATE, datacenter);
+    const known = tables.entries.get(FEDERATION_STATE, unscoped(datacenter));
     const gateways = gatewaysIn(tables);
     if (known && JSON.stringify((JSON.parse(known.value) as FederationState).gateways) === JSON.stringify(gateways))
       return false;
@@ -65,7 +66,7 @@ export class FederationTask implements SingleTask {
     if (known && isOfConsul && this.toldConsul === JSON.stringify(gateways)) return false;
     const state: FederationState = { datacenter, gateways, updatedAt: formatTime(clock.wallMs()) };
     const command: Command = {
-      ...{ type: 'entry-set', kind: FEDERATION_STATE, name: datacenter },
+      ...{ type: 'entry-set', kind: FEDERATION_STATE, name: unscoped(datacenter) },
       value: JSON.stringify(state),
     };
     if (primaryDatacenter === datacenter) await writes.ask(command);

@@ -2,7 +2,7 @@
 import { formatTime } from '@tribune/http-api';
 import { NAMESPACE, type Namespace } from '@tribune/model';
 import { hasTenants, namespaceOf, tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { ANY_NAMESPACE, DEFAULT_NAME, isQualified, tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, DEFAULT_NAME, isQualified, tenant, type StoredName } from '@tribune/tenancy';
 import type { Correction } from './correction';
 
 const NONE: Correction = { kind: 'none' };
@@ -22,7 +22,7 @@ export function isWritableIn(primary: ReadTables, own: ReadTables, row: EntryRow
 }
 
 /** A namespace that the primary datacenter has deleted, or replaced by another with its name, is only marked here. */
-export function namespaceCorrection(name: string, primary: ReadTables, own: ReadTables, nowMs: number): Correction {
+export function namespaceCorrection(name: StoredName, primary: ReadTables, own: ReadTables, nowMs: number): Correction {
   if (isQualified(name)) return NONE;
   const row = own.entries.get(NAMESPACE, name);
   const here = row && namespaceOf(own, tenant(DEFAULT_NAME, name));

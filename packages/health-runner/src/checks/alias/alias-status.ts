@@ -1,5 +1,5 @@
 import type { HealthCheck } from '@tribune/model';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { Observation } from '../../core/check-state';
 import { critical, passing } from '../probe';
 
@@ -7,9 +7,9 @@ type AliasedCheck = Pick<HealthCheck, 'name' | 'status' | 'output' | 'serviceId'
 
 export interface AliasTarget {
   /** '' for the agent's own node. */
-  readonly node: string;
+  readonly node: StoredName;
   /** '' for an alias of the node: only its own checks count. */
-  readonly serviceId: string;
+  readonly serviceId: StoredName;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import type { HealthCheck } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { checkRow, type LocalCheckRecord } from '../../local/local-records';
 import type { LocalChange, LocalState } from '../../local/local-state';
 import { critical } from '../probe';
@@ -30,7 +31,7 @@ const RETRY_MS = 5_000;
  * nodes through the node's rows in the catalog.
  */
 export class AliasWatcher {
-  private readonly aliases = new Map<string, AliasTarget>();
+  private readonly aliases = new Map<StoredName, AliasTarget>();
   private readonly releases = new Map<string, () => void>();
   /** Of aliases of other nodes. */
   private readonly paces = new Map<string, Pace>();
@@ -39,14 +40,14 @@ export class AliasWatcher {
   private readonly views: TokenViews;
 
   constructor(
-    private readonly nodeName: string,
+    private readonly nodeName: StoredName,
     private readonly collaborators: AliasWatcherCollaborators,
   ) {
     this.views = new TokenViews(collaborators.viewOfToken, (checkId, reason) => this.fail(checkId, reason));
     collaborators.local.follow((change) => this.handleChange(change));
   }
 
-  add(checkId: string, target: AliasTarget): void {
+  add(checkId: StoredName, target: AliasTarget): void {
     this.remove(checkId);
     this.aliases.set(checkId, target);
     if (this.isRemote(target)) {
@@ -55,7 +56,7 @@ export class AliasWatcher {
     } else this.scheduleEvaluation(target.serviceId);
   }
 
-  remove(checkId: string): void {
+  remove(checkId: StoredName): void {
     this.aliases.delete(checkId);
     this.paces.delete(checkId);
     this.releases.get(checkId)?.();
@@ -96,7 +97,7 @@ export class AliasWatcher {
     });
   }
 
-  private evaluateLocal(checkId: string, target: AliasTarget): void {
+  private evaluateLocal(checkId: StoredName, target: AliasTarget): void {
     const { local, adopt, report } = this.collaborators;
     const own = this.checksOf(target)
       .filter(({ id }) => id !== checkId && !this.leadsTo(id, checkId))
@@ -116,7 +117,7 @@ export class AliasWatcher {
    * Whether an alias has the status of `checkId`, directly or by way of other aliases. An alias ignores those that have its own
    * status: they would keep each other critical, and change each other's output without end.
    */
-  private leadsTo(aliasId: string, checkId: string): boolean {
+  private leadsTo(aliasId: StoredName, checkId: string): boolean {
     const seen = new Set([aliasId]);
     for (const id of seen) {
       const target = this.aliases.get(id);
@@ -129,7 +130,7 @@ export class AliasWatcher {
     return false;
   }
 
-  private async watchRemote(checkId: string, target: AliasTarget): Promise<void> {
+  private async watchRemote(checkId: StoredName, target: AliasTarget): Promise<void> {
     const view = this.views.use(checkId, this.collaborators.tokenOf(checkId)) ?? this.collaborators.view;
     let isCurrent = true;
     this.releases.get(checkId)?.();
@@ -143,7 +144,7 @@ export class AliasWatcher {
     }
   }
 
-  private fail(checkId: string, reason: string): void {
+  private fail(checkId: StoredName, reason: string): void {
     const { logger, report } = this.collaborators;
     const target = this.aliases.get(checkId)!;
     this.releases.get(checkId)?.();
@@ -153,7 +154,7 @@ export class AliasWatcher {
     this.readLater(checkId, target, RETRY_MS);
   }
 
-  private evaluateRemote(checkId: string, target: AliasTarget, view: View): void {
+  private evaluateRemote(checkId: StoredName, target: AliasTarget, view: View): void {
     const { report, clock, logger } = this.collaborators;
     const { node, serviceId } = target;
     if (!view.tables.nodes.get(node))
@@ -169,7 +170,7 @@ export class AliasWatcher {
     report(checkId, observed, true);
   }
 
-  private readLater(checkId: string, target: AliasTarget, delayMs: number): void {
+  private readLater(checkId: StoredName, target: AliasTarget, delayMs: number): void {
     const timer: Timer = this.collaborators.clock.setTimer(delayMs, () => void this.watchRemote(checkId, target));
     this.releases.set(checkId, () => timer.cancel());
   }

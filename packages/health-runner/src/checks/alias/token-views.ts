@@ -1,5 +1,6 @@
 import type { Startable } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /**
  * Returns a new view of the rows that a token may read, or undefined without ACLs. `refused` is called whenever a server rejects the
@@ -9,7 +10,7 @@ export type ViewOfToken = (token: string, refused: (reason: string) => void) => 
 
 interface SharedView {
   readonly view: View & Startable;
-  readonly checkIds: Set<string>;
+  readonly checkIds: Set<StoredName>;
 }
 
 /** An alias copies the output of other checks, so it must read with its own token. Aliases with the same token share a view. */
@@ -19,11 +20,11 @@ export class TokenViews {
 
   constructor(
     private readonly open: ViewOfToken,
-    private readonly refused: (checkId: string, reason: string) => void,
+    private readonly refused: (checkId: StoredName, reason: string) => void,
   ) {}
 
   /** Returns undefined without ACLs. The view stays open until the check is released, or uses another token. */
-  use(checkId: string, token: string): View | undefined {
+  use(checkId: StoredName, token: string): View | undefined {
     if (this.tokens.get(checkId) !== token) this.release(checkId);
     const shared = this.views.get(token) ?? this.start(token);
     if (!shared) return undefined;
@@ -32,7 +33,7 @@ export class TokenViews {
     return shared.view;
   }
 
-  release(checkId: string): void {
+  release(checkId: StoredName): void {
     const token = this.tokens.get(checkId);
     if (token === undefined) return;
     this.tokens.delete(checkId);
@@ -44,7 +45,7 @@ export class TokenViews {
   }
 
   private start(token: string): SharedView | undefined {
-    const checkIds = new Set<string>();
+    const checkIds = new Set<StoredName>();
     // On a server, the refusal precedes the return of `use`.
     const view = this.open(token, (reason) => queueMicrotask(() => checkIds.forEach((id) => this.refused(id, reason))));
     if (!view) return undefined;

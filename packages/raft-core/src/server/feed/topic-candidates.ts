@@ -8,6 +8,7 @@ import {
   type ReadTables,
 } from '@tribune/state-store';
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /** Among the candidates, it stands for the topics of all services: a gateway with `*` has changed. */
 export const EVERY_SERVICE = 'service/*';
@@ -65,7 +66,7 @@ function addEntry(row: EntryRow, keys: Set<string>): void {
 }
 
 /** A node's row and checks belong to each service that has an instance on it. */
-function addNode(tables: ReadTables, node: string, keys: Set<string>): void {
+function addNode(tables: ReadTables, node: StoredName, keys: Set<string>): void {
   keys.add(`node/${node.toLowerCase()}`);
   for (const instance of tables.services.onNode(node)) addService(instance, keys);
 }

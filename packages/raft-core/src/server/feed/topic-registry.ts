@@ -1,5 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type Delta } from '@tribune/state-store';
+import { truncated } from '@tribune/tenancy';
 import { SharedChunks } from './shared-chunks';
 import { EVERY_SERVICE } from './topic-candidates';
 
@@ -146,7 +147,7 @@ export class TopicRegistry<Subscriber> {
       if (delta.table !== 'kv' && delta.table !== 'tombstones') continue;
       if (delta.table === 'tombstones' && delta.row.tree) return this.prefixes.keys();
       for (const length of this.prefixLengths.keys())
-        keys.add(topicKey({ kind: 'kvPrefix', prefix: delta.row.key.slice(0, length) }));
+        keys.add(topicKey({ kind: 'kvPrefix', prefix: truncated(delta.row.key, length) }));
     }
     return keys;
   }

@@ -10,7 +10,7 @@ import {
 } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import type { KvOperation, ReadTables, View } from '@tribune/state-store';
-import { isUnder } from '@tribune/tenancy';
+import { isUnder, type StoredName } from '@tribune/tenancy';
 import type { StoredRules } from './stored-rules';
 
 const SELF = 'a second token has to approve it: this one belongs to its author';
@@ -45,7 +45,7 @@ export class Approvals {
   }
 
   /** Why a proposal, or a value for some clients, may not be stored. */
-  changeProblem(kind: string, name: string, change: KeyChange, accessor: string): string | undefined {
+  changeProblem(kind: string, name: StoredName, change: KeyChange, accessor: string): string | undefined {
     if (kind === KEY_PROPOSAL) {
       const isOwn = change.Author === accessor && change.Person === personOf(this.view.tables, accessor);
       return isOwn && !change.ApprovedBy ? undefined : 'a proposal belongs to the token that makes it';
@@ -72,13 +72,13 @@ export class Approvals {
   }
 }
 
-function proposedIn({ entries }: ReadTables, kind: string, key: string): KeyChange | undefined {
+function proposedIn({ entries }: ReadTables, kind: string, key: StoredName): KeyChange | undefined {
   const row = entries.get(kind, key);
   return row && keyChangeIn(row.value);
 }
 
 /** The stored change, if it is the wanted one. */
-function changeOf(tables: ReadTables, kind: string, key: string, wanted: KeyWrite): KeyChange | undefined {
+function changeOf(tables: ReadTables, kind: string, key: StoredName, wanted: KeyWrite): KeyChange | undefined {
   const change = proposedIn(tables, kind, key);
   return change && isSameWrite(wanted, change) ? change : undefined;
 }

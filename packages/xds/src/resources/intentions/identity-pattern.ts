@@ -1,12 +1,12 @@
 import { gatewayIdentity, isWildcard, serviceIdentity } from '@tribune/model';
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, qualifyLike, type StoredName } from '@tribune/tenancy';
 import { literally } from '../route/string-match';
 
 /** Any name. It ends where the next part of an identity begins, or the next part of a header that tells it. */
 const ANY = '[^/;,]+';
 
 /** Matches the identity of a service, or of each one that a wildcard covers, in a trust domain, from any datacenter, and no other text. */
-export function servicePattern(trustDomain: string, service: string): string {
+export function servicePattern(trustDomain: string, service: StoredName): string {
   const start = serviceIdentity(literally(trustDomain), ANY, qualifyLike(service, ''));
   return isWildcard(service)
     ? start.replace('/ns/*/', `/ns/${ANY}/`) + ANY

@@ -1,6 +1,7 @@
 import { isHttpLike } from '@tribune/config-entry';
 import { type ExportedService, type MeshGatewayState } from '@tribune/mesh';
 import { inPartitionOf, peeredServerName, statisticsName } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { forwardedCertificate } from '../listener/forwarded-certificate';
 import { httpConnectionManager, routesByName } from '../listener/http-connection-manager';
 import { requestNormalization } from '../listener/request-normalization';
@@ -14,7 +15,7 @@ import { inboundTls } from '../tls';
 import { upstreamResources } from '../upstream-resources';
 
 /** The mesh gateways of a partition have a certificate in common, which names no service. */
-export const gatewayCertificate = ({ identity }: MeshGatewayState): string => inPartitionOf(identity, '');
+export const gatewayCertificate = ({ identity }: MeshGatewayState): StoredName => inPartitionOf(identity, '');
 
 const withCertificate = (state: MeshGatewayState): MeshGatewayState => ({
   ...state,

@@ -4,7 +4,7 @@ import { entriesIn, withCentralConfig, type Proxy } from '@tribune/config-entry'
 import { identityOf, type Message } from '@tribune/mesh';
 import type { Node, ServiceInstance } from '@tribune/model';
 import { RpcError, type DataplaneProto, type Implementation, type Received, type Sent } from '@tribune/protocol';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { wholeStruct } from '../../codec/well-known';
 import { envoyAccessLog } from '../../resources/listener/access-log';
 import { clientTenant, type ClientTenant } from '../client-tenant';
@@ -56,7 +56,7 @@ export const dataplaneService = (
 
 function nodeOf(
   { nodeId = '', nodeName = '' }: Received<DataplaneProto['GetEnvoyBootstrapParamsRequest']>,
-  nodes: { get(name: string): Node | undefined; byId(id: string): Node | undefined },
+  nodes: { get(name: StoredName): Node | undefined; byId(id: string): Node | undefined },
   client: ClientTenant,
 ): Pick<ServiceInstance, 'node'> {
   if (nodeId === '' && nodeName === '')

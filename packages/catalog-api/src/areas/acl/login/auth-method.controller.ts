@@ -6,7 +6,7 @@ import type { Caller } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../../http/call';
 import { json, type Answering, type Reply } from '../../../http/reply';
 import { Serves } from '../../../http/route';
@@ -124,7 +124,7 @@ export class AuthMethodController {
   }
 
   /** If a server stopped while it deleted a method of the same name, tokens and rules of that one are left. */
-  private async forgetFormer(caller: Caller, name: string): Promise<void> {
+  private async forgetFormer(caller: Caller, name: StoredName): Promise<void> {
     if (await this.logins.methodRow(name)) return;
     if (!(await this.logins.forgetMethod(caller, name)))
       throw serverError(
@@ -133,7 +133,7 @@ export class AuthMethodController {
   }
 
   /** Other systems are asked before anything is stored, so that a wrong address is noticed now. */
-  private async checked(given: AuthMethod, name: string, hasTenants: boolean): Promise<AuthMethod> {
+  private async checked(given: AuthMethod, name: StoredName, hasTenants: boolean): Promise<AuthMethod> {
     if (given.Name === '') throw invalid('no Name is set');
     if (!NAME.test(given.Name)) throw invalid("invalid Name. Only alphanumeric characters, '-' and '_' are allowed");
     const method = completed(given, await this.logins.methodRow(name));

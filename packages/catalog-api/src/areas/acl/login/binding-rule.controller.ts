@@ -16,7 +16,7 @@ import { bindingRuleRecord, quoteGo } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { DEFAULT_NAME, localName, qualify, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, localName, qualify, unscoped, type Tenant } from '@tribune/tenancy';
 import { filterProblem } from '../../../http/queries/filter/filter';
 import type { Call } from '../../../http/call';
 import { json, type Answering, type Reply } from '../../../http/reply';
@@ -103,7 +103,7 @@ export class BindingRuleController {
     const ID = rule.ID || this.random.uuid();
     const plan = (tables: ReadTables) => {
       if (!authMethodNamed(tables, methodOfRule(rule))) throw unknownMethod(rule);
-      return { kind: KIND, name: ID.toLowerCase(), value: JSON.stringify({ ...rule, ID }) };
+      return { kind: KIND, name: unscoped(ID.toLowerCase()), value: JSON.stringify({ ...rule, ID }) };
     };
     const toJson = (_tables: ReadTables, row: EntryRow) => ruleJson(row, call.hasTenants);
     return json(
@@ -149,7 +149,7 @@ export class BindingRuleController {
       return rule;
     }
     if (!isUuid(rule.ID)) throw serverError('Binding Rule ID invalid UUID');
-    const row = ifOwnedBy(ownerOf(rule), await this.logins.row(KIND, rule.ID.toLowerCase()));
+    const row = ifOwnedBy(ownerOf(rule), await this.logins.row(KIND, unscoped(rule.ID.toLowerCase())));
     if (!row) throw serverError(`cannot find binding rule ${rule.ID}`);
     const { AuthMethod } = ruleOf(row);
     if (rule.AuthMethod !== '' && rule.AuthMethod !== AuthMethod)
@@ -169,5 +169,5 @@ function hasMethod(tables: ReadTables, rule: BindingRule, method: string): boole
 function withId({ entries: all }: ReadTables, tenant: Tenant, id: string): EntryRow | undefined {
   const malformed = malformedUuid(id);
   if (malformed !== undefined) throw serverError(`failed acl binding rule lookup: ${malformed}`);
-  return ifOwnedBy(tenant, all.get(KIND, id.toLowerCase()));
+  return ifOwnedBy(tenant, all.get(KIND, unscoped(id.toLowerCase())));
 }

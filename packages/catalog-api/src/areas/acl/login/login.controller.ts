@@ -3,7 +3,7 @@ import type { Owned } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { callbackRequest, loginRequest, pageRequest, type Type } from '@tribune/http-api';
 import { HttpError } from '@tribune/platform/http-error';
-import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
 import { checkDatacenter } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
@@ -53,13 +53,16 @@ export class LoginController {
   }
 
   /** Returns the request with the qualified name of its method. */
-  private async given<T extends MethodRequest>(call: Call, type: Type<T>): Promise<T> {
+  private async given<T extends MethodRequest>(
+    call: Call,
+    type: Type<T>,
+  ): Promise<T & { readonly AuthMethod: StoredName }> {
     this.reads.requireEnabled();
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     this.primary.requireTokensHere();
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeBytes(call, body, type, true, 'Failed to decode request body: ');
-    return call.hasTenants ? { ...given, AuthMethod: methodName(call, given) } : given;
+    return { ...given, AuthMethod: call.hasTenants ? methodName(call, given) : call.qualify(given.AuthMethod) };
   }
 }
 
@@ -68,7 +71,7 @@ interface MethodRequest extends Owned {
 }
 
 /** A token that the request still carries, perhaps an expired one, has no say in where the method is looked up. */
-function methodName(call: Call, { AuthMethod, Partition: partition, Namespace: namespace }: MethodRequest): string {
+function methodName(call: Call, { AuthMethod, Partition: partition, Namespace: namespace }: MethodRequest): StoredName {
   const named = [{ partition, namespace }, namedTenant(call.reach, call.headers, call.query)];
   return call.qualify(
     AuthMethod,

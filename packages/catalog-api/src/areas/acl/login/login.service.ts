@@ -24,7 +24,7 @@ import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { localName, qualifyLike } from '@tribune/tenancy';
+import { localName, qualifyLike, type StoredName } from '@tribune/tenancy';
 import { requiredServerSecret } from '../server-secret';
 import { TokenService, type Writer } from '../token.service';
 import { ACL_TOPICS } from '../topics';
@@ -55,14 +55,14 @@ interface Method {
 }
 
 export interface PageRequest {
-  readonly AuthMethod: string;
+  readonly AuthMethod: StoredName;
   readonly RedirectURI: string;
   readonly ClientNonce: string;
   readonly Meta: Meta | null;
 }
 
 export interface CallbackRequest {
-  readonly AuthMethod: string;
+  readonly AuthMethod: StoredName;
   readonly State: string;
   readonly Code: string;
   readonly ClientNonce: string;
@@ -82,7 +82,7 @@ export class LoginService {
     private readonly primary: PrimaryDatacenter,
   ) {}
 
-  async login(call: Writer, methodName: string, bearerToken: string, meta: Meta | null): Promise<unknown> {
+  async login(call: Writer, methodName: StoredName, bearerToken: string, meta: Meta | null): Promise<unknown> {
     const found = await this.method(methodName);
     const identity = await proven(() => found.verifier.verify(bearerToken));
     return this.createToken(call, found, identity, meta ?? {});
@@ -170,11 +170,11 @@ export class LoginService {
     }
   }
 
-  row(kind: string, name: string): Promise<EntryRow | undefined> {
+  row(kind: string, name: StoredName): Promise<EntryRow | undefined> {
     return this.read(({ entries }) => entries.get(kind, name));
   }
 
-  methodRow(name: string): Promise<EntryRow | undefined> {
+  methodRow(name: StoredName): Promise<EntryRow | undefined> {
     return this.read((tables) => authMethodNamed(tables, name));
   }
 
@@ -206,13 +206,13 @@ export class LoginService {
     return identity.logoutUrl === undefined ? token : { ...(token as object), IDPLogoutURL: identity.logoutUrl };
   }
 
-  private async method(name: string): Promise<Method> {
+  private async method(name: StoredName): Promise<Method> {
     const row = await this.methodRow(name);
     if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, `auth method "${name}" not found: ACL not found`);
     return { row, method: methodOf(row), verifier: await this.verifiers.of(row) };
   }
 
-  private async oidcMethod(name: string): Promise<Method & { readonly verifier: OidcVerifier }> {
+  private async oidcMethod(name: StoredName): Promise<Method & { readonly verifier: OidcVerifier }> {
     const found = await this.method(name);
     const { verifier } = found;
     if (!isOidc(verifier)) throw serverError(`auth method "${name}" is not of type "oidc"`);

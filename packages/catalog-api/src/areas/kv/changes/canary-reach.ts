@@ -1,7 +1,7 @@
 import { tokenWithAccessor, type Authorizer } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
 import { isFirst, type ReadTables } from '@tribune/state-store';
-import { tenantOf } from '@tribune/tenancy';
+import { tenantOf, type StoredName } from '@tribune/tenancy';
 
 const BY_TOKEN = 'token=';
 
@@ -17,7 +17,7 @@ export function canaryNodes(first: readonly string[], tables: ReadTables, author
 
 /** Says which selectors match nothing, and whether the guard watches nothing. It reveals no row that the token may not read. */
 export function canaryWarnings(
-  { first, service }: { readonly first: readonly string[]; readonly service: string },
+  { first, service }: { readonly first: readonly string[]; readonly service: StoredName },
   tables: ReadTables,
   authorizer: Authorizer,
 ): readonly string[] {
@@ -36,7 +36,7 @@ function selectorWarning(choice: string, tables: ReadTables, authorizer: Authori
   return `${selector} matches no node${readable}${remote}`;
 }
 
-function guardWarning(service: string, tables: ReadTables, authorizer: Authorizer): string | undefined {
+function guardWarning(service: StoredName, tables: ReadTables, authorizer: Authorizer): string | undefined {
   if (!authorizer.allows('service', 'read', service))
     return `Your token may not read the service ${quoteGo(service)}, so its name was not checked`;
   if (tables.services.named(service).length > 0) return undefined;

@@ -6,7 +6,7 @@ import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
-import { isUnder, localName, withLocalNames } from '@tribune/tenancy';
+import { isUnder, localName, withLocalNames, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../../http/answers/read-access';
 import { checkDatacenter, Reads } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
@@ -166,7 +166,7 @@ export class KeyChangesController {
     );
   }
 
-  private keyOf(call: Call): string {
+  private keyOf(call: Call): StoredName {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return call.qualify(kvKey(call.requiredTail('Missing key name'), !call.keyLimits.allowsAnyKey));
   }

@@ -8,6 +8,7 @@ import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import { CLOCK } from '../../../http/tokens';
 import { closingMessage, type Outcome } from '../../journal/key-step';
 import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';
@@ -21,7 +22,7 @@ export interface Proposed {
   readonly cas?: number | undefined;
   readonly first: readonly string[];
   readonly forMs: number;
-  readonly service: string;
+  readonly service: StoredName;
 }
 
 type State = 'waiting' | 'staged' | 'done';
@@ -41,7 +42,7 @@ export class KeyChanges {
     @Inject(CLOCK) private readonly clock: Pick<Clock, 'wallMs'>,
   ) {}
 
-  async propose(key: string, proposed: Proposed, caller: Caller): Promise<State> {
+  async propose(key: StoredName, proposed: Proposed, caller: Caller): Promise<State> {
     await caller.require('key', 'write', key);
     const known = await this.look(key, proposed.service);
     const { entry, needsApproval, proposal, staged } = known;
@@ -71,7 +72,7 @@ export class KeyChanges {
   }
 
   /** Without an `id`, the approver could mean a proposal that was withdrawn since. Then nothing is approved. */
-  async approve(key: string, id: string, caller: Caller): Promise<State> {
+  async approve(key: StoredName, id: string, caller: Caller): Promise<State> {
     await caller.require('key', 'write', key);
     const { proposal, withdrawal } = await this.look(key);
     const found = current(key, id, proposal, 'Nothing waits for an approval');
@@ -89,7 +90,7 @@ export class KeyChanges {
     return isFirst ? 'staged' : 'done';
   }
 
-  async release(key: string, id: string, caller: Caller): Promise<State> {
+  async release(key: StoredName, id: string, caller: Caller): Promise<State> {
     await caller.require('key', 'write', key);
     const found = current(key, id, (await this.look(key)).staged, 'No clients have another value');
     if (found.change.Ended !== undefined) throw conflict(`The value has gone back: ${found.change.Ended}`);
@@ -99,7 +100,7 @@ export class KeyChanges {
   }
 
   /** False if there is nothing to end. */
-  async withdraw(key: string, caller: Caller): Promise<boolean> {
+  async withdraw(key: StoredName, caller: Caller): Promise<boolean> {
     await caller.require('key', 'write', key);
     const { proposal, staged } = await this.look(key);
     const found = [proposal, staged].filter((one) => one !== undefined);
@@ -108,7 +109,7 @@ export class KeyChanges {
     return found.length > 0;
   }
 
-  private async look(key: string, service = ''): Promise<Known> {
+  private async look(key: StoredName, service: StoredName = ''): Promise<Known> {
     const topics: Topic[] = [
       { kind: 'kvPrefix', prefix: key },
       ...[...CHANGE_KINDS, WITHDRAWN_PROPOSAL].map((of) => ({ kind: 'entries', of }) as const),
@@ -117,7 +118,7 @@ export class KeyChanges {
     return (await this.fence.read(topics, false, (tables) => ({ ...keyState(tables, key), tables }))).value;
   }
 
-  private async stage(key: string, change: KeyChange, { staged, tables }: Known, caller: Caller): Promise<State> {
+  private async stage(key: StoredName, change: KeyChange, { staged, tables }: Known, caller: Caller): Promise<State> {
     const { ForMs = 0, Service } = change;
     const Failing = Service === undefined ? undefined : failingInstances(tables, Service);
     const begun = { ...change, UntilMs: this.clock.wallMs() + ForMs, Failing };
@@ -127,7 +128,7 @@ export class KeyChanges {
 
   private async store(
     kind: string,
-    name: string,
+    name: StoredName,
     change: KeyChange,
     before: EntryRow | undefined,
     caller: Caller,
@@ -144,7 +145,7 @@ export class KeyChanges {
   }
 
   /** During an upgrade the servers refuse the note, and the proposal is withdrawn without it. */
-  private async noteWithdrawal(name: string, { Base }: KeyChange, caller: Caller): Promise<void> {
+  private async noteWithdrawal(name: StoredName, { Base }: KeyChange, caller: Caller): Promise<void> {
     try {
       await this.writes.ask({ type: 'entry-set', kind: WITHDRAWN_PROPOSAL, name, value: String(Base) }, caller);
     } catch (error) {
@@ -158,7 +159,7 @@ export class KeyChanges {
   }
 
   /** For everybody. */
-  private async write(key: string, change: KeyChange, caller: Caller): Promise<void> {
+  private async write(key: StoredName, change: KeyChange, caller: Caller): Promise<void> {
     const { Value, Flags, Base: index, Reason } = change;
     const operation: KvOperation =
       Value === undefined

@@ -12,7 +12,7 @@ import {
 } from '@tribune/model';
 import { formatTime } from '@tribune/http-api';
 import { tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { localName, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { localName, qualify, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
 import { tenantJson } from '../../../http/tenant-json';
 
 /** What the changes of keys depend on, besides the keys. */
@@ -49,7 +49,7 @@ export interface KeyState {
   readonly withdrawal: EntryRow | undefined;
 }
 
-export function keyState(tables: ReadTables, key: string): KeyState {
+export function keyState(tables: ReadTables, key: StoredName): KeyState {
   const find = (kind: string): StoredChange | undefined => {
     const row = tables.entries.get(kind, key);
     return row && changeIn(tables, row);

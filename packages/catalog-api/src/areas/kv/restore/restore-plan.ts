@@ -1,9 +1,10 @@
 import type { KvEntry } from '@tribune/model';
 import type { ReadTables, TxnOperation } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { PastRow } from '../../history/restore-target';
 
 export interface RestoreStep {
-  readonly key: string;
+  readonly key: StoredName;
   readonly now: KvEntry | undefined;
   readonly then: KvEntry | undefined;
 }
@@ -31,7 +32,7 @@ export class RestorePlan {
     private readonly includesLocked: boolean,
   ) {}
 
-  add(key: string, { entry: then, isKnown, isChangedSince }: PastRow<'kv'>): void {
+  add(key: StoredName, { entry: then, isKnown, isChangedSince }: PastRow<'kv'>): void {
     const now = this.tables.kv.get(key);
     const session = now?.session ?? '';
     if (!isKnown) this.kept.push({ key, reason: 'unknown', session });

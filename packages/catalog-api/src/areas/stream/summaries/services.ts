@@ -1,7 +1,7 @@
 import { encodeJson } from '@tribune/http-api';
 import type { ServiceInstance } from '@tribune/model';
 import { connectTarget, instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
-import { isInTenant } from '@tribune/tenancy';
+import { isInTenant, type StoredName } from '@tribune/tenancy';
 import { additionsJson, ServiceSummary, summaryJson } from '../../ui/service-summary';
 import type { Summary } from './summary';
 
@@ -38,7 +38,7 @@ export const serviceSummaries: Summary = {
 };
 
 /** A proxy counts for the service behind it, too. */
-function namesOf(instance: ServiceInstance): readonly string[] {
+function namesOf(instance: ServiceInstance): readonly StoredName[] {
   const destination = instance.kind === 'connect-proxy' && connectTarget(instance);
   return destination ? [instance.service, destination] : [instance.service];
 }

@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import { eventLoopTurns, type Clock } from '@tribune/platform';
 import { frozenTables, inTenant, type ReadTables } from '@tribune/state-store';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import { BackgroundSubject, type Evaluation } from '../../../watch/background-subject';
 import type { Change } from '../../../watch/change-log';
 import { visibleTo } from '../../../watch/projections/projection';
@@ -9,8 +9,8 @@ import type { Snapshot, SubjectLimits, SubjectSources } from '../../../watch/sub
 import type { Summary, SummaryRow } from './summary';
 
 /** Summaries as they are after the newest revision. Those that look as before are not told. */
-export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
-  private readonly known = new Map<string, SummaryRow>();
+export class SummarySubject extends BackgroundSubject<SummaryRow, StoredName> {
+  private readonly known = new Map<StoredName, SummaryRow>();
 
   constructor(
     sources: SubjectSources,
@@ -32,7 +32,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
     await this.sources.older?.reachTo(revision);
   }
 
-  protected async evaluate(signal: AbortSignal): Promise<Evaluation<SummaryRow, string>> {
+  protected async evaluate(signal: AbortSignal): Promise<Evaluation<SummaryRow, StoredName>> {
     const { view, recent } = this.sources;
     const { revision } = view;
     const tables = frozenTables(inTenant(view.tables, this.tenant));
@@ -44,7 +44,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
     return { revision, changes, isContinued };
   }
 
-  protected apply({ changes }: Evaluation<SummaryRow, string>): void {
+  protected apply({ changes }: Evaluation<SummaryRow, StoredName>): void {
     for (const { upserts, removals } of changes) {
       for (const row of upserts) this.known.set(row.name, row);
       for (const name of removals) this.known.delete(name);
@@ -52,7 +52,7 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
   }
 
   /** All rows that can have changed, as they are now: how they were is not known any more. */
-  protected earlier(revision: number): readonly Change<SummaryRow, string>[] | undefined {
+  protected earlier(revision: number): readonly Change<SummaryRow, StoredName>[] | undefined {
     const { view, recent } = this.sources;
     if (view.isPartial || !recent.reaches(revision)) return undefined;
     const names = [...this.touchedAfter(revision, view.tables)].filter((name) =>
@@ -64,12 +64,12 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
   }
 
   private async differences(
-    names: ReadonlySet<string>,
+    names: ReadonlySet<StoredName>,
     visible: ReadTables,
     signal: AbortSignal,
-  ): Promise<Omit<Change<SummaryRow, string>, 'revision'>> {
+  ): Promise<Omit<Change<SummaryRow, StoredName>, 'revision'>> {
     const upserts: SummaryRow[] = [];
-    const removals: string[] = [];
+    const removals: StoredName[] = [];
     for (const name of names) {
       if (eventLoopTurns.isSpent) await eventLoopTurns.next();
       if (signal.aborted) break;
@@ -83,12 +83,12 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, string> {
     return { upserts, removals };
   }
 
-  private all(tables: ReadTables): ReadonlySet<string> {
+  private all(tables: ReadTables): ReadonlySet<StoredName> {
     return new Set([...this.known.keys(), ...this.summary.names(tables)]);
   }
 
-  private touchedAfter(revision: number, tables: ReadTables): ReadonlySet<string> {
-    const names = new Set<string>();
+  private touchedAfter(revision: number, tables: ReadTables): ReadonlySet<StoredName> {
+    const names = new Set<StoredName>();
     for (const { deltas } of this.sources.recent.after(revision))
       for (const delta of deltas)
         for (const name of this.summary.touched(tables, delta))

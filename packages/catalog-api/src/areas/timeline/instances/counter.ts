@@ -1,5 +1,6 @@
 import type { ServiceInstance } from '@tribune/model';
 import type { Change, Tables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../../http/queries/query-run';
 import { SEVERITIES, severityOfInstance, type Severity } from '../severity';
 import { undo } from '../undo';
@@ -14,7 +15,7 @@ export class Counter {
   private readonly found = new Map<string, Severity>();
   private readonly counts = new Map<Severity, number>();
   /** Their severity can be another one since it was looked at. */
-  private readonly touched = new Map<string, readonly [node: string, id: string]>();
+  private readonly touched = new Map<string, readonly [node: StoredName, id: StoredName]>();
 
   /** @param tables a copy for this counter */
   constructor(
@@ -34,7 +35,7 @@ export class Counter {
 
   undo(change: Change): void {
     if (change.table !== 'services' && change.table !== 'checks') return undo(this.tables, change);
-    const idOf = (row: typeof change.row): string => ('checkId' in row ? row.serviceId : row.id);
+    const idOf = (row: typeof change.row): StoredName => ('checkId' in row ? row.serviceId : row.id);
     const { node } = change.row;
     // Before, as all that is on the node may be gone with the change.
     this.touch(node, idOf(change.row));
@@ -50,12 +51,12 @@ export class Counter {
   }
 
   /** `id` is '' for a check of the node, which counts for all that is on it. */
-  private touch(node: string, id: string): void {
+  private touch(node: StoredName, id: StoredName): void {
     const ids = id === '' ? this.tables.services.onNode(node).map((one) => one.id) : [id];
     for (const one of ids) this.touched.set(`${node}\n${one}`.toLowerCase(), [node, one]);
   }
 
-  private look(node: string, id: string): void {
+  private look(node: StoredName, id: StoredName): void {
     const key = `${node}\n${id}`.toLowerCase();
     const row = this.tables.services.get(node, id);
     const severity = row && this.isVisible(row) ? severityOfInstance(this.tables, node, id) : OTHERS;
