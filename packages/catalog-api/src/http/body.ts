@@ -19,6 +19,7 @@ export function readBody(
   if (announced === 0 || (Number.isNaN(announced) && request.headers['transfer-encoding'] === undefined)) {
     return Promise.resolve(NOTHING);
   }
+  if (request.destroyed) return Promise.reject(new HttpError(400, 'Request body was cut off'));
   inviteBody(request, response);
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];

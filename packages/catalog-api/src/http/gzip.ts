@@ -13,6 +13,7 @@ export function compress(bytes: Buffer | string): Buffer | Promise<Buffer> {
 
 /** Whether `Accept-Encoding` names gzip with a weight above zero. */
 export function acceptsGzip(header: string | undefined): boolean {
+  if (header === 'gzip') return true;
   if (header === undefined || !/gzip/i.test(header)) return false;
   for (const offer of header.split(',')) {
     const [coding, ...parameters] = offer.trim().split(/\s*;\s*/);

@@ -14,6 +14,7 @@ import { withCarriageReturns } from './bare-line-feeds';
 import { closeAtOnce, closeWhenAnswered } from './half-close';
 import type * as Http2Module from './http2-sessions';
 import { InnerConnection } from './inner-connection';
+import { RequestBatch } from './request-batch';
 
 /**
  * Idle connections are not closed, as in Consul: a client may reuse one after minutes. Clients that have disappeared are detected
@@ -55,6 +56,7 @@ export class HttpServer implements Startable {
   private http2: Http2Module.Http2Sessions | undefined;
   /** These sockets have an {@link InnerConnection}, which has time limits of its own. */
   private readonly takenOver = new WeakSet<Duplex>();
+  private readonly batch = new RequestBatch((request, response) => this.dispatcher.dispatch(request, response));
   private shortageToldMs = -Infinity;
   private whenEmpty = (): void => undefined;
 
@@ -152,6 +154,7 @@ export class HttpServer implements Startable {
         (server) => new Promise<void>((resolve) => NetServer.prototype.close.call(server, () => resolve())),
       ),
     ]);
+    this.batch.flush();
     unpark();
     const idle = setTimeout(() => this.closeIdle(servers), IDLE_SHUTDOWN_MS);
     const all = setTimeout(() => this.sockets.forEach((socket) => socket.destroy()), SHUTDOWN_MS);
@@ -193,10 +196,11 @@ export class HttpServer implements Startable {
     });
     server.timeout = 0;
     server.on(connected, admit);
-    server.on('request', (request, response) => this.dispatcher.dispatch(request, response));
-    server.on('checkContinue', (request, response) => this.dispatcher.dispatch(request, response));
+    server.on('request', (_request, response) => this.batch.add(response));
+    server.on('checkContinue', (_request, response) => this.batch.add(response));
     server.on('dropRequest', (_request, socket) => socket.destroy());
     server.on('clientError', (error: ParserError, socket) => {
+      this.batch.flush();
       if (isOpenedInAdvance(error, socket as Socket) || this.takenOver.has(socket)) return;
       const again = socket instanceof InnerConnection ? undefined : this.mended(error, socket as Socket);
       if (again) server.emit(connected, again);
@@ -258,7 +262,10 @@ export class HttpServer implements Startable {
 
   private track(socket: Socket, ended: (socket: Socket) => void): void {
     this.sockets.add(socket);
-    socket.prependListener('end', () => ended(socket));
+    socket.prependListener('end', () => {
+      this.batch.flush();
+      ended(socket);
+    });
     socket.once('close', () => {
       this.sockets.delete(socket);
       if (this.sockets.size === 0) this.whenEmpty();

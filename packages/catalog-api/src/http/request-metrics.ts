@@ -46,13 +46,15 @@ export interface RequestMetrics {
 }
 
 interface Answered {
+  readonly method: string;
+  readonly status: number;
   readonly requests: Count;
   readonly durations: Observations;
 }
 
 /** Keeps the series of each kind of request: to find them by their labels takes longer than finding a cached answer. */
 export class RequestCounter implements RequestMetrics {
-  private readonly all = new Map<string, Answered>();
+  private readonly all = new Map<string, Answered[]>();
 
   constructor(private readonly metrics: CatalogApiMetrics) {}
 
@@ -63,13 +65,11 @@ export class RequestCounter implements RequestMetrics {
   }
 
   private entryOf(route: string, method: string, status: number): Answered {
-    const key = `${status}${method}${route}`;
-    let entry = this.all.get(key);
-    if (!entry) {
-      const requests = this.metrics.requests.of({ route, method, status: String(status) });
-      entry = { requests, durations: this.metrics.seconds.of({ route, method }) };
-      this.all.set(key, entry);
-    }
+    const known = this.all.get(route) ?? [];
+    for (const entry of known) if (entry.status === status && entry.method === method) return entry;
+    const requests = this.metrics.requests.of({ route, method, status: String(status) });
+    const entry = { method, status, requests, durations: this.metrics.seconds.of({ route, method }) };
+    this.all.set(route, [...known, entry]);
     return entry;
   }
 }

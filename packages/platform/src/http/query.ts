@@ -60,8 +60,8 @@ export class Query {
   canonical(without: ReadonlySet<string>): string {
     let line = '';
     for (let i = 0; i < this.pairs.length; i += 2) {
-      if (!without.has(this.pairs[i]!))
-        line += `${JSON.stringify(this.pairs[i])}=${JSON.stringify(this.pairs[i + 1])}&`;
+      const [key, value] = [this.pairs[i]!, this.pairs[i + 1]!];
+      if (!without.has(key)) line += `${key.length}:${key}${value.length}:${value}`;
     }
     return line;
   }

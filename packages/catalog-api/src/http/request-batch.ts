@@ -1,0 +1,30 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+
+type Dispatch = (request: IncomingMessage, response: ServerResponse) => void;
+
+/** A full batch is dispatched at once, so that Node's backpressure reaches a client that pipelines requests. */
+const REQUESTS_MAX = 128;
+
+/**
+ * Dispatches the requests that arrive in one turn of the event loop together, in their order. Alternating between the kernel, the
+ * parser and the pipeline for each one keeps the CPU's caches cold, and nearly doubles the time of a cached read under load.
+ */
+export class RequestBatch {
+  private requests: ServerResponse[] = [];
+
+  constructor(private readonly dispatch: Dispatch) {}
+
+  add(response: ServerResponse): void {
+    const size = this.requests.push(response);
+    if (size === 1) setImmediate(this.flush);
+    else if (size >= REQUESTS_MAX) this.flush();
+  }
+
+  /** Call this before a connection is closed or refused, so that the requests which it has sent are not lost. */
+  readonly flush = (): void => {
+    const { requests } = this;
+    if (requests.length === 0) return;
+    this.requests = [];
+    for (const response of requests) this.dispatch(response.req, response);
+  };
+}
