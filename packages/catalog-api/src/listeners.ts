@@ -39,7 +39,7 @@ interface Shared {
   readonly pipeline: PipelineSettings;
   /** What a listener adds to the pipeline if it can forward to other datacenters. */
   readonly federated: Pick<PipelineSettings, 'findToken' | 'reaches'>;
-  readonly dispatcher: Pick<DispatcherCollaborators, 'metrics' | 'logger' | 'tenancy'>;
+  readonly dispatcher: Pick<DispatcherCollaborators, 'metrics' | 'logger' | 'tenancy' | 'view'>;
 }
 
 export function listenersOf(
@@ -108,6 +108,7 @@ function sharedBy(
       metrics: new RequestCounter(context.get(CatalogApiMetrics)),
       logger: logger.child('http'),
       tenancy: context.get(TenancySwitch),
+      view,
     },
   };
 }

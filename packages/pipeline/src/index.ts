@@ -22,4 +22,3 @@ export {
 } from './query';
 export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
 export type { PipelineSettings } from './stage';
-export { countRead } from './stages/rate-limits';

@@ -8,6 +8,7 @@ import type { Query, ReadOptions } from './query';
 export interface Operation<Response = unknown> {
   /** The metadata of the route: who may answer it, and how it is limited. */
   readonly reach: KnownReach;
+  /** The route only reads, whatever the request's arguments. */
   readonly isRead: boolean;
   /** The token and the origin. */
   readonly caller: Caller;

@@ -12,7 +12,7 @@ import { forwarding } from './stages/forwarding';
 import { handler } from './stages/handler';
 import { keyBatch } from './stages/key-batch';
 import { permission } from './stages/permission';
-import { rateLimits } from './stages/rate-limits';
+import { lateRateLimits, rateLimits } from './stages/rate-limits';
 import { replica } from './stages/replica';
 import { foreignToken, tokenTenant } from './stages/token';
 
@@ -28,6 +28,7 @@ const STAGES = Stages.of<Operation>()
   .add(rateLimits)
   // A write goes from its handler to the leader's admission. A read continues with its query.
   .add(handler)
+  .add(lateRateLimits)
   // These choose where the rows come from, and wait until they are current.
   .add(keyBatch)
   .add(replica)

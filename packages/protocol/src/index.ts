@@ -174,7 +174,7 @@ export {
   KEY_LIMITS_HEADER,
   keyLimitHeaders,
   LARGEST_SIZES,
-  sizeLimitOfForwarded,
+  valueLimitOf,
   type KeyLimits,
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';

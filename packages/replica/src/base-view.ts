@@ -18,6 +18,7 @@ const CONFIRMED_MS = 6_500;
 
 /** Common parts of full and partial views: a replica and its feed. */
 export abstract class BaseView implements FeedView {
+  serverValueBytesMax: number | undefined;
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
   /** On the monotonic clock; undefined while connected. */
@@ -115,6 +116,7 @@ export abstract class BaseView implements FeedView {
     if (this.disconnectedSinceMs !== undefined) this.metrics.connected.set(1);
     this.disconnectedSinceMs = undefined;
     if (event.kind !== 'progress') return;
+    this.serverValueBytesMax = event.valueBytesMax;
     this.streamHistory = event.history ?? this.streamHistory;
     if (this.revision === event.revision && this.replica.isComplete) {
       this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);

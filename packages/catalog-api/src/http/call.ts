@@ -1,7 +1,17 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
 import { passedBy } from '@tribune/forwarding';
-import type { Caller, Operation, Outcome, Query as ReadQuery, Reader, ReadOptions } from '@tribune/pipeline';
+import {
+  answeredHere,
+  type Caller,
+  type GrantedRead,
+  type Operation,
+  type Outcome,
+  type Query as ReadQuery,
+  type ReadAccess,
+  type Reader,
+  type ReadOptions,
+} from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
@@ -93,6 +103,11 @@ export class Call implements Operation<Reply> {
   /** Sends a query through the rest of the pipeline. */
   read<Response>(query: ReadQuery<Response>, options: ReadOptions): Outcome<Response> {
     return this.reader!(this, query, options);
+  }
+
+  /** Passes the stages of a read, for a handler that takes its rows from elsewhere, such as the journal. */
+  admitRead(access: ReadAccess, options: ReadOptions): Promise<GrantedRead> {
+    return answeredHere(this.read<GrantedRead>({ topics: [], access, evaluate: (_tables, read) => read }, options));
   }
 
   get isRead(): boolean {

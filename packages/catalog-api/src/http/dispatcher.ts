@@ -5,6 +5,7 @@ import type { Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
 import type { TenancySwitch } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
 import { auditedRequest, type AuditLog } from './audit-log';
 import { BrowserRules } from './browser';
 import { Call } from './call';
@@ -26,6 +27,7 @@ import { needsConfirmation } from './tenancy';
 export interface DispatcherCollaborators {
   readonly pipeline: Pipeline;
   readonly forwarder: Forwarder;
+  readonly view: Pick<View, 'serverValueBytesMax'>;
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
   readonly tokens: RequestTokens;
@@ -175,7 +177,11 @@ export class Dispatcher {
   }
 
   private keyLimitsFor({ headers }: IncomingMessage): KeyLimits {
-    return this.collaborators.isForAgents ? forwardedKeyLimits(headers, this.keyLimits) : this.keyLimits;
+    const { keyLimits } = this;
+    const { isForAgents, view } = this.collaborators;
+    const { serverValueBytesMax: lowered = Infinity } = view;
+    const own = lowered < keyLimits.kvMaxValueSize ? { ...keyLimits, kvMaxValueSize: lowered } : keyLimits;
+    return isForAgents ? forwardedKeyLimits(headers, own) : own;
   }
 
   private run(exchange: Exchange, call: Call): void {

@@ -18,7 +18,6 @@ export const AGENT_TOKEN = Symbol('AgentToken');
 export const REPLICATION_TOKEN = Symbol('ReplicationToken');
 export const DNS_RULES = Symbol('DnsRules');
 export const SERVER_SECURITY = Symbol('ServerSecurity');
-export const CLIENT_LIMITS = Symbol('ClientLimits');
 export const CONTROL = Symbol('AgentControl');
 export const REMOTE_CATALOGS = Symbol('RemoteCatalogs');
 export const QUERY_RESOURCES = Symbol('QueryResources');

@@ -89,6 +89,7 @@ const entries = operations({
     ...chain,
   },
   'POST /v1/discovery-chain/{service}': {
+    limitedAs: 'DiscoveryChain',
     hasHistory: false,
     summary: 'The same with other settings than those stored',
     needs: ['service:read'],

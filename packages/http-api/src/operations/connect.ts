@@ -128,6 +128,7 @@ export const connect = operations({
     ),
   },
   'POST /v1/agent/connect/authorize': {
+    limitedAs: 'none',
     hasHistory: false,
     summary: 'Whether a client with this certificate may connect to a service',
     needs: ['service:write'],

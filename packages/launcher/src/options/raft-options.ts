@@ -29,6 +29,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     autopilot: config.autopilot,
     featureGates: config.featureGates,
     enablesTenancy: config.enablesTenancy,
+    valueBytesMax: config.keys.limits.kv_max_value_size,
     intentionPolicy: config.certificateAuthority && (config.defaultIntentionPolicy ?? 'acl'),
     hasNamespaceMetrics: !config.keys.telemetry.disable_per_tenancy_usage_metrics,
     certificateAuthority: config.certificateAuthority,

@@ -1,35 +1,39 @@
 import { canReadNamespace, type Grant } from '@tribune/acl';
 import { teamOf, type ClientLimits } from '@tribune/client-limits';
-import type { RequestCategory } from '@tribune/http-api';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { Tenant } from '@tribune/tenancy';
 import { chain } from '../chain';
 import type { Operation } from '../operation';
+import type { Read } from '../read';
 import type { Stage } from '../stage';
 
 /** Counts reads for the limits of their client and their namespace. The leader's admission counts writes. */
 export const rateLimits: Stage<Operation> = ({ limits }, next) => {
   if (!limits) return next;
   return (operation) => {
-    const category = operation.reach.limitedAs;
-    const counted = operation.isRead && category !== 'none' ? countRead(operation, category, limits) : undefined;
+    const counted = operation.isRead ? countRead(operation, limits) : undefined;
     return counted ? counted.then(() => next(operation)) : next(operation);
   };
 };
 
-/** Throws if a read is above a limit. A handler calls this if only the request's body shows that it is a read. */
-export function countRead(
-  operation: Operation,
-  category: RequestCategory | undefined,
-  limits: ClientLimits,
-): void | Promise<void> {
+/** The same for an operation that only its handler has recognized as a read, such as a transaction that writes nothing. */
+export const lateRateLimits: Stage<Read> = ({ limits }, next) => {
+  if (!limits) return next;
+  return (read) => {
+    const counted = read.operation.isRead ? undefined : countRead(read.operation, limits);
+    return counted ? counted.then(() => next(read)) : next(read);
+  };
+};
+
+function countRead(operation: Operation, limits: ClientLimits): void | Promise<void> {
   const { caller, reach } = operation;
+  const category = reach.limitedAs;
+  if (category === 'none') return undefined;
   const { node, address } = caller.origin;
   if (limits.isOn && limits.refuses({ op: 'read', category, token: caller.token, node, address }))
     throw rateLimited(RETRY_ELSEWHERE);
-  const isInNamespace = reach.tenancy === 'namespace' && reach.answeredBy !== 'agent';
   // What an agent reads for itself, such as for DNS, has no address.
-  if (!limits.hasNamespaceRates || !isInNamespace || address === '') return undefined;
+  if (!limits.hasNamespaceRates || reach.answeredBy === 'agent' || address === '') return undefined;
   return chain(caller.grant(), (grant) => {
     const payer = payerOf(grant, operation.tenant);
     const reason = payer && limits.refusalIn(payer, 'read');

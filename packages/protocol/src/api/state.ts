@@ -131,6 +131,8 @@ export type FeedEvent =
       readonly fenceId?: number;
       /** The indexes of whole tables at `revision`, so that a partial view reports the server's. Older servers send none. */
       readonly sharedIndexes?: readonly number[];
+      /** The server's `kv_max_value_size`, if that is below the default. */
+      readonly valueBytesMax?: number;
     };
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {

@@ -20,9 +20,9 @@ test('the more permissive limits apply', () => {
   expect(forwardedKeyLimits(keyLimitHeaders(DEFAULT), LAX)).toEqual(LAX);
 });
 
-test("a lowered size applies to the agent's own clients, and to no others", () => {
+test("a lowered value size holds on either side, and a lowered request size only for the agent's own clients", () => {
   expect(forwardedKeyLimits(keyLimitHeaders(limits(1_024)), DEFAULT)).toEqual(limits(1_024));
-  expect(forwardedKeyLimits({}, limits(1_024))).toEqual(DEFAULT);
+  expect(forwardedKeyLimits({}, limits(1_024))).toEqual({ ...DEFAULT, kvMaxValueSize: 1_024 });
   expect([DEFAULT, limits(1_024), LAX].map(areDefaultKeyLimits)).toEqual([true, false, false]);
 });
 

@@ -30,11 +30,12 @@ export const areDefaultKeyLimits = (limits: KeyLimits): boolean =>
   !limits.allowsUnprintable;
 
 /**
- * Returns the size limit of a request that an agent has forwarded. It is the agent's, as if that had handled the request itself.
- * A server with a higher limit raises it, unless the agent's was lowered on purpose.
+ * Returns the limit of a value that passes an agent and a server. A limit that was lowered on either holds, and otherwise the
+ * higher one does, so that it need only be raised where the large values are written.
  */
-export function sizeLimitOfForwarded(agent: number, server: number, largest: number = COMMAND_BYTES_MAX): number {
-  return agent < KV_VALUE_BYTES_MAX ? agent : Math.max(server, Math.min(agent, largest));
+export function valueLimitOf(agent: number, server: number): number {
+  const lower = Math.min(agent, server);
+  return lower < KV_VALUE_BYTES_MAX ? lower : Math.max(server, Math.min(agent, LARGEST_SIZES.kvMaxValueSize));
 }
 
 /** Returns the limits of a forwarded request. A key is accepted if the agent or this server accepts it. */
@@ -43,8 +44,11 @@ export function forwardedKeyLimits(headers: IncomingHttpHeaders, own: KeyLimits)
   const [value = 0, txn = 0, anyKey, unprintable] = given.map(Number);
   const orDefault = (size: number): number => (size > 0 ? size : KV_VALUE_BYTES_MAX);
   return {
-    kvMaxValueSize: sizeLimitOfForwarded(orDefault(value), own.kvMaxValueSize),
-    txnMaxReqLen: sizeLimitOfForwarded(orDefault(txn), own.txnMaxReqLen, LARGEST_SIZES.txnMaxReqLen),
+    kvMaxValueSize: valueLimitOf(orDefault(value), own.kvMaxValueSize),
+    txnMaxReqLen:
+      txn > 0 && txn < KV_VALUE_BYTES_MAX
+        ? txn
+        : Math.max(own.txnMaxReqLen, Math.min(orDefault(txn), LARGEST_SIZES.txnMaxReqLen)),
     allowsAnyKey: own.allowsAnyKey || anyKey === 1,
     allowsUnprintable: own.allowsUnprintable || unprintable === 1,
   };

@@ -162,11 +162,20 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
     case 'refused':
       return { refused: event };
     case 'progress': {
-      const { revision, history = '', defaultPolicy = '', intentionPolicy, fenceId } = event;
+      const { revision, history = '', defaultPolicy = '', intentionPolicy, fenceId, valueBytesMax } = event;
       const sharedIndexes = event.sharedIndexes as number[] | undefined;
       const contact = lastContactMs && contactToWire(lastContactMs);
       return {
-        progress: { revision, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes, lastContactMs: contact },
+        progress: {
+          revision,
+          history,
+          defaultPolicy,
+          intentionPolicy,
+          fenceId,
+          sharedIndexes,
+          valueBytesMax,
+          lastContactMs: contact,
+        },
       };
     }
   }
@@ -178,13 +187,15 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
     return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
   }
   if (wire.progress) {
-    const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes } = wire.progress;
+    const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes, valueBytesMax } =
+      wire.progress;
     const revision = indexFromWire(String(wire.progress.revision), 'progress.revision');
     return {
       kind: 'progress',
       revision,
       lastContactMs: lastContactMs && contactFromWire(lastContactMs),
       history: history || undefined,
+      valueBytesMax: valueBytesMax || undefined,
       defaultPolicy: defaultPolicy || undefined,
       intentionPolicy: INTENTION_POLICIES.find((known) => known === intentionPolicy),
       fenceId: fenceId === undefined ? undefined : indexFromWire(String(fenceId), 'progress.fence_id'),

@@ -60,6 +60,8 @@ export interface RaftServerOptions {
   readonly hasNamespaceMetrics?: boolean;
   /** Client agents are told this, so that they can authorize connections. @default they ask a server */
   readonly intentionPolicy?: IntentionPolicy | undefined;
+  /** `kv_max_value_size`, which agents learn if it is below the default. */
+  readonly valueBytesMax?: number | undefined;
   /** The certificate authority of the service mesh; undefined: none (Consul's `connect.enabled = false`). */
   readonly certificateAuthority?: CertificateAuthorityOptions;
   /** The network that virtual addresses of services are from, in CIDR notation. @default 240.0.0.0/4 */

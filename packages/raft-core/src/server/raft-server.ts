@@ -112,6 +112,7 @@ class Server implements RaftServer {
       options.feedHistory,
       () => this.core?.stateReplaced(),
       () => this.voters(),
+      options.valueBytesMax,
     );
     this.members = new LanMembers(options.datacenter, collaborators);
     this.partitions = new ServedPartitions({ ...collaborators, view: this.view });

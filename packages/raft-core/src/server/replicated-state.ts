@@ -26,9 +26,10 @@ export class ReplicatedState implements RaftStateMachine {
     /** A snapshot or a restored backup replaced the state. */
     private readonly onReplaced: () => void = () => undefined,
     voters: () => readonly string[] = () => [],
+    valueBytesMax?: number,
   ) {
     this.audit = new StateAudit(this.machine, clock, voters);
-    this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history });
+    this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history, valueBytesMax });
   }
 
   /** The time of the newest entry, by its leader's clock. Milliseconds since the Unix epoch; 0 if it is not known. */

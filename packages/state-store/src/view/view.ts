@@ -14,6 +14,8 @@ export interface View {
   readonly disconnectedMs: number;
   /** A replica has no recent sign that its server follows a leader. The view of a state machine does not have this member. */
   readonly isUnconfirmed?: boolean;
+  /** A replica has the `kv_max_value_size` of its latest server, if that is below the default. */
+  readonly serverValueBytesMax?: number | undefined;
   /** It has the rows of the topics that are read, and no others. */
   readonly isPartial?: boolean;
   /**

@@ -1,11 +1,10 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
 import type { CatalogApi, InDatacenter, KvApi, LeaseApi } from '@tribune/protocol';
-import { isReadOnlyTxn } from '@tribune/state-store';
 
 /** What the pipeline needs to know of a gRPC method. */
 export interface Method<Args extends readonly unknown[] = never> {
   readonly reach: KnownReach;
-  readonly isRead: (...args: Args) => boolean;
+  readonly isRead: boolean;
   readonly isWatch?: boolean;
   /** Returns the argument that can name another datacenter. */
   readonly place?: (...args: Args) => InDatacenter | undefined;
@@ -17,25 +16,22 @@ export type Methods<Api> = {
 };
 
 const reach = (given: Reach): KnownReach => reachOf('GET', { summary: '', ...given });
-const write = (given: Reach = {}) => ({ reach: reach(given), isRead: () => false });
-const read = (limitedAs: RequestCategory, tenancy?: Reach['tenancy']) => ({
-  reach: reach({ limitedAs, tenancy }),
-  isRead: () => true,
-});
-const watch = (tenancy?: Reach['tenancy']) => ({ ...read('Subscribe', tenancy), isWatch: true });
+const write = (given: Reach = {}) => ({ reach: reach(given), isRead: false });
+const read = (limitedAs: RequestCategory) => ({ reach: reach({ limitedAs }), isRead: true });
+const watch = () => ({ ...read('Subscribe'), isWatch: true });
 
 export const CATALOG_METHODS: Methods<CatalogApi> = {
   register: { ...write(), place: ({ node }) => node },
   deregister: { ...write(), place: (deregistration) => deregistration },
   listServices: { ...read('Catalog'), place: (options) => options },
-  listNodes: { ...read('Catalog', 'partition'), place: (options) => options },
+  listNodes: { ...read('Catalog'), place: (options) => options },
   instances: { ...read('Health'), place: (query) => query },
   executeQuery: { ...read('PreparedQuery'), place: (execution) => execution },
   virtualAddress: read('Catalog'),
-  listDatacenters: read('Catalog', 'none'),
+  listDatacenters: read('Catalog'),
   watch: { ...watch(), place: (_service, options) => options },
   watchServices: { ...watch(), place: (options) => options },
-  watchNodes: { ...watch('partition'), place: (options) => options },
+  watchNodes: { ...watch(), place: (options) => options },
 };
 
 export const KV_METHODS: Methods<KvApi> = {
@@ -45,10 +41,7 @@ export const KV_METHODS: Methods<KvApi> = {
   history: read('KV'),
   put: write(),
   delete: write(),
-  txn: {
-    ...read('Txn'),
-    isRead: (operations) => isReadOnlyTxn(operations.map((operation) => ({ kind: 'kv', operation }))),
-  },
+  txn: write({ limitedAs: 'Txn' }),
   watch: watch(),
 };
 

@@ -39,7 +39,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
     const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
     const call = new GrpcCall({
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
-      isRead: method.isRead(...args),
+      isRead: method.isRead,
       datacenter: method.place?.(...args)?.datacenter ?? '',
       caller: new Caller(client.token(), parts.access, origin),
       named,

@@ -13,7 +13,7 @@ import { createPipeline, GrantedWaits, keyOf } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   KV_VALUE_BYTES_MAX,
-  sizeLimitOfForwarded,
+  valueLimitOf,
   type CatalogApi,
   type JournalApi,
   type KvApi,
@@ -156,7 +156,8 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     },
     kvFor(token, sender, named) {
       const ofAgent = sender?.valueBytesMax;
-      const limit = ofAgent === undefined ? valueBytesMax : sizeLimitOfForwarded(ofAgent, valueBytesMax);
+      const own = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);
+      const limit = ofAgent === undefined ? own : valueLimitOf(ofAgent, own);
       const sources: Sources<KvApi> = {
         here: (call) =>
           inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),

@@ -1,7 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import type { ClientLimits } from '@tribune/client-limits';
 import { encodeJson, writeIndented } from '@tribune/http-api';
-import { countRead, TO_SERVER } from '@tribune/pipeline';
+import { TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
@@ -15,7 +14,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { CLIENT_LIMITS, OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
+import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
 import { storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
@@ -36,7 +35,6 @@ export class TxnController {
     private readonly fence: Fence,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
-    @Inject(CLIENT_LIMITS) private readonly limits: ClientLimits | null,
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
@@ -56,7 +54,6 @@ export class TxnController {
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : inDefaultTenant<readonly TxnOperation[]>(given);
-    if (isReadOnly && this.limits) await countRead(call, 'Txn', this.limits);
     const run = new QueryRun(this.resources, () => !call.isOver);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call, run);

@@ -2,7 +2,7 @@ import { ACL_KINDS, changesAccess } from '@tribune/acl';
 import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
-import type { FeedStream, Topic } from '@tribune/protocol';
+import { KV_VALUE_BYTES_MAX, type FeedStream, type Topic } from '@tribune/protocol';
 import type { Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
@@ -29,6 +29,8 @@ export interface FeedHubOptions {
   readonly history: HistoryLimits;
   /** A subscriber receives an event at least this often, so that it can detect a dead connection. */
   readonly heartbeatMs: number;
+  /** `kv_max_value_size` @default 512 KiB */
+  readonly valueBytesMax?: number | undefined;
 }
 
 export const feedHubDefaults: FeedHubOptions = { history: historyDefaults, heartbeatMs: 5_000 };
@@ -86,6 +88,11 @@ export class FeedHub {
     if (this.shared?.revision !== revision)
       this.shared = { revision, indexes: this.source.sharedIndexes?.().map((index) => Math.min(index, revision)) };
     return this.shared.indexes;
+  }
+
+  get loweredValueLimit(): number | undefined {
+    const { valueBytesMax = KV_VALUE_BYTES_MAX } = this.options;
+    return valueBytesMax < KV_VALUE_BYTES_MAX ? valueBytesMax : undefined;
   }
 
   get subscriberCount(): number {

@@ -18,6 +18,7 @@ export interface SharedFeed {
   readonly revision: number;
   readonly lineage: string | undefined;
   readonly hasTenants: boolean;
+  readonly loweredValueLimit: number | undefined;
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
   readonly snapshots: SnapshotQueue;
@@ -280,6 +281,7 @@ export class FeedSubscriber implements FeedStream {
       defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
       intentionPolicy: this.hasSentProgress ? undefined : this.tokens?.intentionPolicy,
       fenceId: this.fences?.reportAt(revision),
+      valueBytesMax: this.hub.loweredValueLimit,
       sharedIndexes: this.subscriptions.has(ALL) ? undefined : this.hub.sharedIndexesAt(revision),
     };
     this.sentHistory = history;

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PAST_PARAMETERS } from '@tribune/http-api';
-import { answeredHere, hasHiddenRows, LOCAL, rowsFor, type GrantedRead } from '@tribune/pipeline';
+import { hasHiddenRows, LOCAL, rowsFor } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { PastKeys } from '@tribune/state-store';
@@ -48,9 +48,7 @@ export class PastReads {
 
   /** The same answer as now, from the keys as they were. */
   private async state(call: Call, subject: RowSubject, moment: Moment, { access, evaluate }: KeyRead): Promise<Reply> {
-    const read = await answeredHere(
-      call.read<GrantedRead>({ topics: [], access, evaluate: (_tables, granted) => granted }, LOCAL),
-    );
+    const read = await call.admitRead(access, LOCAL);
     const { grant } = read;
     const { tables, revision, changed } = await this.history.since(subject, moment, readerOf(call));
     const run = new QueryRun(this.resources, () => !call.isOver);

@@ -1,10 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { indexFrom, quoteGo } from '@tribune/http-api';
+import { LINEARIZABLE } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { localName } from '@tribune/tenancy';
 import type { RowSubject } from '../../history/past-table';
 import { restoreAim, writtenSince } from '../../history/restore-aim';
+import { PUBLIC } from '../../../http/answers/read-access';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
 import { parseUint64 } from '../../../http/exact-number';
@@ -27,6 +29,8 @@ export class RestoreRequests {
     await call.body(0, () => 'A request that restores keys has no body');
     const request = this.requestOf(call, subject);
     const { name, isPrefix, isDryRun, cas } = request;
+    // A restore reads the journal, also if it then writes nothing.
+    await call.admitRead(PUBLIC, LINEARIZABLE);
     const result = await this.restore.run(request, call.caller, call.signal);
     // As other writes of one key.
     if (!isPrefix && !isDryRun) {
