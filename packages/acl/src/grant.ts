@@ -22,7 +22,7 @@ export interface Grant {
   readonly isCurrent: boolean;
   /** The revision at which the token, or one of its policies or roles, was last changed. @default 0 */
   readonly changedAt?: number;
-  /** The token's partition and namespace, which are the defaults of its requests. It is absent while tenants are off. */
+  /** The token's partition and namespace, which are the defaults of its requests. Only grants without a stored token, such as a peer's, lack it. */
   readonly tenant?: Tenant | undefined;
   /** The token is valid in this datacenter only. */
   readonly isLocal?: boolean;

@@ -147,7 +147,7 @@ export class CertificateSigner {
   private checkTenant(service: string): void {
     const { tables } = this.collaborators.view;
     const tenant = tenantOf(service);
-    if (!hasTenants(tables) || !namespaceOf(tables, tenant) || qualify(tenant, localName(service)) !== service)
+    if (!namespaceOf(tables, tenant) || qualify(tenant, localName(service)) !== service)
       throw invalidArgument('service', `${quoteGo(displayName(service))} is in no existing namespace`);
   }
 

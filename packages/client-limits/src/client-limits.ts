@@ -89,7 +89,7 @@ export class ClientLimits {
         for (const delta of deltas) {
           if (delta.table !== 'entries') continue;
           haveRulesChanged ||= LIMIT_KINDS.includes(delta.row.kind);
-          this.namespaces.take(delta);
+          this.namespaces.take(delta, view.tables);
         }
         if (haveRulesChanged) this.read(view);
       },

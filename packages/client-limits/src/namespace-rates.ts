@@ -6,10 +6,10 @@ import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 export class NamespaceRates {
   private readonly rates = new Map<string, number>();
   /** The entry of the namespace `default` stays when the switch is turned off. */
-  private isEnabled = false;
+  private hasTenants = false;
 
   get isEmpty(): boolean {
-    return this.rates.size === 0 || !this.isEnabled;
+    return this.rates.size === 0 || !this.hasTenants;
   }
 
   rateOf(tenant: Tenant): number | undefined {
@@ -17,13 +17,13 @@ export class NamespaceRates {
   }
 
   read(tables: ReadTables): void {
-    this.isEnabled = hasTenants(tables);
+    this.hasTenants = hasTenants(tables);
     this.rates.clear();
     for (const row of tables.entries.ofKind(NAMESPACE)) this.put(row);
   }
 
-  take({ op, row }: DeltaOf<'entries'>): void {
-    if (row.kind === TENANCY.kind) this.isEnabled = op === 'put';
+  take({ op, row }: DeltaOf<'entries'>, tables: ReadTables): void {
+    if (row.kind === TENANCY.kind) this.hasTenants = hasTenants(tables);
     if (row.kind !== NAMESPACE) return;
     this.rates.delete(row.name);
     if (op === 'put') this.put(row);

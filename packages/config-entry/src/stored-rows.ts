@@ -1,5 +1,5 @@
 import { MapReading } from '@tribune/http-api';
-import { TENANCY } from '@tribune/model';
+import { hasTenants } from '@tribune/model';
 import { isQualified, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import type { Entry, Kind, Stored } from './kind';
@@ -75,9 +75,9 @@ export const entriesIn = (
     get(kind: string, name: StoredName): EntryText | undefined;
     ofKind(kind: string): readonly EntryText[];
   },
-  hasTenants = rows.get(TENANCY.kind, TENANCY.name) !== undefined,
+  isOn = hasTenants({ entries: rows }),
 ): Entries => ({
-  hasTenants,
+  hasTenants: isOn,
   get: <E extends Entry>({ kind }: Kind<E>, name: StoredName) => {
     const row = rows.get(kind, name);
     return row && (entryOf(row) as E);

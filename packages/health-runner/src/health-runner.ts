@@ -17,7 +17,7 @@ import type {
   ServiceSelector,
   Origin,
 } from '@tribune/protocol';
-import { hasTenants } from '@tribune/state-store';
+import { tenancyOf } from '@tribune/state-store';
 import { inPartition, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners, type Report } from './checks/check-runners';
@@ -143,7 +143,7 @@ export class HealthRunner implements AgentApi, Startable {
       },
       {
         node: () => ({ ...this.localNode, node: this.storedName }),
-        hasTenants: () => collaborators.tenancy?.hasTenants ?? hasTenants(view.tables),
+        tenancy: collaborators.tenancy ?? tenancyOf(view),
         tenantsSettled: () => this.formerTenants.settled(),
         origins: this.origins,
         tokens: this.syncTokens,

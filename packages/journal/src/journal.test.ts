@@ -48,7 +48,7 @@ class World {
         metrics: new Metrics(),
         others: () => this.others,
         purges: () => this.purges,
-        hasTenants: () => this.hasTenants,
+        tenancy: this,
       },
     );
     await this.journal.start();

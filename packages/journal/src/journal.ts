@@ -1,7 +1,7 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
 import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
-import { DEFAULT_TENANT, localName, qualify } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, qualify, type Tenancy } from '@tribune/tenancy';
 import type { Database } from './database/database';
 import { journalMetrics } from './metrics';
 import { assertJournalOptions, type JournalOptions } from './options';
@@ -28,7 +28,7 @@ export interface JournalCollaborators {
   /** @default every tenant has all changes with its name */
   readonly tenantHistory?: HistoryOf;
   /** Whether namespaces share the journal's size. @default no */
-  readonly hasTenants?: () => boolean;
+  readonly tenancy?: Tenancy;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -136,7 +136,7 @@ export class Journal implements JournalApi, Startable {
 
   private async open(isDamaged: boolean): Promise<Parts> {
     const { clock, logger, open, others = () => [], serverToken: token = () => '' } = this.collaborators;
-    const { hasTenants = () => false } = this.collaborators;
+    const { tenancy = { hasTenants: false } } = this.collaborators;
     const metrics = journalMetrics(this.collaborators.metrics);
     const store = new Store(await open(isDamaged));
     await store.open();
@@ -158,7 +158,7 @@ export class Journal implements JournalApi, Startable {
         clock,
         logger,
         metrics,
-        hasTenants,
+        tenancy,
       }),
       filler: new GapFiller(store, { clock, logger, others, token }),
     };

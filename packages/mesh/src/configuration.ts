@@ -61,7 +61,6 @@ export class Configuration {
 
   /** The partitions other than that of the proxies. */
   get otherPartitions(): readonly string[] {
-    if (!this.hasTenants) return [];
     return this.once('other partitions', () => {
       const names = new Set([DEFAULT_NAME, ...this.rows(PARTITION).map(({ name }) => name)]);
       return [...names].filter((name) => name !== this.partition);

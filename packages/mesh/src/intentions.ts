@@ -11,7 +11,7 @@ import {
 } from '@tribune/config-entry';
 import { intentionRecord } from '@tribune/http-api';
 import { namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
-import { DEFAULT_TENANT, qualify, type StoredName } from '@tribune/tenancy';
+import type { StoredName } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
 import type { Surroundings } from './surroundings';
 
@@ -21,10 +21,9 @@ export function intentionsFor(
   { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
 ): readonly Intention[] {
   const intentions = configuration.once(`intentions for ${service}`, () => {
-    const entries = [
-      ...withService(service),
-      ...(configuration.hasTenants ? wildcardsOf(service) : [qualify(DEFAULT_TENANT, '*')]),
-    ].flatMap((name) => configuration.storedNamed(serviceIntentions, name) ?? []);
+    const entries = [...withService(service), ...wildcardsOf(service)].flatMap(
+      (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
+    );
     return matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
   });
   // Another partition needs an export, whatever the intentions and their default say.

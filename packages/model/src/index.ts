@@ -248,6 +248,7 @@ export {
   QUOTA_RATE_EXCEEDED,
   TENANT_DELETED,
   PARTITION,
+  hasTenants,
   TENANCY,
   TENANCY_LEVEL,
   type Namespace,

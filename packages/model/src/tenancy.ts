@@ -2,6 +2,12 @@ import { inPartition, localName, tenantOf, unscoped, type StoredName, type Tenan
 
 /** Namespaces and admin partitions are on while this entry exists. */
 export const TENANCY = { kind: 'tenancy', name: unscoped('enabled') } as const;
+/** Returns the position of the switch in a state. Every `Tenancy` comes from here. */
+export const hasTenants = ({
+  entries,
+}: {
+  readonly entries: { get(kind: string, name: StoredName): unknown };
+}): boolean => entries.get(TENANCY.kind, TENANCY.name) !== undefined;
 /** The cluster level from which the switch can be turned on. */
 export const TENANCY_LEVEL = 5;
 

@@ -9,7 +9,7 @@ export interface Tenant {
 
 /**
  * The switch for namespaces and admin partitions. Requests are parsed and responses printed by its position, which `hasTenants` in
- * `state-store` derives from the replicated state. An agent's `Tenancy` follows that state, and a request keeps what it found.
+ * `model` derives from the replicated state. An agent's `Tenancy` follows that state, and a request keeps what it found.
  */
 export interface Tenancy {
   readonly hasTenants: boolean;

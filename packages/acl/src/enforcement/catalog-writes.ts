@@ -79,7 +79,7 @@ const namesOf = ({ id, node }: GivenNode, { nodes }: ReadTables): readonly strin
 export function enforceInstance(grant: Grant, instance: GivenInstance, { services }: ReadTables): void {
   const { node, id, service, kind, proxy } = instance;
   enforce(grant, write('service', service));
-  if (grant.tenant && !isInOneTenant(node, id, service)) throw forbidden();
+  if (!isInOneTenant(node, id, service)) throw forbidden();
   // A proxy receives the requests for its destination.
   if (kind === 'connect-proxy') enforce(grant, write('service', proxyDestination(instance)));
   enforceEnvoyCode(grant, proxy, service);
@@ -103,8 +103,7 @@ export function enforceOverride(grant: Grant, { node, serviceId }: OverrideComma
 export function enforceCheck(grant: Grant, check: GivenCheck, tables: ReadTables): void {
   const owner = ownerOf(check, tables);
   enforce(grant, owner);
-  if (grant.tenant && check.serviceId !== '' && !isInOneTenant(check.node, check.checkId, owner.name))
-    throw forbidden();
+  if (check.serviceId !== '' && !isInOneTenant(check.node, check.checkId, owner.name)) throw forbidden();
   const replaced = tables.checks.get(check.node, check.checkId);
   if (replaced) enforce(grant, ownerOf(replaced, tables));
 }

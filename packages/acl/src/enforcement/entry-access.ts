@@ -26,7 +26,7 @@ export function enforceEntry(grant: Grant, entry: GivenEntry, tables: ReadTables
   const { entries } = tables;
   const { write: writers = 'nobody', history } = entryKind(entry.kind) ?? {};
   const members = (): object | undefined => (entry.value === undefined ? undefined : parsed(entry.value));
-  if (history === 'acl' && grant.tenant) return enforceObject(grant, { ...entry, members: members() }, tables);
+  if (history === 'acl') return enforceObject(grant, { ...entry, members: members() }, tables);
   if (entry.kind === NAMESPACE) {
     const before = entries.get(NAMESPACE, entry.name);
     return enforceNamespace(grant, namespaceOfEntry(entry.name), before && parsed(before.value), members());

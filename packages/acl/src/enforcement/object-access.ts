@@ -29,7 +29,7 @@ interface GivenObject {
   readonly members: object | undefined;
 }
 
-/** With tenants, an ACL object needs `acl:write` in its own tenant, and in that of the object that it replaces. */
+/** An ACL object needs `acl:write` in its own tenant, and in that of the object that it replaces. */
 export function enforceObject(grant: Grant, { kind, name, members }: GivenObject, tables: ReadTables): void {
   const enforceIn = (owner: Tenant): void => enforce(grant, write('acl', qualify(owner, '')));
   const replaced = tables.entries.get(kind, name);

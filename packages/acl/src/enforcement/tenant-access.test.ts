@@ -56,7 +56,7 @@ test('the switch ends all grants, and old policies stay in the default tenant', 
   set(SWITCH);
   expect([before.isCurrent, before.tenant, grant(2).tenant, grant(1).tenant]).toEqual([
     false,
-    undefined,
+    DEFAULT_TENANT,
     DEFAULT_TENANT,
     team,
   ]);

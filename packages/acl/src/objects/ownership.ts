@@ -15,7 +15,7 @@ export const ownerOf = ({ Partition, Namespace }: Owned): Tenant =>
 export const ownedBy = (owner: Tenant = DEFAULT_TENANT): Owned =>
   isDefaultTenant(owner) ? {} : { Partition: owner.partition, Namespace: owner.namespace };
 
-/** Returns the members that responses have. Records print them only while tenants are shown. */
+/** Returns the members that responses have. Records print them only with tenants. */
 export function shownOwner(object: Owned): { readonly Partition: string; readonly Namespace: string } {
   const { partition, namespace } = ownerOf(object);
   return { Partition: partition, Namespace: namespace };

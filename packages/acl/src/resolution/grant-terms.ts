@@ -1,4 +1,4 @@
-import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenancy, type Tenant } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
 import { authorizerOf, type PolicyText } from './policy-text';
@@ -28,16 +28,17 @@ export function encodeTerms({ accessor, expiresMs, tenant, policies, options }: 
   return JSON.stringify({
     accessor,
     expiresMs: expiresMs === Infinity ? undefined : expiresMs,
-    tenant,
+    // Earlier versions take a tenant as the sign that the switch is on.
+    tenant: hasTenants ? tenant : undefined,
     [isPlain ? 'policies' : 'tenantPolicies']: policies,
     options: { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy, hasTenants: hasTenants || undefined },
   });
 }
 
-export interface DecodedTerms {
+export interface DecodedTerms extends Tenancy {
   readonly accessor: string;
   readonly expiresMs: number;
-  readonly tenant?: Tenant | undefined;
+  readonly tenant: Tenant;
   readonly authorizer: Authorizer;
 }
 
@@ -46,10 +47,11 @@ export function decodeTerms(text: string): DecodedTerms {
   const {
     accessor,
     expiresMs = Infinity,
-    tenant,
+    tenant = DEFAULT_TENANT,
     policies,
     tenantPolicies,
     options,
   } = JSON.parse(text) as EncodedTerms;
-  return { accessor, expiresMs, tenant, authorizer: authorizerOf((tenantPolicies ?? policies)!, options) };
+  const authorizer = authorizerOf((tenantPolicies ?? policies)!, options);
+  return { accessor, expiresMs, tenant, authorizer, hasTenants: options.hasTenants ?? false };
 }

@@ -1,5 +1,5 @@
 import { NAMESPACE, namespaceEntryName } from '@tribune/model';
-import { hasTenants, type ReadTables } from '@tribune/state-store';
+import type { ReadTables } from '@tribune/state-store';
 import { isDefaultTenant } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import { builtinPolicy } from '../objects/builtin-policies';
@@ -36,7 +36,6 @@ export function policySet(tables: ReadTables, privileges: LinkedPrivileges, data
     return sortedById(all.filter(({ Datacenters }) => !Datacenters?.length || Datacenters.includes(datacenter)));
   };
   const policies = policiesOf(privileges);
-  if (!hasTenants(tables)) return { policies, defaults: [], dependsOn };
   const owner = ownerOf(privileges);
   dependsOn.add(entryKey(NAMESPACE, namespaceEntryName(owner)));
   return { policies, defaults: policiesOf(namespaceDefaults(tables, owner)), dependsOn };

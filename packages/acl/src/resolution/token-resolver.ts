@@ -48,7 +48,7 @@ interface TokenFacts {
   /** @default never */
   readonly expiresMs?: number;
   readonly isLocal?: boolean;
-  readonly tenant: Tenant | undefined;
+  readonly tenant: Tenant;
   /** @default 0 */
   readonly changedAt?: number;
 }
@@ -59,7 +59,7 @@ class TokenGrant implements Grant {
   readonly secret: string;
   readonly name: string;
   readonly isLocal: boolean;
-  readonly tenant: Tenant | undefined;
+  readonly tenant: Tenant;
   readonly changedAt: number;
   private readonly expiresMs: number;
   private hasEnded = false;
@@ -245,8 +245,9 @@ export class TokenResolver implements AccessControl {
     const expiresMs = expiryMs(token);
     const hasMethodHere = token.Local || !this.options.isSecondary;
     if (this.nowMs() > expiresMs || (hasMethodHere && hasLostMethod(tables, token))) throw unknownToken();
-    const tenant = hasTenants(tables) ? ownerOf(token) : undefined;
-    if (!tenant && !isDefaultTenant(ownerOf(token))) throw unknownToken();
+    const tenant = ownerOf(token);
+    // A secondary datacenter without tenants can have copied the token from its primary.
+    if (!isDefaultTenant(tenant) && !hasTenants(tables)) throw unknownToken();
     const rules = this.rules.of(tables, token);
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
@@ -255,7 +256,7 @@ export class TokenResolver implements AccessControl {
   }
 
   private withoutEntry(tables: ReadTables, secret: string, name: string): TokenGrant {
-    const facts = { description: '', secret, name, tenant: hasTenants(tables) ? DEFAULT_TENANT : undefined };
+    const facts = { description: '', secret, name, tenant: DEFAULT_TENANT };
     const own = [serverSecret(tables), this.options.serviceSecret].filter((one) => one !== undefined && one !== '');
     if (own.some((one) => secretName(one!) === name))
       return new TokenGrant({ ...facts, accessor: SERVER_ACCESSOR }, SERVER_RULES, this.nowMs);

@@ -9,7 +9,7 @@ import {
   type Topic,
 } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, type Command, type View } from '@tribune/state-store';
-import { isQualified, localName, type StoredName } from '@tribune/tenancy';
+import { isQualified, localName, type StoredName, type Tenancy } from '@tribune/tenancy';
 import { DONE, failed } from '../local/outcomes';
 import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';
@@ -25,7 +25,7 @@ export interface CatalogLinkCollaborators {
   readonly clock: Clock;
   readonly log: SyncLog;
   readonly tokens: SyncTokens;
-  readonly hasTenants: () => boolean;
+  readonly tenancy: Tenancy;
   /** Is called for a write that has to be tried again later, and that must not delay the others. */
   readonly postponed: () => void;
 }
@@ -144,10 +144,10 @@ export class CatalogLink {
   }
 
   private async propose({ command, token }: CatalogWrite): Promise<AgentOutcome> {
-    const { state, node, origins, hasTenants } = this.collaborators;
+    const { state, node, origins, tenancy } = this.collaborators;
     const isOfTenant = isAboutTenant(command);
     // Servers without tenants would store the names as they are.
-    if (isOfTenant && !hasTenants()) return this.postpone(command, NO_TENANTS);
+    if (isOfTenant && !tenancy.hasTenants) return this.postpone(command, NO_TENANTS);
     const origin = origins.of(command) ?? ownChange(localName(node().node));
     const result = await state.propose(encodeCommand(command), token, origin);
     switch (result.kind) {

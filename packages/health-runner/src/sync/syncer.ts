@@ -1,7 +1,7 @@
 import { type Clock, type Logger, messageOf, type Random, type Timer } from '@tribune/platform';
 import type { AgentOutcome, StateApi } from '@tribune/protocol';
 import { registeredCheck, type Command, type View } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import type { StoredName, Tenancy } from '@tribune/tenancy';
 import type { LocalChange, LocalState } from '../local/local-state';
 import { DONE, failed } from '../local/outcomes';
 import type { HealthRunnerMetrics } from '../metrics';
@@ -27,7 +27,7 @@ export interface SyncerCollaborators {
   readonly tokens: SyncTokens;
   /** The view has only the rows that the agent's token may read. */
   readonly isViewPartial: () => boolean;
-  readonly hasTenants: () => boolean;
+  readonly tenancy: Tenancy;
   /** Resolves when the registrations of former tenants are removed. */
   readonly tenantsSettled: () => Promise<void> | undefined;
   readonly local: LocalState;

@@ -9,7 +9,7 @@ test.each([quoteGo, JSON.stringify])('messages can have quoted the name', (quote
   expect(readable(`key ${quote(qualify(shop, 'a/b'))} is locked`)).toBe('key "eu/shop/a/b" is locked');
 });
 
-test('records have the members of tenants only while tenants are shown', () => {
+test('records have the members of tenants only with tenants', () => {
   const type = record('Key', { Key: as('key', localText), ...tenantFields('key') });
   const observe = (key, hasTenants: boolean) => {
     const reading = new JsonReading(true, false, hasTenants);

@@ -1,4 +1,5 @@
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
+import type { Tenancy } from '@tribune/tenancy';
 import { headOf } from '../format/block';
 import { blocksIn } from '../format/keys';
 import { EVERYTHING, startOf } from '../format/place';
@@ -17,7 +18,7 @@ export interface RetentionCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: JournalMetrics;
-  readonly hasTenants: () => boolean;
+  readonly tenancy: Tenancy;
 }
 
 /** Removes the oldest changes when they are too old, or the journal is too large: some hundred per turn of the event loop. */
@@ -55,7 +56,7 @@ export class Retention {
     await this.purger.apply();
     // The Raft log needs the disk more than the history does.
     const bytesMax = Math.min(this.options.bytesMax, (await this.store.database.freeBytes()) / FREE_PER_BYTE);
-    const isShared = this.ports.hasTenants();
+    const isShared = this.ports.tenancy.hasTenants;
     while (!this.isStopped && (await this.removeOldest(isShared ? Infinity : bytesMax)));
     if (isShared && this.store.state.bytes > bytesMax) await this.shares.trimTo(bytesMax);
     const { bytes, gaps } = this.store.state;

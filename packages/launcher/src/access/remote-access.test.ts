@@ -2,6 +2,7 @@ import { unknownToken } from '@tribune/acl';
 import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
 import { testMachine } from '@tribune/config/testing';
 import { silentLogger } from '@tribune/platform';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import { RemoteAccess, type KnownToken } from './remote-access';
 
@@ -33,7 +34,7 @@ class World {
   }
 
   static token(rules: string, expiresMs = Infinity): KnownToken {
-    return { accessor: 'x', expiresMs, policies: [{ ID: 'p', Name: 'p', Rules: rules }] };
+    return { accessor: 'x', expiresMs, tenant: DEFAULT_TENANT, policies: [{ ID: 'p', Name: 'p', Rules: rules }] };
   }
 
   async reads(key: string): Promise<boolean> {

@@ -10,15 +10,14 @@ import {
 } from '@tribune/acl';
 import type { AccessControlConfig } from '@tribune/config';
 import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
-import type { Tenant } from '@tribune/tenancy';
+import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 
 /** A token with everything that gives it rights, as a server knows it. */
 export interface KnownToken {
   readonly accessor: string;
   /** Wall clock, milliseconds; Infinity if it does not expire. */
   readonly expiresMs: number;
-  /** It is absent while tenants are off. */
-  readonly tenant?: Tenant | undefined;
+  readonly tenant: Tenant;
   readonly policies: readonly PolicyText[];
 }
 
@@ -92,7 +91,7 @@ export class RemoteAccess implements AccessControl {
       const token = await this.collaborators.ask(secret);
       if (token === NOT_CONTROLLED) return UNLIMITED_GRANT;
       // A new token can belong to a tenant that has replaced the one that the replica still shows.
-      if (token.tenant && !this.known.has(secret)) await this.collaborators.catchUp?.();
+      if (!isDefaultTenant(token.tenant) && !this.known.has(secret)) await this.collaborators.catchUp?.();
       const grant = this.grantOf(secret, token);
       this.known.set(secret, grant);
       return grant;

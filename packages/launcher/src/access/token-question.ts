@@ -38,7 +38,7 @@ export async function askForToken(
     .map((policy) => policyText(policy, token));
   const { ExpirationTime: expires } = token;
   const expiresMs = expires ? (parseTime(expires) ?? 0) : Infinity;
-  return { accessor: token.AccessorID, expiresMs, tenant: token.Namespace ? ownerOf(token) : undefined, policies };
+  return { accessor: token.AccessorID, expiresMs, tenant: ownerOf(token), policies };
 }
 
 function policyText(policy: ExpandedPolicy, { OwnPolicyIDs }: ExpandedToken): PolicyText {

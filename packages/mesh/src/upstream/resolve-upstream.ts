@@ -27,7 +27,7 @@ function chainOf(
   const request = {
     service,
     datacenter,
-    partition: configuration.hasTenants ? configuration.partition : undefined,
+    partition: configuration.partition,
     ignoresGroups: isExported,
     trustDomain: trust.trustDomain,
     overrides,

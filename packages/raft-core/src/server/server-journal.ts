@@ -4,7 +4,7 @@ import { Journal, journalDefaults, LevelDatabase, type OtherServer } from '@trib
 import { HISTORY_PURGE } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
 import { connectJournal, connectState, unavailable } from '@tribune/protocol';
-import { hasTenants, tenantHistory, type View } from '@tribune/state-store';
+import { tenancyOf, tenantHistory, type View } from '@tribune/state-store';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
 /** Then the client asks another server. */
@@ -31,7 +31,7 @@ export function serverJournal({ options, collaborators, access, view, dataDir, o
     purges: () =>
       view.tables.entries.ofKind(HISTORY_PURGE).map((row) => ({ prefix: row.name, throughRevision: row.modifyIndex })),
     tenantHistory: (tenant) => tenantHistory(view.tables, tenant),
-    hasTenants: () => hasTenants(view.tables),
+    tenancy: tenancyOf(view),
     serverToken: () => serverSecret(view.tables) ?? '',
   });
 }

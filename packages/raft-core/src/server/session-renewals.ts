@@ -1,7 +1,8 @@
 import { sessionName, write } from '@tribune/acl';
 import { permissionDenied, type SessionRenewal } from '@tribune/protocol';
-import { encodeDeltas, hasTenants, type View } from '@tribune/state-store';
+import { encodeDeltas, type View } from '@tribune/state-store';
 import type { Clock } from '@tribune/platform';
+import { DEFAULT_TENANT, isDefaultTenant } from '@tribune/tenancy';
 import type { LeaderGate } from './leader-gate';
 import type { RequestAccess } from './request-access';
 
@@ -37,7 +38,7 @@ export async function renewAtLeader(
   if (!outcome) return undefined;
   parts.renewalSeconds.observe((clock.monotonicMs() - startedMs) / 1000);
   // Only the HTTP API knows whether the session belongs to the tenant of the request.
-  if (outcome !== 'renewed' || !row || hasTenants(view.tables)) return { outcome };
+  if (outcome !== 'renewed' || !row || !isDefaultTenant(row.tenant ?? DEFAULT_TENANT)) return { outcome };
   const rows = encodeDeltas([{ table: 'sessions', op: 'put', row }]);
   return rows.length <= ROW_BYTES_MAX ? { outcome, rows } : { outcome };
 }

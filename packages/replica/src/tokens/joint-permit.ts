@@ -15,6 +15,7 @@ function joined(given: readonly (Permit | undefined)[]): Permit | undefined {
     accessor: first.accessor,
     authorizer: first.authorizer,
     tenant: first.tenant,
+    hasTenants: first.hasTenants,
     get isCurrent() {
       return permits.every(({ isCurrent }) => isCurrent);
     },

@@ -3,6 +3,8 @@ import type { Sender, Topic } from '@tribune/protocol';
 
 /** What the server has allowed a token on this agent: to be resolved here, or to read one topic here. */
 export interface Permit extends Grant {
+  /** The position of the switch at the server, which can be ahead of this agent. */
+  readonly hasTenants: boolean;
   /** False if the token itself has changed, not only its right to this topic. */
   readonly isTokenCurrent: boolean;
   /** Keeps the permit until the returned function is called. `ended` is called before its rows disappear. */
@@ -27,6 +29,7 @@ abstract class Lease implements Permit {
 
   abstract readonly accessor: string;
   abstract readonly authorizer: Authorizer;
+  abstract readonly hasTenants: boolean;
   abstract readonly isTokenCurrent: boolean;
 
   /** The question counts as a use, since cached responses ask nothing else. */
@@ -80,6 +83,10 @@ export class TokenLease extends Lease {
     return this.granted!.tenant;
   }
 
+  get hasTenants(): boolean {
+    return this.granted!.hasTenants;
+  }
+
   get isTokenCurrent(): boolean {
     return this.stage === 'granted' && this.isUsable(this.granted!.expiresMs);
   }
@@ -104,6 +111,10 @@ export class TopicLease extends Lease {
 
   get tenant(): Grant['tenant'] {
     return this.token.tenant;
+  }
+
+  get hasTenants(): boolean {
+    return this.token.hasTenants;
   }
 
   get isTokenCurrent(): boolean {

@@ -1,4 +1,5 @@
 import {
+  hasTenants,
   NAMESPACE,
   namespaceEntryName,
   namespaceOfEntry,
@@ -13,8 +14,7 @@ import type { Delta, EntryRow } from '../view/delta';
 
 type Entries = Pick<ReadTables, 'entries'>;
 
-/** Whether namespaces and admin partitions are on. While they are off, no name is qualified. */
-export const hasTenants = ({ entries }: Entries): boolean => entries.get(TENANCY.kind, TENANCY.name) !== undefined;
+export { hasTenants };
 
 /** Returns the switch as it is in a view at each moment. */
 export const tenancyOf = (view: { readonly tables: Entries }): Tenancy => ({

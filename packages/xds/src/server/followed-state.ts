@@ -109,8 +109,7 @@ export class FollowedState implements Follower {
       admit?.();
       this.grant = access.resolve(this.token);
       this.madeMs = clock.monotonicMs();
-      // Only a cluster with tenants gives its tokens one.
-      const tables = followers.catalogFor(this.grant.authorizer, this.grant.tenant && this.partition);
+      const tables = followers.catalogFor(this.grant.authorizer, this.partition);
       const groups = this.following!.make(tables, this.grant, followers.revision, woken);
       if (!this.following) return;
       if (groups === this.groups) followers.watches.add(this.wake, woken);

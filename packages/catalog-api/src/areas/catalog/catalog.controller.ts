@@ -93,7 +93,7 @@ export class CatalogController {
     return serveDiscovery(
       this.reads,
       call,
-      importing(call, name, (tables) => this.catalog.instances(tables, name, instances, selection())),
+      importing(name, (tables) => this.catalog.instances(tables, name, instances, selection())),
       topics,
     );
   }

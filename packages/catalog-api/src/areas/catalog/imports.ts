@@ -5,7 +5,6 @@ import type { Topic } from '@tribune/protocol';
 import { latestEntryIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Evaluate } from '../../http/answers/read-access';
-import type { Call } from '../../http/call';
 
 /* A token's rules hold in its own partition. It reads a service of another partition, with its nodes, if that is exported to its own. */
 
@@ -27,8 +26,7 @@ export const tablesWith = (service: StoredName, tables: ReadTables, grant: Grant
   tables instanceof VisibleTables && isImported(tables, grant, service) ? tables.all : tables;
 
 /** Makes a query about one service follow the exports to the partition of the token. */
-export function importing({ hasTenants }: Call, service: StoredName, evaluate: Evaluate): Evaluate {
-  if (!hasTenants) return evaluate;
+export function importing(service: StoredName, evaluate: Evaluate): Evaluate {
   return (tables, grant) => {
     if (!mayImport(grant, service)) return evaluate(tables, grant);
     const found = evaluate(tablesWith(service, tables, grant), grant);

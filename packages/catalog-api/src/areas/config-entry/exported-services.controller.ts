@@ -36,7 +36,7 @@ export class ExportedServicesController {
       const { partition } = call.tenant;
       const intentions = new StoredEntries(tables).ofKind(serviceIntentions);
       const ofPeers = importedServices(intentions.filter(({ Name }) => partitionOfName(Name) === partition));
-      const ofPartitions = call.hasTenants ? await exportedHere(partition, tables, run) : [];
+      const ofPartitions = await exportedHere(partition, tables, run);
       return [
         ...ofPeers.map(({ Service, SourcePeer }) => ({ ...serviceJson(Service, call.hasTenants), SourcePeer })),
         ...ofPartitions.map((name) => ({

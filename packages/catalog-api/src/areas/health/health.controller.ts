@@ -67,7 +67,7 @@ export class HealthController {
     const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const group = groupOf(call);
     if (group === '') {
-      const evaluate = importing(call, name, (tables) => this.health.instances(tables, name, instances, selection()));
+      const evaluate = importing(name, (tables) => this.health.instances(tables, name, instances, selection()));
       return serveDiscovery(this.reads, call, evaluate, topicsOfService(call, name, connect));
     }
     const evaluate: ReadSpec['evaluate'] = (tables, grant) => {
