@@ -6,7 +6,12 @@ import type { Endpoint } from '../endpoint/endpoint';
 /** The instances of a service of another mesh, as `dc2` answers. */
 const inDc2 = (service: string, status = 'passing'): readonly CheckServiceNode[] => {
   const other = new TestMesh().register(
-    { service, port: 443, taggedAddresses: { wan: { address: '203.0.113.9', port: 4430 } } },
+    {
+      service,
+      kind: service === 'gateway' ? 'mesh-gateway' : '',
+      port: 443,
+      taggedAddresses: { wan: { address: '203.0.113.9', port: 4430 } },
+    },
     [{ status }],
   );
   return other.instances(service);
