@@ -70,6 +70,58 @@ const layers = {
   },
 };
 
+/** These files read names that Tribune itself has encoded: on disk, between its processes, or in the key of a cache. */
+const DECODERS = [
+  'acl/src/enforcement/row-access.ts',
+  'acl/src/resolution/shared-rules.ts',
+  'catalog-api/src/areas/config-entry/entry-history.ts',
+  'catalog-api/src/areas/search/cursor.ts',
+  'config-entry/src/kind.ts',
+  'config-entry/src/kinds/bound-api-gateway.ts',
+  'dns-gateway/src/answers.ts',
+  'dns-gateway/src/datacenters/remote-datacenter.ts',
+  'health-runner/src/persistence/',
+  'journal/src/format/',
+  'mesh/src/configuration.ts',
+  'mesh/src/recorded-catalog.ts',
+  'protocol/src/grpc/',
+  'replica/src/topic-leases.ts',
+  'state-store/src/encoding/',
+  'state-store/src/queries/overrides.ts',
+];
+
+const isIn = ({ filename }, paths) => paths.some((path) => filename.includes(`/packages/${path}`));
+
+/** A stored name comes from qualification or from a decoder, and never from a type assertion. */
+const storedNames = {
+  create: (context) => {
+    if (isIn(context, ['tenancy/'])) return {};
+    const checkAssertion = (node) =>
+      /\bStoredName\b/.test(context.sourceCode.getText(node.typeAnnotation)) &&
+      context.report({ node, message: 'Qualify the name instead of asserting that it is stored.' });
+    return {
+      TSAsExpression: checkAssertion,
+      TSTypeAssertion: checkAssertion,
+      ImportSpecifier: (node) =>
+        /^decodedNames?$/.test(node.imported.name) &&
+        !isIn(context, DECODERS) &&
+        context.report({ node, message: 'Only the decoders in tooling/lint-rules.mjs may skip qualification.' }),
+    };
+  },
+};
+
+/** Only `acl` knows which permission guards an object. The routes that evaluate a user's own requirement are the exception. */
+const requirements = {
+  create: (context) => {
+    if (isIn(context, ['acl/', 'catalog-api/src/areas/acl/decision.'])) return {};
+    const report = (node) => context.report({ node, message: 'Use toRead, toWrite or toList of @tribune/acl.' });
+    return {
+      MemberExpression: (node) => /^allows(KeyTree)?$/.test(node.property.name) && report(node),
+      ImportSpecifier: (node) => node.imported.name === 'requirementOf' && report(node),
+    };
+  },
+};
+
 export default {
   meta: { name: 'tribune' },
   rules: {
@@ -84,6 +136,8 @@ export default {
       'Evict with BoundedMap of @tribune/platform. Finding the first key of a Map is slow after many deletions.',
     ),
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
+    requirements,
+    'stored-names': storedNames,
     synchronous: ifAsync('A core must be synchronous.'),
   },
 };

@@ -1,4 +1,4 @@
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 
 /** What a rule is about, as in Consul's rule language and error texts. */
 export const RESOURCES = [
@@ -22,11 +22,15 @@ export type Resource = (typeof RESOURCES)[number];
 /** `list` exists only for keys: `write` includes it, `read` does not. */
 export type Permission = 'read' | 'list' | 'write';
 
-/** What a request needs. The name is qualified by its tenant, and its local part is '' for resources such as `acl` that have no names. */
+declare const BUILT: unique symbol;
+
+/** What a request needs. Only `toRead`, `toWrite` and `toList` build one, so that each object is guarded alike on all paths. */
 export interface Requirement {
+  readonly [BUILT]: true;
   readonly resource: Resource;
   readonly permission: Permission;
-  readonly name: string;
+  /** Its local part is '' for resources such as `acl` that have no names. */
+  readonly name: StoredName;
 }
 
 /** Why a request is allowed or refused. */
@@ -49,13 +53,13 @@ export interface Authorizer {
   readonly isUnlimited: boolean;
   /** `service:write` is enough to put code and configuration into Envoy. @default false */
   readonly servicesConfigureEnvoy?: boolean | undefined;
-  allows(resource: Resource, permission: Permission, name?: string): boolean;
+  allows(resource: Resource, permission: Permission, name?: StoredName): boolean;
   /** Whether every possible name of the tenant is allowed. Without a tenant, the question is about all tenants. */
   allowsAll(resource: Resource, permission: Permission, tenant?: Tenant): boolean;
   /** Whether at least one name of the tenant is allowed. Without a tenant, the question is about the default partition. */
   allowsAny(resource: Resource, permission: Permission, tenant?: Tenant): boolean;
   /** Whether a permission holds for all keys below a prefix: `write`, the default, for recursive deletes. */
-  allowsKeyTree(prefix: string, permission?: Permission): boolean;
+  allowsKeyTree(prefix: StoredName, permission?: Permission): boolean;
   explain(requirement: Requirement): Explanation;
 }
 

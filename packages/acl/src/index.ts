@@ -31,14 +31,16 @@ export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export { visibleChange, visiblePerson } from './enforcement/history-access';
 export { enforceEnvoyCode } from './enforcement/envoy-code';
+export { enforceKeyWrite } from './enforcement/key-writes';
 export {
   canReadCatalog,
   canReadImports,
   canReadNamespace,
   canReadPartition,
+  enforceAll,
   enforceNamespace,
 } from './enforcement/tenant-access';
-export { read, sessionName, write } from './enforcement/requirement';
+export { may, requirementOf, toList, toRead, toWrite } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';
 export { VisibleTables } from './enforcement/visible-tables';

@@ -1,4 +1,4 @@
-import { write, type Grant, type Requirement } from '@tribune/acl';
+import { toWrite, type Grant, type Requirement } from '@tribune/acl';
 import type { Clock, Logger, Random, Security } from '@tribune/platform';
 import type { AuthorityConfiguration } from '@tribune/model';
 import {
@@ -76,10 +76,7 @@ export class CertificateAuthority implements ServerAuthority {
 
   async signLeaf(request: LeafRequest, token: string): Promise<IssuedLeaf> {
     const { service } = request;
-    const { signer } = await this.allowed(
-      token,
-      localName(service) === '' ? write('mesh', service) : write('service', service),
-    );
+    const { signer } = await this.allowed(token, toWrite.identity(service));
     if (localName(service) !== '') this.countFor(service);
     return signer.signLeaf(request);
   }
@@ -94,15 +91,15 @@ export class CertificateAuthority implements ServerAuthority {
   }
 
   async signIntermediate(request: IntermediateRequest, token: string): Promise<IssuedIntermediate> {
-    return (await this.allowed(token, write('acl'))).signer.signIntermediate(request);
+    return (await this.allowed(token, toWrite.acl())).signer.signIntermediate(request);
   }
 
   async configuration(token: string): Promise<ShownConfiguration> {
-    return (await this.allowed(token, write('operator'))).changes.current();
+    return (await this.allowed(token, toWrite.operator())).changes.current();
   }
 
   async configure(given: GivenConfiguration, token: string): Promise<void> {
-    const { changes } = await this.allowed(token, write('operator'));
+    const { changes } = await this.allowed(token, toWrite.operator());
     await changes.change(given);
     const { access, logger } = this.collaborators;
     const accessor = access.isEnabled ? access.grantOf(token)?.accessor : undefined;

@@ -1,4 +1,4 @@
-import { write, type Requirement } from '@tribune/acl';
+import { toWrite, type Requirement } from '@tribune/acl';
 import { messageOf } from '@tribune/platform';
 import type { RequestedCertificate } from '@tribune/platform/x509';
 import {
@@ -12,7 +12,7 @@ import {
   type SpiffeId,
 } from '@tribune/model';
 import { ApiError } from '@tribune/protocol';
-import { isQualified } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isQualified, qualify } from '@tribune/tenancy';
 import type { MeshIdentity } from './mesh-certificate';
 
 export interface RequestedIdentity extends MeshIdentity {
@@ -54,12 +54,12 @@ function read(request: string): RequestedCertificate {
 
 function identityOf(id: SpiffeId, place: Place): Pick<RequestedIdentity, 'uri' | 'requirement'> {
   const { datacenter, trustDomain, hasTenants = false } = place;
-  const name = hasTenants ? identifiedName(id) : id.name;
+  const name = hasTenants ? identifiedName(id) : qualify(DEFAULT_TENANT, id.name);
   if (name === undefined || isQualified(id.name))
     throw refused('SPIFFE ID in CSR has an invalid partition, namespace or name');
   // Agents ask before they know the trust domain.
   if (id.kind === 'agent')
-    return { uri: agentIdentity(trustDomain, id.datacenter, name), requirement: write('node', name) };
+    return { uri: agentIdentity(trustDomain, id.datacenter, name), requirement: toWrite.node(name) };
   if (id.kind === 'authority') throw refused('SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID');
   if (!hasTenants && (id.namespace !== 'default' || id.partition !== 'default'))
     throw refused(
@@ -71,11 +71,11 @@ function identityOf(id: SpiffeId, place: Place): Pick<RequestedIdentity, 'uri' |
     throw refused(`SPIFFE ID in CSR from a different trust domain: ${id.trustDomain}, we are ${trustDomain}`);
   switch (id.kind) {
     case 'service':
-      return { uri: serviceIdentity(trustDomain, datacenter, name), requirement: write('service', name) };
+      return { uri: serviceIdentity(trustDomain, datacenter, name), requirement: toWrite.service(name) };
     case 'mesh-gateway':
-      return { uri: gatewayIdentity(trustDomain, datacenter, partitionOfName(name)), requirement: write('mesh', name) };
+      return { uri: gatewayIdentity(trustDomain, datacenter, partitionOfName(name)), requirement: toWrite.mesh(name) };
     case 'server':
-      return { uri: serverIdentity(trustDomain, datacenter), requirement: write('acl') };
+      return { uri: serverIdentity(trustDomain, datacenter), requirement: toWrite.acl() };
   }
 }
 

@@ -25,7 +25,9 @@ import { serviceDefaults } from './kinds/service-defaults';
 import type { TerminatingGateway } from './kinds/terminating-gateway';
 import { nameKey } from './name';
 
-export const serviceNameRecord = record('ServiceName', { Name: localText as typeof nameText, ...tenantFields('Name') });
+const shownNameText: typeof nameText = { ...localText, zero: '', read: nameText.read };
+
+export const serviceNameRecord = record('ServiceName', { Name: shownNameText, ...tenantFields('Name') });
 
 /** A service behind a gateway, as `/v1/catalog/gateway-services` shows it. */
 export const gatewayServiceRecord = record('GatewayService', {

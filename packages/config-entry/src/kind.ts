@@ -1,5 +1,5 @@
 import { map, omitEmpty, text, type Type } from '@tribune/http-api';
-import type { StoredName } from '@tribune/tenancy';
+import { decodedName, type StoredName } from '@tribune/tenancy';
 
 /** Members that every entry has. */
 export interface Entry {
@@ -43,7 +43,11 @@ export interface Kind<E extends Entry = Entry> {
 export type FilterProblem = (expression: string) => string | undefined;
 
 /** The name of an entry, or a reference to one. `qualifiedEntry` adds the tenant as the last step of decoding. */
-export const nameText = text as Type<StoredName, string>;
+export const nameText: Type<StoredName, string> = {
+  ...text,
+  zero: '',
+  read: (given, reading) => decodedName(text.read(given, reading)),
+};
 
 export const head = { Kind: text, Name: nameText };
 export const meta = { Meta: omitEmpty(map(text)) };

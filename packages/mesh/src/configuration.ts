@@ -27,7 +27,7 @@ import {
   type EntryRow,
   type ReadTables,
 } from '@tribune/state-store';
-import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
+import { decodedNames, DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
 import { Recorder, SharedResults, type Condition, type ReadSources, type ResultKey } from './results';
 import type { ProxyAccess } from './sources';
 
@@ -106,7 +106,7 @@ export class Configuration {
   /** The names of the entries of a service and of its named ports. Entries of other services do not count as read. */
   namesAround(kind: string, service: string): readonly StoredName[] {
     const watch = entryWatch(kind, service);
-    return JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as StoredName[];
+    return decodedNames(JSON.parse(this.recorder.read(watch, namesIn(this.tables, kind, watch))) as string[]);
   }
 
   /** The entries that can have an intention from this source. Entries for other sources do not count as read. */

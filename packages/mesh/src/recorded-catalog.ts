@@ -16,7 +16,7 @@ import {
   serviceKindWatch,
   type ReadTables,
 } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { decodedName, type StoredName } from '@tribune/tenancy';
 import { registeredServices } from './gateway/registered-services';
 import type { Recorder } from './results';
 import { GATEWAYS, type RemoteQuestion, type Sources } from './sources';
@@ -90,8 +90,9 @@ export class RecordedCatalog {
   meshGateways(partition = this.partition): readonly CheckServiceNode[] {
     const names = JSON.parse(
       this.recorder.read(serviceKindWatch(MESH_GATEWAY), gatewayNamesIn(this.tablesFor(partition))),
-    ) as StoredName[];
+    ) as string[];
     return names
+      .map(decodedName)
       .filter((name) => partitionOfName(name) === partition)
       .flatMap((name) => this.instances(name))
       .filter(({ service }) => isMeshGateway(service));

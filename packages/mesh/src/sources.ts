@@ -32,7 +32,7 @@ export interface Sources {
 
 export interface ProxyAccess {
   /** Shared results depend on this. For the proxy's partition, it must be the same in all sources with the same `tables`. */
-  readsCatalog(resource: 'service' | 'node', name: string): boolean;
+  readsCatalog(resource: 'service' | 'node', name: StoredName): boolean;
   /** Proxies with the same `tables` can differ in this, so it must be a part of the key of a result that depends on it. */
   readsEntry(kind: string, name: StoredName): boolean;
 }

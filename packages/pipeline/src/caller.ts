@@ -1,15 +1,16 @@
 import {
   AccessError,
-  denied,
   enforce,
+  enforceAll,
   type AccessControl,
   type Grant,
   type Permission,
+  type Requirement,
   type Resource,
 } from '@tribune/acl';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
-import { DEFAULT_TENANT, qualify, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { chain } from './chain';
 
 /** Who asks: the token of a request, what it may do, and where the request comes from. */
@@ -96,13 +97,11 @@ export class Caller implements Requester {
 
   /** Throws an `AccessError` unless the token has this permission for every possible name of the tenant. */
   async requireAll(resource: Resource, permission: Permission, tenant = DEFAULT_TENANT): Promise<void> {
-    const grant = await this.grant();
-    if (!grant.authorizer.allowsAll(resource, permission, tenant))
-      throw denied(grant, { resource, permission, name: qualify(tenant, '') });
+    enforceAll(await this.grant(), resource, permission, tenant);
   }
 
   /** Throws an `AccessError` unless the token has this permission. */
-  require(resource: Resource, permission: Permission, name = ''): void | Promise<void> {
-    return chain(this.grant(), (grant) => enforce(grant, { resource, permission, name }));
+  require(requirement: Requirement): void | Promise<void> {
+    return chain(this.grant(), (grant) => enforce(grant, requirement));
   }
 }

@@ -24,6 +24,8 @@ export interface AuthorizerOptions {
   readonly hasTenants?: boolean | undefined;
 }
 
+export type LocalRequirement = Pick<Requirement, 'resource' | 'permission'> & { readonly name: string };
+
 /** The decisions of rules that all hold for one tenant. Names are local. */
 export class PolicyAuthorizer implements Authorizer {
   readonly isUnlimited: boolean;
@@ -67,7 +69,7 @@ export class PolicyAuthorizer implements Authorizer {
     return this.decides('key', permission, this.tables.key.forTree(prefix, permission));
   }
 
-  explain({ resource, permission, name }: Requirement): Explanation {
+  explain({ resource, permission, name }: LocalRequirement): Explanation {
     const decider = this.find(resource, permission, name);
     const isAllowed = this.decides(resource, permission, decider);
     if (!decider || this.isFree(resource, permission)) return { isAllowed };

@@ -6,6 +6,7 @@ import {
   isQualified,
   localName,
   tenantOf,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import {
@@ -57,7 +58,7 @@ export class TenantAuthorizer implements Authorizer {
     return this.knownId;
   }
 
-  allows(resource: Resource, permission: Permission, name = ''): boolean {
+  allows(resource: Resource, permission: Permission, name: StoredName = ''): boolean {
     if (!isQualified(name)) return this.inDefault.allows(resource, permission, name);
     return this.deciding(resource, permission, name).allows(resource, permission, localName(name));
   }
@@ -75,7 +76,7 @@ export class TenantAuthorizer implements Authorizer {
     return this.within(resource, tenant).some((rules) => rules.allowsAny(resource, permission));
   }
 
-  allowsKeyTree(prefix: string, permission: Permission = 'write'): boolean {
+  allowsKeyTree(prefix: StoredName, permission: Permission = 'write'): boolean {
     return this.within('key', tenantOf(prefix)).every((rules) => rules.allowsKeyTree(localName(prefix), permission));
   }
 
@@ -84,7 +85,7 @@ export class TenantAuthorizer implements Authorizer {
   }
 
   /** A name in all namespaces needs the permission in each, except that one is enough to read the intentions for all. */
-  private deciding(resource: Resource, permission: Permission, name: string): Decisions {
+  private deciding(resource: Resource, permission: Permission, name: StoredName): Decisions {
     const candidates = this.within(resource, tenantOf(name));
     if (candidates.length === 1) return candidates[0]!;
     const decisive = resource === 'intention' && permission === 'read';
@@ -119,7 +120,7 @@ export class TenantAuthorizer implements Authorizer {
   }
 }
 
-type Decisions = Pick<Authorizer, 'allows' | 'allowsAll' | 'allowsAny' | 'allowsKeyTree' | 'explain'>;
+type Decisions = Pick<PolicyAuthorizer, 'allows' | 'allowsAll' | 'allowsAny' | 'allowsKeyTree' | 'explain'>;
 
 /** Without a rule of its own, a namespace follows the rule for the operator. */
 const asOperator = (rules: PolicyAuthorizer): Decisions => ({

@@ -17,12 +17,12 @@ import {
   type ReadTables,
   type RegisterCommand,
 } from '@tribune/state-store';
-import { ANY_NAMESPACE, isSameTenant, tenantOf } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isSameTenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import type { Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
-import { write } from './requirement';
+import { toWrite } from './requirement';
 
 type GivenNode = Pick<Node, 'id' | 'node'>;
 type GivenInstance = Pick<ServiceInstance, 'node' | 'id' | 'service' | 'kind' | 'proxy'>;
@@ -69,19 +69,19 @@ function createsLeasedNode(grant: Grant, { node, service }: RegisterCommand, { n
 
 /** Names are compared without regard to case, and a known id with another name renames its node: all of them are written. */
 export function enforceNode(grant: Grant, node: GivenNode, tables: ReadTables): void {
-  for (const name of namesOf(node, tables)) enforce(grant, write('node', name));
+  for (const name of namesOf(node, tables)) enforce(grant, toWrite.node(name));
 }
 
-const namesOf = ({ id, node }: GivenNode, { nodes }: ReadTables): readonly string[] => [
+const namesOf = ({ id, node }: GivenNode, { nodes }: ReadTables): readonly StoredName[] => [
   ...new Set([node, nodes.get(node)?.node ?? node, nodes.byId(id)?.node ?? node]),
 ];
 
 export function enforceInstance(grant: Grant, instance: GivenInstance, { services }: ReadTables): void {
   const { node, id, service, kind, proxy } = instance;
-  enforce(grant, write('service', service));
+  enforce(grant, toWrite.instance(instance));
   if (!isInOneTenant(node, id, service)) throw forbidden();
   // A proxy receives the requests for its destination.
-  if (kind === 'connect-proxy') enforce(grant, write('service', proxyDestination(instance)));
+  if (kind === 'connect-proxy') enforce(grant, toWrite.service(proxyDestination(instance)));
   enforceEnvoyCode(grant, proxy, service);
   const replaced = services.get(node, id);
   // The answer must not tell which service has this id.
@@ -95,7 +95,7 @@ const isInOneTenant = (node: string, id: string, service: string): boolean =>
 /** Of an instance that has left with its node, nobody knows the service any more: then it is about the node. */
 export function enforceOverride(grant: Grant, { node, serviceId }: OverrideCommand, tables: ReadTables): void {
   const known = serviceId ? (tables.services.get(node, serviceId) ?? overrideOf(tables, node, serviceId)) : undefined;
-  if (known?.service !== undefined) enforce(grant, write('service', known.service));
+  if (known?.service !== undefined) enforce(grant, toWrite.service(known.service));
   else enforceNode(grant, { id: '', node }, tables);
 }
 
@@ -109,8 +109,8 @@ export function enforceCheck(grant: Grant, check: GivenCheck, tables: ReadTables
 }
 
 function ownerOf({ node, serviceId, serviceName }: GivenCheck, { services }: ReadTables): Requirement {
-  if (serviceId === '') return write('node', node);
-  return write('service', services.get(node, serviceId)?.service ?? serviceName);
+  if (serviceId === '') return toWrite.node(node);
+  return toWrite.service(services.get(node, serviceId)?.service ?? serviceName);
 }
 
 /**
@@ -127,7 +127,7 @@ export function vetDeregistration(
   if (serviceId) {
     const instance = tables.services.get(node, serviceId);
     if (!instance) return { kind: 'error', message: `Unknown service ID '${serviceId}'` };
-    enforce(grant, write('service', instance.service));
+    enforce(grant, toWrite.instance(instance));
   } else if (checkId) {
     const check = tables.checks.get(node, checkId);
     if (!check) return { kind: 'error', message: `Unknown check ID '${checkId}'` };
@@ -141,6 +141,6 @@ export function vetDeregistration(
 /** Leases that are over are no secret, and their end need not be logged. */
 export function vetLeaseEnd(grant: Grant, { leases }: LeaseEndCommand, { services }: ReadTables): Outcome | undefined {
   const instances = leases.flatMap(({ instance }) => services.get(leasedNodeOf(instance), instance) ?? []);
-  for (const { service } of instances) enforce(grant, write('service', service));
+  for (const { service } of instances) enforce(grant, toWrite.service(service));
   return instances.length === 0 ? { kind: 'done', ok: true } : undefined;
 }

@@ -13,7 +13,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceNode, enforceOverride, enforceRegistration, vetDeregistration, vetLeaseEnd } from './catalog-writes';
 import { enforceEntry, queryName } from './entry-access';
 import { enforceKeyWrite } from './key-writes';
-import { sessionName, write } from './requirement';
+import { toWrite } from './requirement';
 import { transactionErrors } from './transaction-access';
 
 /** Only servers write the others, such as their own token. */
@@ -69,7 +69,7 @@ function vetEntry(grant: Grant, command: EntrySetCommand, tables: ReadTables): O
 /** Destroying an unknown session succeeds, as in Consul, but only who may destroy any session can fill the log with that. */
 function vetDestruction(grant: Grant, id: string, { sessions }: ReadTables): Outcome | undefined {
   const session = sessions.get(id);
-  if (session) enforce(grant, write('session', sessionName(session)));
+  if (session) enforce(grant, toWrite.session(session));
   return session || grant.authorizer.allowsAny('session', 'write', grant.tenant) ? undefined : DONE;
 }
 
@@ -88,8 +88,7 @@ function enforceCommand(
     case 'session-create': {
       const { session } = command;
       // Whoever creates a session chooses its id, and must not get the locks of another one.
-      for (const owner of [session, tables.sessions.get(session.id) ?? session])
-        enforce(grant, write('session', sessionName(owner)));
+      for (const owner of [session, tables.sessions.get(session.id) ?? session]) enforce(grant, toWrite.session(owner));
       return;
     }
     case 'coordinate-update':
@@ -97,9 +96,9 @@ function enforceCommand(
       return;
     case 'setting':
       // Whoever may save a snapshot may say that he did.
-      if (command.name === SAVED_SNAPSHOT) return enforce(grant, write('acl'));
+      if (command.name === SAVED_SNAPSHOT) return enforce(grant, toWrite.acl());
       if (!OPERATOR_SETTINGS.has(command.name)) throw forbidden();
-      return enforce(grant, write('operator'));
+      return enforce(grant, toWrite.operator());
     case 'entry-delete':
       return enforceEntry(grant, command, tables);
     // A backup contains all tokens.
@@ -107,7 +106,7 @@ function enforceCommand(
     case 'restore-chunk':
     case 'restore-commit':
     case 'restore-abort':
-      return enforce(grant, write('acl'));
+      return enforce(grant, toWrite.acl());
     default:
       throw forbidden();
   }

@@ -1,12 +1,12 @@
 import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, PARTITION, type EntryKind } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName, qualify, qualifyLike, tenant, tenantOf, type StoredName } from '@tribune/tenancy';
+import { ANY_NAMESPACE, localName, qualify, tenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
 import { enforceObject } from './object-access';
-import { read, write } from './requirement';
+import { toRead, toWrite, may, requirementOf } from './requirement';
 import { canReadNamespace, enforceNamespace } from './tenant-access';
 
 /** An entry that is written, or deleted if it has no value. */
@@ -53,17 +53,17 @@ function writeRequirements(
     case 'routing': {
       // Who may redirect the requests for a service must know the services that get them.
       const targets = [...servicesIn(parsed(value), name)].filter((other) => other !== name);
-      return [write('service', name), ...targets.map((other) => read('service', other))];
+      return [toWrite.service(name), ...targets.map((other) => toRead.service(other))];
     }
     case 'service':
     case 'intention':
     case 'key':
-      return [write(writers, name)];
+      return [requirementOf(writers, 'write', name)];
     case 'mesh':
     case 'peering':
-      return [write(writers, qualifyLike(name, ''))];
+      return [toWrite[writers](name)];
     default:
-      return [write(writers)];
+      return [requirementOf(writers, 'write')];
   }
 }
 
@@ -74,7 +74,7 @@ export function canReadEntry(authorizer: Authorizer, entry: Pick<EntryRow, 'kind
   if (entry.kind === PARTITION && authorizer.allowsAny('node', 'write', tenant(entry.name))) return true;
   const needed = readRequirement(entry);
   if (typeof needed === 'string') return needed === 'public';
-  if (authorizer.allows(needed.resource, needed.permission, needed.name)) return true;
+  if (may(authorizer, needed)) return true;
   // Sidecar proxies must know the providers of the tokens that they check.
   return (
     entry.kind === JWT_PROVIDER &&
@@ -92,15 +92,15 @@ export function enforceEntryRead(grant: Grant, entry: Pick<EntryRow, 'kind' | 'n
 function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {
   const readers = entryKind(kind)?.read ?? 'nobody';
   if (readers === 'public' || readers === 'nobody') return readers;
-  if (readers === 'operator') return read(readers);
-  return read(readers, readers === 'mesh' ? qualifyLike(name, '') : name);
+  if (readers === 'operator') return toRead.operator();
+  return readers === 'mesh' ? toRead.mesh(name) : requirementOf(readers, 'read', name);
 }
 
 /** Queries without a name need no permission: nobody finds them who does not know their id. */
 function enforceQuery(grant: Grant, { value }: GivenEntry, replaced: EntryRow | undefined): void {
   for (const text of [value, replaced?.value]) {
     const name = queryName(text);
-    if (name !== undefined) enforce(grant, write('query', name));
+    if (name !== undefined) enforce(grant, toWrite.query(name));
   }
 }
 
@@ -127,7 +127,7 @@ function parsed(value: string | undefined): object {
  * Yields the qualified names of the targets of routes, splits, redirects and failovers, at any depth. Services of peers and of other
  * partitions are left out, because their exports decide who reaches them.
  */
-function* servicesIn(value: unknown, entry: string): Generator<string> {
+function* servicesIn(value: unknown, entry: string): Generator<StoredName> {
   if (typeof value !== 'object' || value === null) return;
   const own = tenantOf(entry);
   const [service, namespace, partition] = ['Service', 'Namespace', 'Partition'].map((member) => textIn(value, member));

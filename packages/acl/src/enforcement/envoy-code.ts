@@ -1,7 +1,7 @@
-import { qualifyLike, type StoredName } from '@tribune/tenancy';
+import type { StoredName } from '@tribune/tenancy';
 import { AccessError, denied } from '../access-error';
 import type { Grant } from '../grant';
-import { write } from './requirement';
+import { toWrite, may } from './requirement';
 
 /** `envoy_public_listener_json`, `envoy_bootstrap_json_tpl` and the like, without underscores and capitals. */
 const RAW = /^envoy[a-z]*json(tpl)?$/;
@@ -16,13 +16,13 @@ const DEPTH_MAX = 16;
  * @param settings a proxy as it is registered, or the configuration entry of a service
  * @param service its qualified name, which tells the partition
  */
-export function enforceEnvoyCode(grant: Grant, settings: unknown, service: StoredName = ''): void {
+export function enforceEnvoyCode(grant: Grant, settings: unknown, service: StoredName): void {
   const { authorizer } = grant;
-  const partition = qualifyLike(service, '');
-  if (authorizer.servicesConfigureEnvoy || authorizer.allows('mesh', 'write', partition)) return;
+  const needed = toWrite.mesh(service);
+  if (authorizer.servicesConfigureEnvoy || may(authorizer, needed)) return;
   const found = envoyCodeIn(settings);
   if (found === undefined) return;
-  const { message } = denied(grant, write('mesh', partition));
+  const { message } = denied(grant, needed);
   throw new AccessError({ code: 'DENIED' }, `${message} (${found} can change everything in Envoy)`);
 }
 

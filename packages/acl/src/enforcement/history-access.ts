@@ -4,6 +4,7 @@ import { qualify } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { tenantOfEntry } from '../objects/ownership';
 import { canReadEntry, queryName } from './entry-access';
+import { toRead, may } from './requirement';
 import { canReadRow } from './row-access';
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
@@ -19,7 +20,7 @@ function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean
 /** Queries without a name are listed only for management tokens. */
 function canReadQuery(authorizer: Authorizer, value: string): boolean {
   const name = queryName(value);
-  return authorizer.allows('acl', 'write') || (name !== undefined && authorizer.allows('query', 'read', name));
+  return authorizer.allows('acl', 'write') || (name !== undefined && may(authorizer, toRead.query(name)));
 }
 
 /** A change as a token may see it now: a row that it could read before and cannot read any more is deleted for it. */

@@ -3,7 +3,6 @@ import type { ReadTables } from '@tribune/state-store';
 import {
   isDefaultTenant,
   isSameTenant,
-  qualify,
   tenantNameProblem,
   tenantOf,
   type StoredName,
@@ -18,7 +17,7 @@ import { secretName } from '../objects/hash';
 import { tokenWithAccessor } from '../objects/lookup';
 import type { Owned } from '../objects/objects';
 import { ownerOf, tenantOfEntry } from '../objects/ownership';
-import { write } from './requirement';
+import { toWrite } from './requirement';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -31,7 +30,7 @@ interface GivenObject {
 
 /** An ACL object needs `acl:write` in its own tenant, and in that of the object that it replaces. */
 export function enforceObject(grant: Grant, { kind, name, members }: GivenObject, tables: ReadTables): void {
-  const enforceIn = (owner: Tenant): void => enforce(grant, write('acl', qualify(owner, '')));
+  const enforceIn = (owner: Tenant): void => enforce(grant, toWrite.acl(owner));
   const replaced = tables.entries.get(kind, name);
   if (replaced) enforceIn(tenantOfEntry(replaced));
   if (!members) return replaced ? undefined : enforceIn(grant.tenant ?? tenantOf(name));

@@ -8,20 +8,20 @@ import {
   type EntryRow,
   type TableName,
 } from '@tribune/state-store';
-import { tenantOf } from '@tribune/tenancy';
+import { decodedName, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadEntry } from './entry-access';
-import { sessionName } from './requirement';
+import { toRead, may } from './requirement';
 
 type RowOf<T extends TableName> = Extract<Delta, { readonly table: T }>['row'];
 const OVERRIDE_INDEXES = `entries.${OVERRIDE_KINDS}`;
 type RowRules = { readonly [T in TableName]: (authorizer: Authorizer, row: RowOf<T>) => boolean };
 
-const readsKey = (authorizer: Authorizer, { key }: { readonly key: string }): boolean =>
+const readsKey = (authorizer: Authorizer, { key }: { readonly key: StoredName }): boolean =>
   authorizer.allows('key', 'read', key);
-const readsNode = (authorizer: Authorizer, { node }: { readonly node: string }): boolean =>
+const readsNode = (authorizer: Authorizer, { node }: { readonly node: StoredName }): boolean =>
   authorizer.allows('node', 'read', node);
-const readsService = (authorizer: Authorizer, name: string): boolean =>
+const readsService = (authorizer: Authorizer, name: StoredName): boolean =>
   name === '' || authorizer.allows('service', 'read', name);
 
 function readsEntry(authorizer: Authorizer, row: EntryRow): boolean {
@@ -41,15 +41,15 @@ const RULES: RowRules = {
   kv: readsKey,
   lockDelays: readsKey,
   tombstones: readsKey,
-  sessions: (authorizer, row) => authorizer.allows('session', 'read', sessionName(row)),
+  sessions: (authorizer, row) => may(authorizer, toRead.session(row)),
   entries: readsEntry,
   // One of them is the servers' token.
   settings: () => false,
   // `service.<name>` and `connect.<name>` tell that there is such a service, and `entries.override/<name>` such a node.
   indexes: (authorizer, { name }) =>
     name.startsWith(OVERRIDE_INDEXES)
-      ? readsNode(authorizer, { node: name.slice(OVERRIDE_INDEXES.length) })
-      : readsService(authorizer, /^(?:service|connect)\.(.*)$/s.exec(name)?.[1] ?? ''),
+      ? readsNode(authorizer, { node: decodedName(name.slice(OVERRIDE_INDEXES.length)) })
+      : readsService(authorizer, decodedName(/^(?:service|connect)\.(.*)$/s.exec(name)?.[1] ?? '')),
 };
 
 /** Whether a token may read this row of the replicated state. */

@@ -1,9 +1,10 @@
 import type { Namespace } from '@tribune/model';
-import { ANY_NAMESPACE, DEFAULT_TENANT, inPartition, qualify, type Tenant } from '@tribune/tenancy';
-import type { Authorizer, Resource } from '../authorizer';
+import { ANY_NAMESPACE, DEFAULT_TENANT, qualify, type Tenant } from '@tribune/tenancy';
+import { denied } from '../access-error';
+import type { Authorizer, Permission, Resource } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';
-import { write } from './requirement';
+import { toWrite, requirementOf } from './requirement';
 
 const IN_NAMESPACE: readonly Resource[] = ['namespace', 'acl', 'key', 'service', 'intention', 'session'];
 
@@ -23,6 +24,12 @@ export const canReadPartition = (
 export const canReadCatalog = (authorizer: Authorizer, tenant?: Tenant): boolean =>
   authorizer.allowsAll('service', 'read', tenant) && authorizer.allowsAll('node', 'read', tenant);
 
+/** Throws an `AccessError` unless the token has this permission for every possible name of the tenant. */
+export function enforceAll(grant: Grant, resource: Resource, permission: Permission, tenant: Tenant): void {
+  if (!grant.authorizer.allowsAll(resource, permission, tenant))
+    throw denied(grant, requirementOf(resource, permission, qualify(tenant, '')));
+}
+
 /** Whether a token may read the services that a partition imports from peers and from other partitions. */
 export function canReadImports(
   authorizer: Authorizer,
@@ -40,16 +47,16 @@ export function enforceNamespace(
   before: Namespace | undefined,
   after: Namespace | undefined,
 ): void {
-  if (!grant.authorizer.allows('operator', 'write')) enforce(grant, write('namespace', qualify(namespace, '')));
+  if (!grant.authorizer.allows('operator', 'write')) enforce(grant, toWrite.namespace(namespace));
   // Defaults give the namespace's tokens the policies of the namespace `default`, which can reach other tenants.
   if (after && defaultsOf(before) !== defaultsOf(after))
-    enforce(grant, write('acl', inPartition(namespace.partition, '')));
+    enforce(grant, toWrite.acl({ ...DEFAULT_TENANT, partition: namespace.partition }));
   // A deletion sets `DeletedAt`, and the leader removes the entry when the namespace is empty.
-  if (!after) return enforce(grant, write('operator'));
+  if (!after) return enforce(grant, toWrite.operator());
   // The quota ends with the namespace, and a new namespace of the same name has none.
   const quotaAfter = after.DeletedAt ? '' : quotaOf(after);
   const isForOperators = quotaOf(before) !== quotaAfter || (before && identityOf(before) !== identityOf(after));
-  if (isForOperators) enforce(grant, write('operator'));
+  if (isForOperators) enforce(grant, toWrite.operator());
 }
 
 const defaultsOf = ({ ACLs }: Namespace = {}): string =>

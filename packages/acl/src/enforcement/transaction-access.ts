@@ -4,7 +4,7 @@ import type { Authorizer } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceCheck, enforceInstance, enforceNode } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
-import { read, sessionName, write } from './requirement';
+import { toRead, toWrite, may } from './requirement';
 import { canReadRow } from './row-access';
 
 type Operation<K extends TxnOperation['kind']> = Extract<TxnOperation, { readonly kind: K }>;
@@ -33,13 +33,9 @@ function isVisible(authorizer: Authorizer, result: TxnResult): boolean {
       return canReadRow(authorizer, 'nodes', result.node);
     // As in Consul, a transaction shows an instance without a permission for its node.
     case 'service':
-      return authorizer.allows('service', 'read', result.service.service);
-    case 'check': {
-      const { serviceName, node } = result.check;
-      return serviceName === ''
-        ? authorizer.allows('node', 'read', node)
-        : authorizer.allows('service', 'read', serviceName);
-    }
+      return may(authorizer, toRead.instance(result.service));
+    case 'check':
+      return may(authorizer, toRead.check(result.check));
   }
 }
 
@@ -55,7 +51,7 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
       return enforceCheck(grant, operation.check, tables);
     case 'session': {
       const session = tables.sessions.get(operation.id);
-      if (session) enforce(grant, write('session', sessionName(session)));
+      if (session) enforce(grant, toWrite.session(session));
       else if (!grant.authorizer.allowsAny('session', 'write', grant.tenant)) throw forbidden();
     }
   }
@@ -70,9 +66,9 @@ function enforceKey(grant: Grant, { operation }: Operation<'kv'>): void {
     // Whether the transaction succeeds tells something about the key.
     case 'check-index':
     case 'check-session':
-      return enforce(grant, read('key', operation.key));
+      return enforce(grant, toRead.key(operation.key));
     case 'check-not-exists':
-      return enforce(grant, write('key', operation.key));
+      return enforce(grant, toWrite.key(operation.key));
     default:
       return enforceKeyWrite(grant, operation);
   }

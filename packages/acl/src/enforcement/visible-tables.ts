@@ -1,5 +1,6 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
 import { frozenTables, tagsByService, WrappedTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadRow } from './row-access';
 
@@ -19,7 +20,7 @@ class Visibility {
   readonly node = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));
   readonly service = (row: ServiceInstance): boolean => this.tell(canReadRow(this.authorizer, 'services', row));
   /** Who asks for the proxies or the tags of a service must be allowed to read it. */
-  readonly serviceName = (name: string): boolean => this.tell(this.authorizer.allows('service', 'read', name));
+  readonly serviceName = (name: StoredName): boolean => this.tell(this.authorizer.allows('service', 'read', name));
   readonly check = (row: HealthCheck): boolean => this.tell(canReadRow(this.authorizer, 'checks', row));
   readonly key = (row: KvEntry): boolean => this.tell(canReadRow(this.authorizer, 'kv', row));
   readonly session = (row: Session): boolean => this.tell(canReadRow(this.authorizer, 'sessions', row));

@@ -35,7 +35,7 @@ function recoveryAuthorizer(id: string, node: string): Authorizer {
     isUnlimited: false,
     allows,
     allowsAll: (resource, permission) => resource === 'node' && permission === 'read',
-    allowsAny: (resource, permission) => allows(resource, permission, node),
+    allowsAny: (resource, permission) => resource === 'agent' || allows(resource, permission),
     allowsKeyTree: () => false,
     explain: ({ resource, permission, name }) => ({ isAllowed: allows(resource, permission, name) }),
   };

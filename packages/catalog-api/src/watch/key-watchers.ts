@@ -10,6 +10,8 @@ export interface KeySelection {
 export interface KeyWatcher {
   /** The agent that was asked. */
   readonly node: string;
+  /** The partition of that agent. @default default */
+  readonly partition?: string;
   /** IP address of the client. */
   readonly address: string;
   /** The text that people have given its token; '' without one. */

@@ -1,3 +1,4 @@
+import { toWrite } from '@tribune/acl';
 import { list, structure, text } from '@tribune/consul-data/forms';
 import type { MembershipApi } from '@tribune/protocol';
 import { coordinateUpdateRequest, eventFireRequest, eventFireResponse, indexedCoordinates } from '../structures/agents';
@@ -24,7 +25,7 @@ export const agentMethods = (membership: MembershipApi): Methods => ({
       );
       return { Index: 1, KnownLeader: true };
     }
-    await state.require(request.Token, { resource: 'event', permission: 'write', name: request.Name });
+    await state.require(request.Token, toWrite.event(request.Name));
     const fired = await membership.fireEvent(event);
     if (!fired.ok) throw new Error(fired.reason);
     return { Index: 1, KnownLeader: true };

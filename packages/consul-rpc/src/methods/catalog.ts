@@ -1,3 +1,4 @@
+import { toRead } from '@tribune/acl';
 import { entriesIn, mutualTlsMode, type Entries } from '@tribune/config-entry';
 import {
   list,
@@ -161,7 +162,7 @@ export const catalogMethods: Methods = {
     (serviceSpecificRequest.read(packed).ServiceName === '' ? withAddress : ofService)(packed, call),
   'Catalog.VirtualIPForService': method(serviceSpecificRequest, text, async (request, { state }) => {
     const [name, peer] = [qualify(DEFAULT_TENANT, request.ServiceName), qualify(DEFAULT_TENANT, request.PeerName)];
-    await state.require(request.Token, { resource: 'service', permission: 'read', name });
+    await state.require(request.Token, toRead.service(name));
     const { entries } = state.tables;
     const row = peer
       ? entries.get(PEER_ADDRESS, peerAddressName(peer, name))

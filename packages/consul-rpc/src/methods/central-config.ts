@@ -1,3 +1,4 @@
+import { toRead } from '@tribune/acl';
 import {
   entriesIn,
   KIND_NAMES,
@@ -55,7 +56,7 @@ export const centralConfigMethods: Methods = {
     serviceConfigRequest,
     sealed(serviceConfigResponse),
     async (request, { state, signal }) => {
-      await state.require(request.Token, { resource: 'service', permission: 'read', name: request.Name });
+      await state.require(request.Token, toRead.service(inDefaultTenant(request.Name)));
       const { value, ...meta } = await state.read(request, signal, (tables) => centralConfig(tables, request));
       return [{ ...value, ...meta }];
     },

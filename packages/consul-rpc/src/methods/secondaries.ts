@@ -3,12 +3,12 @@ import {
   flatPolicyJson,
   ifOwnedBy,
   policyWithId,
-  read as reading,
   roleJson,
   roleWithId,
   tokenJson,
   tokenWithAccessor,
-  write as writing,
+  toRead,
+  toWrite,
   type Requirement,
 } from '@tribune/acl';
 import { flag, text, type Form } from '@tribune/consul-data/forms';
@@ -64,16 +64,16 @@ const gateways = list(importedHealthRecord);
 /** What servers of Consul in other datacenters copy from this one, if it is their primary. */
 export const secondaryMethods = (authority: AuthorityApi): Methods => ({
   'ACL.PolicyBatchRead': batch(aclPolicyBatchGetRequest, aclPolicyBatchResponse, {
-    ...{ kind: ACL_KINDS.policy, needs: reading('acl'), member: 'Policies' },
+    ...{ kind: ACL_KINDS.policy, needs: toRead.acl(), member: 'Policies' },
     ...{ ids: ({ PolicyIDs }) => PolicyIDs, find: policyWithId, shape: (_, row, isOn) => flatPolicyJson(row, isOn) },
   }),
   'ACL.RoleBatchRead': batch(aclRoleBatchGetRequest, aclRoleBatchResponse, {
-    ...{ kind: ACL_KINDS.role, needs: reading('acl'), member: 'Roles' },
+    ...{ kind: ACL_KINDS.role, needs: toRead.acl(), member: 'Roles' },
     ...{ ids: ({ RoleIDs }) => RoleIDs, find: roleWithId, shape: roleJson },
   }),
   'ACL.TokenBatchRead': batch(aclTokenBatchGetRequest, aclTokenBatchResponse, {
     // With the secrets.
-    ...{ kind: ACL_KINDS.token, needs: writing('acl'), member: 'Tokens' },
+    ...{ kind: ACL_KINDS.token, needs: toWrite.acl(), member: 'Tokens' },
     ...{ ids: ({ AccessorIDs }) => AccessorIDs, find: tokenWithAccessor },
     shape: (tables, row, isOn) => tokenJson(tables, row, true, isOn),
   }),

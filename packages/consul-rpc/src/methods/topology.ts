@@ -1,3 +1,4 @@
+import { toRead, may } from '@tribune/acl';
 import {
   Decisions,
   entryOf,
@@ -34,7 +35,7 @@ function upstreamsOf(
   service: string,
   isAllowedByDefault: boolean,
   wantsDestinations: boolean,
-): Indexed<readonly string[]> {
+): Indexed<readonly StoredName[]> {
   const { entries } = tables;
   const stored = entries
     .ofKind(serviceIntentions.kind)
@@ -65,7 +66,7 @@ const upstreams = (isAllowedByDefault: boolean, wantsDestinations: boolean): Met
     const { value, ...meta } = await state.read(request, signal, (tables) =>
       upstreamsOf(tables, request.ServiceName, isAllowedByDefault, wantsDestinations),
     );
-    const visible = value.filter((name) => authorizer.allows('service', 'read', name));
+    const visible = value.filter((name) => may(authorizer, toRead.service(name)));
     return { Services: visible.map((name) => ({ Name: name })), ...meta };
   });
 
@@ -88,7 +89,7 @@ export const topologyMethods = (isAllowedByDefault: boolean): Methods => ({
   'Internal.IntentionUpstreamsDestination': upstreams(isAllowedByDefault, true),
   'Internal.ServiceGateways': method(serviceSpecificRequest, indexedCheckServiceNodes, async (request, call) => {
     const { state, signal } = call;
-    await state.require(request.Token, { resource: 'service', permission: 'read', name: request.ServiceName });
+    await state.require(request.Token, toRead.service(inDefaultTenant(request.ServiceName)));
     const { value, ...meta } = await state.read(request, signal, (tables) => gatewaysTo(tables, request.ServiceName));
     return { Nodes: value.map(healthRecord), ...meta };
   }),

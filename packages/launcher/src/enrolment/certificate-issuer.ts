@@ -1,4 +1,4 @@
-import { AccessError, enforce, write, type LocalAccessControl } from '@tribune/acl';
+import { AccessError, enforce, toWrite, type LocalAccessControl } from '@tribune/acl';
 import { isServerName, type ServerAuthority } from '@tribune/authority';
 import type { AgentConfig } from '@tribune/config';
 import { nameProblem } from '@tribune/gossip';
@@ -38,7 +38,7 @@ export class CertificateIssuer {
     const { access, whenCurrent } = this.collaborators;
     await whenCurrent(token);
     try {
-      enforce(access.resolve(token), write('node', inPartition(request.partition || DEFAULT_NAME, request.node)));
+      enforce(access.resolve(token), toWrite.node(inPartition(request.partition || DEFAULT_NAME, request.node)));
     } catch (error) {
       throw error instanceof AccessError ? permissionDenied(error.message) : error;
     }

@@ -28,7 +28,7 @@ export interface TerminatedService {
   /** `<service>:<port>` for a named port. */
   readonly service: StoredName;
   /** The service in the certificate. */
-  readonly identity: string;
+  readonly identity: StoredName;
   /** In lower case; '' for the service as a whole. */
   readonly port: string;
   readonly protocol: string;

@@ -1,9 +1,10 @@
 import type { AuthorityConfiguration } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 
 /** What a certificate of the service mesh is to contain. */
 export interface LeafRequest {
   /** The name of a service, also that of a gateway; '' for mesh gateways, which have one identity in a datacenter. */
-  readonly service: string;
+  readonly service: StoredName;
   /** PEM. The private key stays where it is used. */
   readonly publicKey: string;
   /** Names by which clients outside the mesh reach a gateway. */

@@ -1,3 +1,4 @@
+import { decodedNames } from '@tribune/tenancy';
 import type { AuthorityApi, GivenConfiguration, ShownConfiguration } from '../api/authority';
 import { apiUnary } from './api-unary';
 import type { AuthorityProto, Implementation, Received, Sent } from './messages';
@@ -22,7 +23,7 @@ export const configurationFromWire = (one: Received<AuthorityProto['Configuratio
 export function authorityService(api: AuthorityApi): Implementation<AuthorityProto['Authority']> {
   return {
     signLeaf: apiUnary(async (request, token) => {
-      const issued = await api.signLeaf(request, token);
+      const issued = await api.signLeaf(decodedNames(request), token);
       return { ...issued, revision: String(issued.revision) };
     }),
     signRequest: apiUnary(async ({ request }, token) => ({

@@ -1,3 +1,4 @@
+import { toRead, may } from '@tribune/acl';
 import type { FenceResult, KeyRead, KeyResult } from '@tribune/protocol';
 import { encodeDeltas, hasStaged, hasTenants, kvGet, type View } from '@tribune/state-store';
 import type { RequestAccess } from './request-access';
@@ -27,7 +28,7 @@ export async function readKey(read: KeyRead, parts: KeyReadParts): Promise<KeyRe
   if (revision === 0 || hasTenant !== hasTenants(tables)) return DECLINED;
   // The token is resolved after the fence, so that a deleted one reads nothing.
   const grant = access.grantOf(token);
-  if (!grant?.authorizer.allows('key', 'read', key) || hasStaged(tables, key)) return DECLINED;
+  if (!grant || !may(grant.authorizer, toRead.key(key)) || hasStaged(tables, key)) return DECLINED;
   if (limits.countsReads({ kind: 'kvPrefix', prefix: key }, grant)) return DECLINED;
   const { index, value: row } = kvGet(tables, key);
   if (row && row.value.length > VALUE_BYTES_MAX) return DECLINED;

@@ -1,4 +1,4 @@
-import { sessionName, write } from '@tribune/acl';
+import { toWrite } from '@tribune/acl';
 import { permissionDenied, type SessionRenewal } from '@tribune/protocol';
 import { encodeDeltas, type View } from '@tribune/state-store';
 import type { Clock } from '@tribune/platform';
@@ -29,7 +29,7 @@ export async function renewAtLeader(
   const startedMs = clock.monotonicMs();
   if (!(await gate.pass())) return undefined;
   const row = view.tables.sessions.get(id);
-  const denial = row && access.denialOf(token, write('session', sessionName(row)));
+  const denial = row && access.denialOf(token, toWrite.session(row));
   if (denial !== undefined) {
     if (await gate.confirm()) throw permissionDenied(denial);
     return undefined;

@@ -1,4 +1,4 @@
-import { write } from '@tribune/acl';
+import { toWrite } from '@tribune/acl';
 import { sleep, type FastCounter } from '@tribune/platform';
 import { leasedNodeOf } from '@tribune/model';
 import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
@@ -18,6 +18,7 @@ import type {
   StateApi,
   TermInfo,
 } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 import type { ServerId } from '../core/message';
 import type { MembershipChange } from '../core/membership';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
@@ -223,7 +224,7 @@ export class StateBinding implements StateApi {
   ): Promise<readonly LeaseRenewal[] | undefined> {
     const { gate, view, access, renewLeases } = this.parts;
     if (!(await gate.pass())) return undefined;
-    const isDenied = cached((service) => access.denialOf(token, write('service', service)) !== undefined);
+    const isDenied = cached((service: StoredName) => access.denialOf(token, toWrite.service(service)) !== undefined);
     const denied = leases.map(({ instance }) => {
       const row = view.tables.services.get(leasedNodeOf(instance), instance);
       return row !== undefined && isDenied(row.service);
@@ -279,7 +280,7 @@ export class StateBinding implements StateApi {
   }
 
   private operatorDenial(token: string): OperatorResult | undefined {
-    const reason = this.parts.access.denialOf(token, write('operator'));
+    const reason = this.parts.access.denialOf(token, toWrite.operator());
     return reason === undefined ? undefined : { ok: false, reason, denied: true };
   }
 
@@ -355,7 +356,7 @@ function notFoundReason({ id, address }: PeerName): string {
 }
 
 /** Thousands of leases belong to a few services. */
-function cached<T>(ask: (name: string) => T): (name: string) => T {
+function cached<T>(ask: (name: StoredName) => T): (name: StoredName) => T {
   const known = new Map<string, T>();
   return (name) => {
     if (!known.has(name)) known.set(name, ask(name));

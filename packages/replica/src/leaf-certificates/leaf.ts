@@ -1,11 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { formatTime } from '@tribune/http-api';
 import type { IssuedLeaf } from '@tribune/protocol';
+import type { StoredName } from '@tribune/tenancy';
 
 /** Whose certificate it is. */
 export interface LeafOwner {
   /** The name of a service; '' for mesh gateways, which have one identity in a datacenter. */
-  readonly service: string;
+  readonly service: StoredName;
   /** Names by which clients outside the mesh reach a gateway. @default none */
   readonly dnsNames?: readonly string[];
 }

@@ -1,4 +1,4 @@
-import type { StoredName } from '@tribune/tenancy';
+import { decodedName } from '@tribune/tenancy';
 import { readKvSet, readKvSets, writeKvSet, writeKvSets } from './kv-set-codec';
 import { ownedValue, sharedFlags } from './owned-value';
 import { EncodingError, packVersioned, unpackVersioned, viewVersioned } from './packer';
@@ -60,14 +60,15 @@ function kvFields(operation: KvOperation): Fields {
 }
 
 function kvFrom(fields: Fields): KvOperation {
-  const [, number, key, third, flags, condition] = fields as [
+  const [, number, name, third, flags, condition] = fields as [
     number,
     number,
-    StoredName,
+    string,
     Uint8Array & number,
     bigint,
     never,
   ];
+  const key = decodedName(name);
   const verb = KV_VERBS[number];
   switch (verb) {
     case 'set':

@@ -1,4 +1,5 @@
 import type { ProxyState } from '@tribune/mesh';
+import type { StoredName } from '@tribune/tenancy';
 import { gatewayCertificate, isRouted } from './mesh-gateway/exported-services';
 
 /** The certificate of a service, with its key. PEM. */
@@ -13,7 +14,7 @@ export type Certificates = ReadonlyMap<string, LeafCertificate>;
 /** Whose certificate a proxy needs. */
 export interface CertificateOwner {
   /** Its local name is empty for the certificate that the mesh gateways of a partition have in common. */
-  readonly service: string;
+  readonly service: StoredName;
   /** Names by which clients outside of the mesh reach a gateway. @default none */
   readonly dnsNames?: readonly string[];
 }

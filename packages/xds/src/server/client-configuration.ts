@@ -1,4 +1,4 @@
-import type { Grant } from '@tribune/acl';
+import { may, toRead, type Grant } from '@tribune/acl';
 import type { Locality } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { readable, type StoredName, type Tenant } from '@tribune/tenancy';
@@ -50,7 +50,7 @@ export class ClientConfiguration {
     return this.state.follow((tables, grant) => {
       const tenant = clientTenant(this.client.tenant, this.client.token, this.collaborators);
       const targets = this.client.targets().map((name) => ({ name, service: tenant.name(serviceOf(name)) }));
-      const allowed = targets.filter(({ service }) => grant.authorizer.allows('service', 'read', service));
+      const allowed = targets.filter(({ service }) => may(grant.authorizer, toRead.service(service)));
       const services = [...new Set(allowed.map(({ service }) => service))].map((one) => this.service(one, tables));
       this.remote.follow(services.flatMap(({ asked }) => asked));
       const listeners = new Map(allowed.map(({ name, service }) => [name, listener(name, service)]));

@@ -1,4 +1,4 @@
-import { canReadEntry, enforce, write, type Authorizer, type Grant } from '@tribune/acl';
+import { canReadEntry, enforce, may, toRead, toWrite, type Authorizer, type Grant } from '@tribune/acl';
 import type { Logger, Random } from '@tribune/platform';
 import {
   identityOf,
@@ -118,7 +118,7 @@ export class ProxyConfiguration {
   private authorize(grant: Grant): void {
     const { node, id } = this.proxy;
     const instance = this.collaborators.view.tables.services.get(node, id);
-    if (instance) enforce(grant, write('service', identityOf(instance)));
+    if (instance) enforce(grant, toWrite.service(identityOf(instance)));
   }
 
   /** Returns undefined while a certificate is missing. */
@@ -127,8 +127,7 @@ export class ProxyConfiguration {
     { authorizer }: Grant,
   ): (Pick<Update, 'resources'> & Pick<Configured, 'endpoints'>) | undefined {
     // All proxies share the certificates, so their source does not ask who may have them.
-    const mayPresent = ({ service }: CertificateOwner): boolean =>
-      authorizer.allows(localName(service) === '' ? 'mesh' : 'service', 'write', service);
+    const mayPresent = ({ service }: CertificateOwner): boolean => may(authorizer, toWrite.identity(service));
     const needed = certificatesNeeded(state);
     const certificates = this.certificates.of(needed.filter(mayPresent));
     if (!certificates) return undefined;
@@ -152,7 +151,7 @@ export class ProxyConfiguration {
 
 /** Tokens share their tables only if they read the whole catalog of the partition, or have the same authorizer. */
 const accessOf = (authorizer: Authorizer): ProxyAccess => ({
-  readsCatalog: (resource, name) => authorizer.allows(resource, 'read', name),
+  readsCatalog: (resource, name) => may(authorizer, toRead[resource](name)),
   readsEntry: (kind, name) => canReadEntry(authorizer, { kind, name }),
 });
 

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { denied, isOwnedBy, read, tenantOfEntry, type AccessControl, type Grant } from '@tribune/acl';
+import { denied, isOwnedBy, may, tenantOfEntry, toRead, type AccessControl, type Grant } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { ANY_NAMESPACE, qualify } from '@tribune/tenancy';
+import { ANY_NAMESPACE } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import { FILTERED, needs, type Evaluate, type ReadAccess } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -12,7 +12,7 @@ import { ACL_TOPICS } from './topics';
 
 /** For answers that also depend on who asks: whether secrets are shown. */
 const readsAcl = ({ tenant }: Call): ReadAccess =>
-  tenant.namespace === ANY_NAMESPACE ? FILTERED : { ...needs('acl', 'read', qualify(tenant, '')), isFiltered: true };
+  tenant.namespace === ANY_NAMESPACE ? FILTERED : { ...needs(toRead.acl(tenant)), isFiltered: true };
 
 export interface Listed {
   readonly index: number;
@@ -27,8 +27,8 @@ export function listed({ tenant }: Call, kind: string, tables: ReadTables, grant
   const own = value.filter((row) => isOwnedBy(tenant, row));
   if (tenant.namespace !== ANY_NAMESPACE) return { index, rows: own, isFiltered: () => false };
   const { authorizer } = grant;
-  if (!authorizer.allowsAny('acl', 'read', tenant)) throw denied(grant, read('acl', qualify(tenant, '')));
-  const rows = own.filter((row) => authorizer.allows('acl', 'read', qualify(tenantOfEntry(row), '')));
+  if (!authorizer.allowsAny('acl', 'read', tenant)) throw denied(grant, toRead.acl(tenant));
+  const rows = own.filter((row) => may(authorizer, toRead.acl(tenantOfEntry(row))));
   return { index, rows, isFiltered: () => rows.length < own.length };
 }
 

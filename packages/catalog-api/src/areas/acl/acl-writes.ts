@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import type { ObjectEntry } from '@tribune/acl';
+import { toWrite, type ObjectEntry } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { qualify, type StoredName, type Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import { ACL_TOPICS } from './topics';
 
 export interface PlannedEntry extends ObjectEntry {
@@ -31,7 +31,7 @@ export class AclWrites {
 
   /** Returns the JSON of the stored object. */
   async store(caller: Caller, { kind, tenant, plan, related, toJson }: AclChange): Promise<unknown> {
-    await caller.require('acl', 'write', qualify(tenant, ''));
+    await caller.require(toWrite.acl(tenant));
     let name: StoredName = '';
     const write = (tables: ReadTables): PlannedEntry => {
       const entry = plan(tables);
@@ -48,7 +48,7 @@ export class AclWrites {
 
   /** `find` throws if the object may not be deleted. */
   async delete(caller: Caller, tenant: Tenant, kind: string, find: (tables: ReadTables) => EntryRow): Promise<void> {
-    await caller.require('acl', 'write', qualify(tenant, ''));
+    await caller.require(toWrite.acl(tenant));
     const plan = (tables: ReadTables) => {
       const { name, modifyIndex } = find(tables);
       return { name, cas: modifyIndex };

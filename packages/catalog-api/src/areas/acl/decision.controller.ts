@@ -3,20 +3,21 @@ import {
   ACL_KINDS,
   enforce,
   lineOfRule,
+  may,
   policyOf,
   policyWithId,
-  read,
+  requirementOf,
   tenantOfEntry,
   tenantOfRules,
   tokenOf,
   tokenWithAccessor,
+  toRead,
   type Explanation,
   type Grant,
 } from '@tribune/acl';
 import { authorizationRequests } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
-import { qualify } from '@tribune/tenancy';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -81,7 +82,7 @@ export class DecisionController {
     const name = query.get('name');
     const accessor = query.get('accessor');
     const grant = await (accessor === '' ? call.caller.grant() : this.grantOf(call, accessor));
-    const explanation = grant.authorizer.explain({ resource, permission, name: call.qualify(name) });
+    const explanation = grant.authorizer.explain(requirementOf(resource, permission, call.qualify(name)));
     const { isAllowed, rule } = explanation;
     const line = rule && (await this.lineOf(rule));
     return json({
@@ -101,8 +102,8 @@ export class DecisionController {
     const { value } = await this.fence.read([{ kind: 'entries', of: ACL_KINDS.token }], false, (tables) => {
       const row = tokenWithAccessor(tables, accessor);
       const owner = row && tenantOfEntry(row);
-      const tenant = owner && grant.authorizer.allows('acl', 'read', qualify(owner, '')) ? owner : call.tenant;
-      enforce(grant, read('acl', qualify(tenant, '')));
+      const tenant = owner && may(grant.authorizer, toRead.acl(owner)) ? owner : call.tenant;
+      enforce(grant, toRead.acl(tenant));
       return tokenOf(this.tokens.find(tables, { hasTenants: call.hasTenants, tenant }, accessor));
     });
     return this.reads.access.resolve(value.SecretID, false);

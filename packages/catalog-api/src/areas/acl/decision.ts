@@ -1,6 +1,7 @@
-import { RESOURCES, type Authorizer, type Permission, type Resource } from '@tribune/acl';
+import { may, requirementOf, RESOURCES, type Authorizer, type Permission, type Resource } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
+import type { StoredName } from '@tribune/tenancy';
 
 const PERMISSIONS: readonly Permission[] = ['read', 'write'];
 /** For all keys below a prefix. Consul has only `write-prefix`. */
@@ -23,8 +24,8 @@ export function permissionNamed(name: string, resource: Resource): Permission {
 }
 
 /** Whether a request of `/v1/internal/acl/authorize` is allowed. */
-export function decide(authorizer: Authorizer, resource: Resource, name: string, access: string): boolean {
+export function decide(authorizer: Authorizer, resource: Resource, name: StoredName, access: string): boolean {
   const tree = TREES.get(access.toLowerCase());
   if (resource === 'key' && tree) return authorizer.allowsKeyTree(name, tree);
-  return authorizer.allows(resource, permissionNamed(access, resource), name);
+  return may(authorizer, requirementOf(resource, permissionNamed(access, resource), name));
 }

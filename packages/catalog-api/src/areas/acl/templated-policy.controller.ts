@@ -4,6 +4,7 @@ import {
   syntheticPolicy,
   templateNamed,
   TEMPLATES,
+  toRead,
   variablesProblem,
   type Template,
 } from '@tribune/acl';
@@ -28,7 +29,7 @@ export class TemplatedPolicyController {
   @Serves('GET /v1/acl/templated-policies')
   async list(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    await call.caller.require('acl', 'read', call.qualify(''));
+    await call.caller.require(toRead.acl(call.tenant));
     return json(sortedMap(Object.fromEntries(TEMPLATES.map((one) => [one.name, templateJson(one)]))));
   }
 
@@ -59,7 +60,7 @@ export class TemplatedPolicyController {
   private async name(call: Call): Promise<string> {
     this.reads.requireEnabled();
     const name = call.requiredTail('Missing templated policy Name');
-    await call.caller.require('acl', 'read', call.qualify(''));
+    await call.caller.require(toRead.acl(call.tenant));
     return name;
   }
 }

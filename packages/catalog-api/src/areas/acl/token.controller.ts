@@ -4,12 +4,14 @@ import {
   expandedToken,
   flatExpandedToken,
   forbidden,
+  may,
   ownerOf,
   secretName,
   tenantOfEntry,
   tokenJson,
   tokenOf,
   tokenWithSecret,
+  toWrite,
   type Grant,
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
@@ -19,7 +21,7 @@ import { chain } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { isDefaultTenant, qualify } from '@tribune/tenancy';
+import { isDefaultTenant } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
@@ -177,8 +179,7 @@ export class TokenController {
   }
 }
 
-const seesSecret = ({ authorizer }: Grant, row: EntryRow): boolean =>
-  authorizer.allows('acl', 'write', qualify(tenantOfEntry(row), ''));
+const seesSecret = ({ authorizer }: Grant, row: EntryRow): boolean => may(authorizer, toWrite.acl(tenantOfEntry(row)));
 
 /** An agent that does not know tenants would take the rules of another tenant's token for rules of the default tenant. */
 const withoutTenants: typeof expandedToken = (tables, token, hasTenants) => {

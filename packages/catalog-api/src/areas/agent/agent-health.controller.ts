@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { serverError } from '@tribune/platform/http-error';
 import { aggregatedStatus, isMaintenance, type HealthCheck } from '@tribune/model';
 import type { AgentApi, LocalService } from '@tribune/protocol';
@@ -40,7 +41,7 @@ export class AgentHealthController {
     // An unknown token must not learn which services exist.
     await call.caller.grant();
     if (!service) return unknownId(call, call.tail);
-    await call.caller.require('service', 'read', service.service.service);
+    await call.caller.require(toRead.service(service.service.service));
     const { status, entry } = aggregate(
       service,
       await this.checksFor([service]),
@@ -54,7 +55,7 @@ export class AgentHealthController {
   async byName(call: Call): Promise<Reply> {
     if (call.tail === '') throw serverError('Missing service Name');
     const name = storedTail(call, this.options);
-    await call.caller.require('service', 'read', name);
+    await call.caller.require(toRead.service(name));
     const services = await this.services.all(({ service }) => service === name);
     if (services.length === 0) return unknownName(call, call.tail);
     const checks = await this.checksFor(services);

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, toWrite } from '@tribune/acl';
 import { memberRecord, quoteGo } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { nodeOfMember, partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
@@ -31,7 +32,7 @@ export class AgentMembersController {
   async members(call: Call): Promise<Reply> {
     const filter = RowFilter.of(call.query.get('filter'), memberRecord, call.hasTenants);
     const all = await this.findIn(this.namedPartition(call), poolOf(call), call.query.get('segment'));
-    const { rows, headers } = await visible(call.caller, all, (member) => ['node', nodeOfMember(member)]);
+    const { rows, headers } = await visible(call.caller, all, (member) => toRead.node(nodeOfMember(member)));
     const members = rows.map((member) => memberRecord.print(member, call.hasTenants));
     const run = new QueryRun(this.resources, () => !call.isOver);
     const filterForm = (member: (typeof members)[number]): object => ({ ...member, Addr: member.Addr.split('.') });
@@ -95,7 +96,7 @@ export class AgentMembersController {
 
   @Serves('PUT /v1/agent/force-leave/{node}')
   async forceLeave(call: Call): Promise<Reply> {
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     const partition = this.namedPartition(call) ?? this.ownPartition;
     if (partition !== this.ownPartition && !this.options.server) throw this.notHere('remove node in', partition);
     const node = call.qualifyNode(call.tail, { partition, namespace: DEFAULT_NAME });

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics, type Telemetry } from '@tribune/platform';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
@@ -39,7 +40,7 @@ export class AgentSelfController {
 
   @Serves('GET /v1/agent/host')
   async host(call: Call): Promise<Reply> {
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     return json(await hostFacts('/', this.clock.wallMs()));
   }
 

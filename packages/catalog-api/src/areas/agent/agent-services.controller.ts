@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { instanceRecord, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
@@ -35,7 +36,7 @@ export class AgentServicesController {
     const filter = RowFilter.of(call.query.get('filter'), instanceRecord, call.hasTenants);
     const tenant = localTenant(call, this.options);
     const own = (await this.services.listed()).filter(({ service }) => isInTenant(tenant, service.id));
-    const { rows, headers } = await visible(call.caller, own, ({ service }) => ['service', service.service]);
+    const { rows, headers } = await visible(call.caller, own, ({ service }) => toRead.instance(service));
     const entries = rows.map(
       ({ service }) =>
         [localName(service.id), serviceEntryJson(service, this.options.datacenter, call.hasTenants)] as const,
@@ -53,7 +54,7 @@ export class AgentServicesController {
       const [found] = await this.services.all((service) => service.id === id);
       // The token may have changed while the request waited.
       call.caller.renew();
-      if (found) await call.caller.require('service', 'read', found.service.service);
+      if (found) await call.caller.require(toRead.instance(found.service));
       else await call.caller.grant();
       const hash = found ? contentHash(found.service) : 'gone';
       return { hash, entry: found && serviceEntryJson(found.service, datacenter, call.hasTenants, hash) };

@@ -2,6 +2,7 @@ import { createAuthorizer, parseRules } from '@tribune/acl';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import { Caller } from '@tribune/pipeline';
 import { ownChange, type AgentApi } from '@tribune/protocol';
+import { qualify, tenant, tenantOf } from '@tribune/tenancy';
 import { LocalAccess } from './local-access';
 
 const service = (id: string, name: string) => ({ service: { id, service: name, kind: '', proxy: null } });
@@ -109,4 +110,17 @@ test('lists have what the token may read', async () => {
     (await access.visibleChecks(holder('node "n1" { policy = "read" }', 'service "web" { policy = "read" }'), rows))
       .headers,
   ).toEqual([]);
+});
+
+test.each([
+  [true, 'eu'],
+  [false, 'default'],
+])('%s: an agent in the partition eu accepts Envoy code with mesh:write in %s', async (expected, partition) => {
+  const name = qualify(tenant('eu'), 'web');
+  const allows = (resource, _permission, asked = '') => resource !== 'mesh' || tenantOf(asked).partition === partition;
+  const grant = { accessor: 'a1', authorizer: { allows }, isCurrent: true };
+  const caller = new Caller('', { isEnabled: true, resolve: () => grant }, ownChange('n1'));
+  const given = { id: name, service: name, kind: '', proxy: { Config: { envoy_public_listener_json: '{}' } } };
+  const inEu = new LocalAccess(agent, { nodeName: 'n1', partition: 'eu' });
+  expect(await isAllowed(inEu.registration(caller, { service: given }))).toBe(expected);
 });

@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEnvoyCode } from '@tribune/acl';
+import { enforceEnvoyCode, may, toRead, toWrite, type Requirement } from '@tribune/acl';
 import { proxyDestination, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
-import { DEFAULT_NAME, inPartition, localName, withSuffix } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, localName, withSuffix, type StoredName } from '@tribune/tenancy';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS } from '../../http/tokens';
@@ -16,7 +16,7 @@ type GivenInstance = Pick<ServiceDefinition['service'], 'id' | 'service' | 'kind
  */
 @Injectable()
 export class LocalAccess {
-  private readonly node: string;
+  private readonly node: StoredName;
 
   constructor(
     @Inject(AGENT) private readonly agent: AgentApi,
@@ -27,11 +27,11 @@ export class LocalAccess {
 
   /** The agent itself: its configuration, log and process. */
   async require(caller: Caller, permission: 'read' | 'write'): Promise<void> {
-    await caller.require('agent', permission, this.node);
+    await caller.require((permission === 'read' ? toRead : toWrite).agent(this.node));
   }
 
   async requireNode(caller: Caller): Promise<void> {
-    await caller.require('node', 'write', this.node);
+    await caller.require(toWrite.node(this.node));
   }
 
   /** Also for the service that it replaces, and for the one that a proxy can be found as. */
@@ -51,14 +51,14 @@ export class LocalAccess {
         DestinationServiceName: given.proxy?.DestinationServiceName || localName(service.service),
       },
     });
-    await owner.require('service', 'write', service.service);
+    await owner.require(toWrite.instance(service));
   }
 
   private async instance(caller: Caller, { id, service, kind, proxy }: GivenInstance): Promise<void> {
-    await caller.require('service', 'write', service);
-    enforceEnvoyCode(await caller.grant(), proxy);
+    await caller.require(toWrite.service(service));
+    enforceEnvoyCode(await caller.grant(), proxy, service);
     await this.service(caller, id);
-    if (kind === 'connect-proxy') await caller.require('service', 'write', proxyDestination({ service, proxy }));
+    if (kind === 'connect-proxy') await caller.require(toWrite.service(proxyDestination({ service, proxy })));
   }
 
   /** A change of a service. The agent itself refuses unknown ones. */
@@ -66,7 +66,7 @@ export class LocalAccess {
     const { authorizer } = await caller.grant();
     if (authorizer.isUnlimited) return;
     const known = (await this.agent.services((one) => one.id === id)).find(({ service }) => service.id === id);
-    if (known) await caller.require('service', 'write', known.service.service);
+    if (known) await caller.require(toWrite.instance(known.service));
   }
 
   /** Also for the check that it replaces. */
@@ -81,15 +81,12 @@ export class LocalAccess {
     const { authorizer } = await caller.grant();
     if (authorizer.isUnlimited) return;
     const known = (await this.agent.checks((one) => one.checkId === id)).find(({ checkId }) => checkId === id);
-    if (known?.serviceName) await caller.require('service', 'write', known.serviceName);
-    else if (known) await this.requireNode(caller);
+    if (known) await caller.require(toWrite.check({ ...known, node: this.node }));
   }
 
   /** Of the service, or of the node. */
   async visibleChecks(caller: Caller, checks: readonly HealthCheck[]): Promise<Visible<HealthCheck>> {
-    return visible(caller, checks, ({ serviceName }) =>
-      serviceName === '' ? ['node', this.node] : ['service', serviceName],
-    );
+    return visible(caller, checks, ({ serviceName }) => toRead.check({ node: this.node, serviceName }));
   }
 }
 
@@ -99,18 +96,15 @@ export interface Visible<T> {
   readonly headers: readonly string[];
 }
 
-/** The rows that a token may read. `ownerOf` names what it must be allowed to read. */
+/** The rows that a token may read. */
 export async function visible<T>(
   caller: Caller,
   all: readonly T[],
-  ownerOf: (row: T) => readonly ['event' | 'node' | 'service', string],
+  neededFor: (row: T) => Requirement,
 ): Promise<Visible<T>> {
   const grant = await caller.grant();
   const { authorizer } = grant;
   if (authorizer.isUnlimited) return { rows: all, headers: [] };
-  const rows = all.filter((row) => {
-    const [resource, name] = ownerOf(row);
-    return authorizer.allows(resource, 'read', name);
-  });
+  const rows = all.filter((row) => may(authorizer, neededFor(row)));
   return { rows, headers: rows.length < all.length && isToldOfHidden(grant) ? HIDDEN_ROWS : [] };
 }

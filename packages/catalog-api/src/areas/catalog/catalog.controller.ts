@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { type RemoteCatalogs, RemoteWrites } from '@tribune/federation';
 import { deregisterRequest, instanceRecord, nodeRecord, registerRequest, serviceNodeRecord } from '@tribune/http-api';
 import { registerCommand } from '@tribune/state-store';
@@ -122,7 +123,7 @@ export class CatalogController {
     const gateway = call.qualify(call.requiredTail('Missing gateway name'));
     return this.reads.serve(call, {
       topics: GATEWAY_TOPICS,
-      access: { ...needs('service', 'read', gateway), isFiltered: true },
+      access: { ...needs(toRead.service(gateway)), isFiltered: true },
       family: 'discovery',
       cacheable: true,
       crossesTenants: true,

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { ChainError, chainJson, compileChain, decodeOverrides, type ChainOverrides } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { activeRoot } from '@tribune/mesh';
@@ -51,7 +52,7 @@ export class DiscoveryChainController {
     const datacenter = call.query.get('compile-dc') || this.options.datacenter;
     return this.reads.serve(call, {
       topics: TOPICS,
-      access: needs('service', 'read', service),
+      access: needs(toRead.service(service)),
       family: 'discovery',
       cacheable: true,
       variant: JSON.stringify(overrides),

@@ -1,4 +1,5 @@
 import { Controller } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { exportedServices, importedServices, resolvedExports, serviceIntentions } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { movedTo, partitionOfName } from '@tribune/model';
@@ -61,7 +62,7 @@ export class ExportedServicesController {
     });
     return this.reads.serve(call, {
       topics: TOPICS,
-      access: needs('mesh', 'read', call.qualifyNode('')),
+      access: needs(toRead.mesh(call.qualifyNode(''))),
       crossesTenants: true,
       family: 'kv',
       evaluate,

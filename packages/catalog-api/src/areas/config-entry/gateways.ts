@@ -1,4 +1,4 @@
-import { VisibleTables, type Grant } from '@tribune/acl';
+import { may, toRead, VisibleTables, type Grant } from '@tribune/acl';
 import {
   apiGateway,
   gatewayServiceRecord,
@@ -60,7 +60,7 @@ export function gatewayServicesOf(
         // A wildcard also leads to services whose nodes the token may not read.
         const all = tables instanceof VisibleTables ? tables.all : tables;
         const links = await gatewayLinks(frozenTables(all), run, gateway);
-        const visible = links.filter(({ Service }) => authorizer.allows('service', 'read', Service.Name));
+        const visible = links.filter(({ Service }) => may(authorizer, toRead.service(Service.Name)));
         hasHidden = visible.length < links.length;
         return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one, hasTenants)) };
       },

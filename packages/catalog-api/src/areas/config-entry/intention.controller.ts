@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { enforce, read, type Grant } from '@tribune/acl';
+import { enforce, may, toRead, toWrite, type Grant } from '@tribune/acl';
 import {
   decideConnection,
   exactIntention,
@@ -22,7 +22,7 @@ import { intentionRecord, intentionRequest, quoteGo } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { malformedUuid, type ReadTables } from '@tribune/state-store';
-import { isInTenant, localName, type Local } from '@tribune/tenancy';
+import { isInTenant, localName, type Local, type StoredName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
@@ -101,7 +101,7 @@ export class IntentionController {
       return { kind: 'members', members: Object.fromEntries(found) };
     };
     const evaluate = (entries: StoredEntries, grant: Grant): Answered => {
-      for (const [, name] of names) if (name !== '') enforce(grant, read('intention', name));
+      for (const [, name] of names) if (name !== '') enforce(grant, toRead.intention(name));
       return { content: { kind: 'deferred', make: (run) => make(entries, run) } };
     };
     return this.read(call, 'discovery', FILTERED, evaluate, { cacheable: true });
@@ -114,7 +114,7 @@ export class IntentionController {
     const type = query.has('source-type') ? query.get('source-type') : 'consul';
     const pair = checkedPair(call, false);
     if (type !== 'consul') throw serverError(`unsupported SourceType: ${quoteGo(type)}`);
-    return this.read(call, 'plain', needs('service', 'read', pair.destination), (entries) => {
+    return this.read(call, 'plain', needs(toRead.service(pair.destination)), (entries) => {
       const { isAllowed: Allowed } = decideConnection(entries.intentionsTo(pair.destination), pair, {
         ...externalIn(entries),
         isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
@@ -210,9 +210,9 @@ export class IntentionController {
 }
 
 /** Before the question whether there is such an intention. As in Consul, one for no service is refused also without ACLs. */
-async function checkWrite({ caller }: Call, destination: string): Promise<void> {
+async function checkWrite({ caller }: Call, destination: StoredName): Promise<void> {
   const { authorizer } = await caller.grant();
-  if (localName(destination) === '' || !authorizer.allows('intention', 'write', destination))
+  if (localName(destination) === '' || !may(authorizer, toWrite.intention(destination)))
     throw new HttpError(403, 'Permission denied');
 }
 
@@ -220,4 +220,4 @@ type Answered = Pick<Evaluated, 'content' | 'isFiltered'>;
 
 /** Either side is enough. */
 const readsIntention = ({ authorizer }: Grant, { SourceName, DestinationName }: Intention): boolean =>
-  [SourceName, DestinationName].some((name) => name !== '' && authorizer.allows('intention', 'read', name));
+  [SourceName, DestinationName].some((name) => name !== '' && may(authorizer, toRead.intention(name)));

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toWrite } from '@tribune/acl';
 import { decideConnection, intentionText, isUsableIn, type ConnectionDecision } from '@tribune/config-entry';
 import {
   entriesIndex,
@@ -68,7 +69,7 @@ export class AuthorizeController {
     const connection: Connection = { source, destination, policy };
     return this.reads.serve(call, {
       topics: call.hasTenants ? ENTRY_TOPICS : INTENTION_TOPICS,
-      access: needs('service', 'write', destination),
+      access: needs(toWrite.service(destination)),
       family: 'plain',
       cacheable: true,
       alwaysCached: true,

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { Controller, Inject } from '@nestjs/common';
+import { toWrite } from '@tribune/acl';
 import { serviceNameRecord } from '@tribune/config-entry';
 import { chosenAddressesRequest } from '@tribune/http-api';
 import { serverError } from '@tribune/platform/http-error';
@@ -33,7 +34,7 @@ export class ChosenAddressesController {
     });
     checkDatacenter(request.Datacenter, this.options.datacenter);
     const tenant = call.tenantWith({ namespace: request.Namespace, partition: request.Partition });
-    await call.caller.require('mesh', 'write', call.qualifyNode('', tenant));
+    await call.caller.require(toWrite.mesh(call.qualifyNode('', tenant)));
     const addresses = request.ManualVIPs ?? [];
     if (addresses.length > ADDRESSES_MAX) {
       throw serverError(`cannot associate more than ${ADDRESSES_MAX} manual virtual IPs with the same service`);

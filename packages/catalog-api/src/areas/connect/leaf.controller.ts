@@ -1,9 +1,10 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toWrite } from '@tribune/acl';
 import type { ReadOptions } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
-import { localName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import { readOptions } from '../../http/answers/read-options';
 import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -33,14 +34,14 @@ export class LeafController {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (call.tail === '') throw serverError('URI must be either service, agent, server, or kind');
     const service = storedTail(call, this.options);
-    await call.caller.require('service', 'write', service);
+    await call.caller.require(toWrite.service(service));
     const leaf = await byAuthority(() =>
       options.index > 0 ? this.next(call, service, options) : this.leaves.current({ service }, call.caller.token),
     );
     return json(leafJson(leaf), ['X-Consul-Index', String(leaf.index), 'X-Cache', 'MISS']);
   }
 
-  private async next(call: Call, service: string, { index, waitMs }: ReadOptions): Promise<Leaf> {
+  private async next(call: Call, service: StoredName, { index, waitMs }: ReadOptions): Promise<Leaf> {
     const { limits, defaultQueryTimeMs, maxQueryTimeMs } = this.options;
     if (this.waiting >= limits.blockingQueriesMax) throw tooManyQueries();
     const over = new AbortController();

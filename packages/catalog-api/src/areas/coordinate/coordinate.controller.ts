@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { coordinateRequest } from '@tribune/http-api';
 import { serverError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
@@ -61,7 +62,7 @@ export class CoordinateController {
   node(call: Call): Answering | Promise<Answering> {
     const segment = segmentOf(call);
     const node = call.qualifyNode(call.tail);
-    return this.read(call, needs('node', 'read', node), (tables) => {
+    return this.read(call, needs(toRead.node(node)), (tables) => {
       const { index, watch, value } = coordinates(tables, node);
       const rows = value.filter(segment).map((row) => coordinateRowJson(row, call.hasTenants));
       return { index, watch, content: rows.length === 0 ? { kind: 'notFound' } : { kind: 'json', value: rows } };

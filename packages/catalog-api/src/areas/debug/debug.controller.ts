@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, may } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { RequestTokens } from '../../http/request-tokens';
@@ -60,7 +61,7 @@ export class DebugController {
   private async refusal({ caller }: Call): Promise<Reply | undefined> {
     if (!this.tokens.access.isEnabled) return this.options.enableDebug ? undefined : empty(404);
     const { authorizer } = await caller.grant();
-    return authorizer.allows('operator', 'read') ? undefined : text(403, '');
+    return may(authorizer, toRead.operator()) ? undefined : text(403, '');
   }
 
   /** A profile costs time: one at once. */

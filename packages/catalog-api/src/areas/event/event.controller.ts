@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { AccessError } from '@tribune/acl';
+import { AccessError, toRead, toWrite } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
@@ -81,7 +81,7 @@ export class EventController {
   private async events(caller: Caller, name: string): Promise<Visible<UserEvent>> {
     const events = await this.filter.matching(await this.membership.events());
     const named = name === '' ? events : events.filter((event) => event.name === name);
-    return visible(caller, named, (event) => ['event', event.name]);
+    return visible(caller, named, (event) => toRead.event(event.name));
   }
 
   private async validateFilters({ nodeFilter, serviceFilter, tagFilter }: EventFilters): Promise<void> {
@@ -103,7 +103,7 @@ export class EventController {
 /** Consul says no more than this, and has another status for unknown tokens. */
 async function mayFire(caller: Caller, name: string): Promise<void> {
   try {
-    await caller.require('event', 'write', name);
+    await caller.require(toWrite.event(name));
   } catch (error) {
     if (!(error instanceof AccessError)) throw error;
     throw error.code === 'UNKNOWN_TOKEN' ? serverError(error.message) : new HttpError(403, 'Permission denied');

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { asksForPeer, checkRecord, serviceHealthRecord } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { serveDiscovery } from '../../http/answers/discovery';
@@ -57,7 +58,7 @@ export class HealthController {
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
-    const access = { ...needs('service', 'read', name), isFiltered: true };
+    const access = { ...needs(toRead.service(name)), isFiltered: true };
     return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', evaluate });
   }
 

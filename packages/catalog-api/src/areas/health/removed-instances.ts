@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { may, toRead, type Authorizer } from '@tribune/acl';
 import { ANSWERS } from '@tribune/http-api';
 import { overrideFrom, overrideRows, type ReadTables } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
@@ -10,8 +10,7 @@ import { localName } from '@tribune/tenancy';
 export function removedInstances(tables: ReadTables, authorizer: Authorizer, service: string): readonly object[] {
   return overrideRows(tables).flatMap((row) => {
     const { removed, service: name = '', node } = overrideFrom(row);
-    const isMissed =
-      removed && name.toLowerCase() === service.toLowerCase() && authorizer.allows('service', 'read', name);
+    const isMissed = removed && name.toLowerCase() === service.toLowerCase() && may(authorizer, toRead.service(name));
     const host = isMissed ? tables.nodes.get(node) : undefined;
     return host ? [removedJson(localName(host.node), host.address, localName(row.name))] : [];
   });

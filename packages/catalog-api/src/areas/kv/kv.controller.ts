@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, toList } from '@tribune/acl';
 import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
 import { chain, Waiting } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
@@ -115,7 +116,7 @@ export class KvController {
       return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer, hasTenants));
     requireKey(key);
     const show = formOf(query, hasTenants);
-    return { access: needs('key', 'read', key), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
+    return { access: needs(toRead.key(key)), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
   }
 
   private keyOf(call: Call): StoredName {
@@ -127,8 +128,8 @@ const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>
   query.has('raw') ? asRaw : (found) => asEntry(found, hasTenants);
 
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
-function listing(prefix: string, evaluate: KeyRead['evaluate']): KeyRead {
-  const access = spansNamespaces(prefix) ? FILTERED : { ...needs('key', 'list', prefix), isFiltered: true };
+function listing(prefix: StoredName, evaluate: KeyRead['evaluate']): KeyRead {
+  const access = spansNamespaces(prefix) ? FILTERED : { ...needs(toList.keys(prefix)), isFiltered: true };
   return { access, isPrefix: true, evaluate };
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Authorizer } from '@tribune/acl';
+import { may, toList, type Authorizer } from '@tribune/acl';
 import { encodeString } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import { Writes, type Requester } from '@tribune/replica';
@@ -60,7 +60,7 @@ const NOT_FOUND = { kind: 'notFound' } as const;
 
 /** Whether the token may list the prefix in the namespace of this key. */
 const mayList = (rules: Authorizer, prefix: string, key: StoredName): boolean =>
-  rules.allows('key', 'list', qualifyLike(key, localName(prefix)));
+  may(rules, toList.keys(qualifyLike(key, localName(prefix))));
 
 /** A list of names cannot tell namespaces apart, so a key that several of them have is in it once. */
 const localKeys = (keys: readonly StoredName[], prefix: string, rules: Authorizer): readonly string[] =>

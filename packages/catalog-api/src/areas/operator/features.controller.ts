@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, toWrite } from '@tribune/acl';
 import { featureGateRequest } from '@tribune/http-api';
 import { FEATURE_GATE_SETTING, FEATURE_GATES } from '@tribune/model';
 import { setting, type SettingRow } from '@tribune/state-store';
@@ -16,7 +17,7 @@ import { FeatureGates, gateNamed, knownRow } from './feature-gates';
 import { givenIndex } from './given-index';
 
 const TOPICS = [{ kind: 'settings' }] as const;
-const READS_OPERATOR = needs('operator', 'read');
+const READS_OPERATOR = needs(toRead.operator());
 const UNKNOWN: readonly string[] = ['X-Consul-Feature-Gates-Uninitialized', 'true'];
 
 /** Switches for features that change what existing configuration does. */
@@ -59,7 +60,7 @@ export class FeaturesController {
     );
     const atIndex = givenIndex(call, 'error parsing cas value: ') ?? 0;
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     return json(await this.gates.set(gateNamed(name), { enabled, atIndex }, call.caller));
   }
 

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import type { GOSSIP_EVENTS } from '@tribune/http-api';
 import type { Detection, MembershipApi } from '@tribune/protocol';
 import type { Call } from '../../http/call';
@@ -17,7 +18,7 @@ export class GossipLogController {
   @Serves('GET /v1/operator/gossip/log')
   async list({ query, caller }: Call): Promise<Reply> {
     const limit = limitOf(query);
-    await caller.require('operator', 'read');
+    await caller.require(toRead.operator());
     const pool = query.has('wan') ? 'wan' : 'lan';
     const node = query.get('node');
     const all = await this.membership.detections();

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, toWrite } from '@tribune/acl';
 import { RemoteWrites, type RemoteCatalogs } from '@tribune/federation';
 import { keyringRequest, parseGoBool } from '@tribune/http-api';
 import { partitionOfPool } from '@tribune/model';
@@ -37,7 +38,7 @@ export class KeyringController {
   async list(call: Call): Promise<Reply> {
     const relayFactor = relayFactorOf(call.query);
     const isLocalOnly = localOnlyOf(call.query) ?? false;
-    await call.caller.require('keyring', 'read');
+    await call.caller.require(toRead.keyring());
     return json(await this.everywhere(call, Buffer.alloc(0), await this.run('list', '', relayFactor), isLocalOnly));
   }
 
@@ -63,7 +64,7 @@ export class KeyringController {
     if (localOnlyOf(call.query) === true) {
       throw badRequest('Invalid use of local-only: local-only can only be set for list requests');
     }
-    await call.caller.require('keyring', 'write');
+    await call.caller.require(toWrite.keyring());
     await this.everywhere(call, body, await this.run(operation, Key, relayFactor), false);
     return empty(200);
   }

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, may } from '@tribune/acl';
 import { LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/forwarding';
 import type { Metrics } from '@tribune/platform';
@@ -22,13 +23,13 @@ export class LimitsController {
   @Serves('GET /v1/operator/limits')
   async counts({ query, caller }: Call): Promise<Reply> {
     checkDatacenter(query.get('dc'), this.options.datacenter);
-    await caller.require('operator', 'read');
+    await caller.require(toRead.operator());
     const own = countsIn(await this.metrics.readOne(LIMITED_METRIC));
     const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/limits?local', caller);
     const others = asked as readonly (LimitReport | undefined)[];
     const counts = allCounts([own, ...others]);
     // As in the history, the addresses of clients are only for those who may read access control.
-    if (!(await caller.grant()).authorizer.allows('acl', 'read')) return json(counts);
+    if (!may((await caller.grant()).authorizer, toRead.acl())) return json(counts);
     const ownClients = clientsIn(await this.metrics.readOne(LIMITED_CLIENT_METRIC));
     return json({ ...counts, Clients: recentClients([...ownClients, ...others.flatMap((one) => one?.Clients ?? [])]) });
   }

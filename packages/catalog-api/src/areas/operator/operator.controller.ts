@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead, toWrite } from '@tribune/acl';
 import { autopilotRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
@@ -31,7 +32,7 @@ export class OperatorController {
   async configuration(call: Call): Promise<Reply> {
     readOptions(call, 0);
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     const [{ servers }, { appliedIndex }] = await Promise.all([this.operator.configuration(), this.state.status()]);
     const rows = servers.map((server) => ({
       ID: server.id,
@@ -50,7 +51,7 @@ export class OperatorController {
   @Serves('GET /v1/operator/raft/terms')
   async terms(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     return json((await this.state.terms()).toReversed().map(termJson));
   }
 
@@ -58,14 +59,14 @@ export class OperatorController {
   @Serves('GET /v1/operator/raft/servers')
   async servers(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     return json((await this.reports.all()).map(serverReportJson));
   }
 
   @Serves('DELETE /v1/operator/raft/peer')
   async removePeer(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     const id = call.query.get('id');
     const address = call.query.get('address');
     if (id === '' && address === '') {
@@ -79,7 +80,7 @@ export class OperatorController {
   @Serves('POST /v1/operator/raft/transfer-leader')
   async transferLeader(call: Call): Promise<Reply> {
     this.checkLocal(call);
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     await this.operator.transferLeadership(call.query.get('id') || undefined, call.caller.token);
     return json({ Success: true });
   }
@@ -88,7 +89,7 @@ export class OperatorController {
   async autopilot(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     return json(await this.operator.autopilot(consistency === 'stale'));
   }
 
@@ -98,7 +99,7 @@ export class OperatorController {
     const config = decodeBytes(call, body, autopilotRequest, true, 'Error parsing autopilot config: ');
     const cas = givenIndex(call, 'Error parsing cas value: ');
     this.checkLocal(call);
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     return json(await this.operator.setAutopilot(config, cas, call.caller));
   }
 
@@ -106,7 +107,7 @@ export class OperatorController {
   async health(call: Call): Promise<Reply> {
     readOptions(call, 0);
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
     return json(healthJson(servers, status), [], isHealthy(servers) ? 200 : 429);
   }
@@ -115,7 +116,7 @@ export class OperatorController {
   async autopilotState(call: Call): Promise<Reply> {
     readOptions(call, 0);
     this.checkLocal(call);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
     return json(stateJson({ servers, status, ...(await this.operator.voteLabels()) }));
   }

@@ -1,4 +1,5 @@
 import { Controller } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { RPC_METHODS } from '@tribune/model';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
@@ -8,7 +9,7 @@ import { Serves } from '../../http/route';
 export class RpcMethodsController {
   @Serves('GET /v1/internal/rpc/methods')
   async list({ caller }: Call): Promise<Reply> {
-    await caller.require('operator', 'read');
+    await caller.require(toRead.operator());
     return json(RPC_METHODS);
   }
 }

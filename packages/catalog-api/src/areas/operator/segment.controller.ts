@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { segmentsOf } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
@@ -21,7 +22,7 @@ export class SegmentController {
   async list(call: Call): Promise<Reply> {
     readOptions(call, 0);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     const members = await this.membership.members('lan');
     const servers = members.filter(({ tags, status }) => tags.role === 'consul' && status === 'alive');
     return json([...new Set(['', ...servers.flatMap(segmentsOf)])].sort());

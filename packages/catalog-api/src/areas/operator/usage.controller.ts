@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import type { ServiceInstance } from '@tribune/model';
 import { notFound } from '@tribune/platform/http-error';
 import { hasTenants, usageOf, usageOfInstances, type ReadTables, type Usage } from '@tribune/state-store';
@@ -39,7 +40,7 @@ export class UsageController {
     };
     return this.reads.serve(call, {
       topics: CATALOG,
-      access: needs('operator', 'read'),
+      access: needs(toRead.operator()),
       family: 'discovery',
       cacheable: true,
       evaluate,

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import type { Grant } from '@tribune/acl';
+import { may, toWrite, type Grant } from '@tribune/acl';
 import { overrideRequest, quoteGo } from '@tribune/http-api';
 import type { Clock } from '@tribune/platform';
 import { badRequest, notFound } from '@tribune/platform/http-error';
@@ -98,7 +98,7 @@ function overridesFor(tables: ReadTables, node: StoredName, tenant: Tenant, { au
   const others = ['nodes', 'services', 'checks'].map((table) => tables.indexes.get(table));
   const isVisible = (id: StoredName): boolean =>
     (id === '' ? tables.nodes.get(node) : tables.services.get(node, id)) !== undefined ||
-    authorizer.allows('node', 'write', node);
+    may(authorizer, toWrite.node(node));
   const visible = [...overridesOn(tables, node)].filter(
     ([id]) => (id === '' || isInTenant(tenant, id)) && isVisible(id),
   );

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { AccessError, serverSecret } from '@tribune/acl';
+import { AccessError, may, serverSecret, toRead, toWrite } from '@tribune/acl';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES } from '@tribune/config-entry/stored-entries';
 import {
   namedExports,
@@ -178,9 +178,9 @@ export class PeeringController {
         content: {
           kind: 'deferred',
           make: async (run) => {
-            const isShown = (name: string): boolean =>
+            const isShown = (name: StoredName): boolean =>
               isInTenant(call.tenant, name) &&
-              (authorizer.allows('mesh', 'write', call.qualifyNode('')) || authorizer.allows('service', 'read', name));
+              (may(authorizer, toWrite.mesh(call.qualifyNode(''))) || may(authorizer, toRead.service(name)));
             const names = (await exported(run)).filter(isShown);
             return { kind: 'json', value: names.map((name) => summaryJson(new ServiceSummary(name), call.hasTenants)) };
           },
@@ -213,7 +213,7 @@ export class PeeringController {
     const variant = `${this.peers.revision}/${this.streams.revision}`;
     return this.reads.serve(call, {
       topics: TOPICS,
-      access: needs('peering', 'read', call.qualifyNode('')),
+      access: needs(toRead.peering(call.qualifyNode(''))),
       crossesTenants: true,
       family,
       variant,

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
+import { toWrite } from '@tribune/acl';
 import {
   contactOf,
   decodePeeringToken,
@@ -19,7 +20,7 @@ import {
 import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
-import { inPartitionOf, metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
+import { metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
@@ -53,7 +54,7 @@ export class PeeringService {
   async generateToken(caller: Caller, name: StoredName, meta: Meta, external: readonly string[]): Promise<string> {
     checkName(name);
     checkMeta(meta);
-    await caller.require('peering', 'write', inPartitionOf(name, ''));
+    await caller.require(toWrite.peering(name));
     const own = await this.contact.own();
     const secret = randomBytes(32).toString('hex');
     const id = this.random.uuid();
@@ -85,7 +86,7 @@ export class PeeringService {
     checkName(name);
     const token = decoded(text);
     checkMeta(meta);
-    await caller.require('peering', 'write', inPartitionOf(name, ''));
+    await caller.require(toWrite.peering(name));
     await this.earlier.read((tables) => checkPeer(tables, name, token));
     const contact = contactOf(token);
     const isDone = await this.establishStream(caller, name, token, contact, meta);
@@ -99,7 +100,7 @@ export class PeeringService {
 
   /** Also on the other side, if it answers. */
   async delete(caller: Caller, name: StoredName): Promise<void> {
-    await caller.require('peering', 'write', inPartitionOf(name, ''));
+    await caller.require(toWrite.peering(name));
     const peering = await this.earlier.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
     const { contact, State, stream } = peering;

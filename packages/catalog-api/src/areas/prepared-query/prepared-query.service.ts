@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEntry, VisibleTables, type Grant } from '@tribune/acl';
+import { enforceEntry, may, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
 import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { tokenAbroad, withWanAddresses } from '@tribune/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
@@ -303,12 +303,12 @@ const isNamed = (query: PreparedQuery): boolean => query.Name !== '' || isTempla
 
 /** Queries without a name are listed only for management tokens. */
 function listsQuery({ authorizer }: Grant, query: PreparedQuery): boolean {
-  return authorizer.allows('acl', 'write') || (isNamed(query) && authorizer.allows('query', 'read', query.Name));
+  return may(authorizer, toWrite.acl()) || (isNamed(query) && may(authorizer, toRead.query(query.Name)));
 }
 
 /** Only management tokens see the token of a query. */
 function visibleJson({ query, row }: StoredQuery, { authorizer }: Grant, hasTenants: boolean): object {
-  const isHidden = query.Token !== '' && !authorizer.allows('acl', 'write');
+  const isHidden = query.Token !== '' && !may(authorizer, toWrite.acl());
   return preparedQueryJson(isHidden ? { ...query, Token: '<hidden>' } : query, row, hasTenants);
 }
 

@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import type { Metrics, Telemetry } from '@tribune/platform';
 import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
@@ -34,11 +35,7 @@ export class ProbesController {
   /** The same as `/v1/agent/metrics`, with the same permission. */
   @Serves('GET /metrics')
   async scrape(call: Call): Promise<Reply> {
-    await call.caller.require(
-      'agent',
-      'read',
-      inPartition(this.options.partition ?? DEFAULT_NAME, this.options.nodeName),
-    );
+    await call.caller.require(toRead.agent(inPartition(this.options.partition ?? DEFAULT_NAME, this.options.nodeName)));
     return bytes(
       'text/plain; version=0.0.4; charset=utf-8',
       (await this.metrics.expose(await shownMetrics(call))) + (await this.telemetry.expose()),

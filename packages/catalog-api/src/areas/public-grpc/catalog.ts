@@ -1,4 +1,4 @@
-import type { Authorizer, Grant } from '@tribune/acl';
+import { may, toRead, type Authorizer, type Grant } from '@tribune/acl';
 import { mayReadImported, type PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { decodeJson, serviceQuery, type ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
@@ -126,7 +126,7 @@ export class PublicCatalog implements CatalogApi {
     const gateway = query.ingress ? 'ingress-gateway' : query.apiGateway ? 'api-gateway' : undefined;
     if (gateway)
       return this.collaborators.state.read(GATEWAY_TOPICS, scope, (tables, { authorizer }) =>
-        authorizer.allows('service', 'read', service)
+        may(authorizer, toRead.service(service))
           ? gatewaysTo(tables, service, gateway).flatMap((name) => instancesOf(tables, name, query))
           : [],
       );
@@ -179,7 +179,7 @@ export class PublicCatalog implements CatalogApi {
     if (service === '') throw invalidArgument('service', 'is empty');
     const addressOf = ({ entries }: ReadTables, { authorizer }: Grant): string => {
       const isAllowed =
-        peer === '' ? authorizer.allows('service', 'read', service) : mayReadImported(authorizer, tenantOf(service));
+        peer === '' ? may(authorizer, toRead.service(service)) : mayReadImported(authorizer, tenantOf(service));
       const entry =
         peer === ''
           ? entries.get(VIRTUAL_ADDRESS, lowerCased(service))

@@ -1,4 +1,4 @@
-import { transactionErrors, visibleResults, type Grant, type Requirement } from '@tribune/acl';
+import { toList, toRead, transactionErrors, visibleResults, type Grant } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import {
@@ -58,11 +58,7 @@ export class PublicKv implements KvApi {
   async get(key: StoredName, { revision, ...options }: KvGet = {}): Promise<Revisioned<KvEntry | undefined>> {
     checkKey('key', key);
     if (revision !== undefined) return { revision, value: await this.entryAt(key, revision) };
-    return this.collaborators.state.readKeys(key, options, (tables) => kvGet(tables, key).value, {
-      resource: 'key',
-      permission: 'read',
-      name: key,
-    });
+    return this.collaborators.state.readKeys(key, options, (tables) => kvGet(tables, key).value, toRead.key(key));
   }
 
   async history({ key, before, limit = VERSIONS }: KvHistoryRequest): Promise<KvHistory> {
@@ -104,7 +100,7 @@ export class PublicKv implements KvApi {
       prefix,
       options,
       (tables) => kvList(tables, prefix).value,
-      listing(prefix),
+      toList.keys(prefix),
     );
   }
 
@@ -114,7 +110,7 @@ export class PublicKv implements KvApi {
       prefix,
       options,
       (tables) => kvKeys(tables, prefix, separator).value,
-      listing(prefix),
+      toList.keys(prefix),
     );
   }
 
@@ -146,10 +142,10 @@ export class PublicKv implements KvApi {
   }
 
   /** Whoever may read a key may read its history. */
-  private withHistory<T>(key: string, read: (history: KeyHistory, reader: Reader) => Promise<T>): Promise<T> {
+  private withHistory<T>(key: StoredName, read: (history: KeyHistory, reader: Reader) => Promise<T>): Promise<T> {
     const { state, history } = this.collaborators;
     return withApiErrors(async () => {
-      await state.caller.require('key', 'read', key);
+      await state.caller.require(toRead.key(key));
       return read(history, { token: state.caller.token });
     });
   }
@@ -158,7 +154,7 @@ export class PublicKv implements KvApi {
     const { state } = this.collaborators;
     const forget = await state.watchesKeys(prefix);
     try {
-      yield* state.watchKeys(prefix, options, signal, listing(prefix));
+      yield* state.watchKeys(prefix, options, signal, toList.keys(prefix));
     } finally {
       forget();
     }
@@ -175,7 +171,6 @@ const publicVersion = (version: RowVersion<'kv'>): KvVersion => ({
 });
 
 /** Only with `enable_key_list_policy`. */
-const listing = (prefix: string): Requirement => ({ resource: 'key', permission: 'list', name: prefix });
 
 function putOperation({ key, value, flags = 0n, condition }: KvPut): KvOperation {
   switch (condition?.kind) {

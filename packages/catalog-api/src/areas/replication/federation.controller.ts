@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { canReadRow, type Grant } from '@tribune/acl';
+import { canReadRow, may, toRead, type Grant } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import { FEDERATION_STATE, type FederationState } from '@tribune/model';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
@@ -12,7 +12,7 @@ import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 
 const TOPICS = [{ kind: 'entries', of: FEDERATION_STATE }] as const;
-const READS_OPERATOR = needs('operator', 'read');
+const READS_OPERATOR = needs(toRead.operator());
 
 /** Where the mesh gateways of all datacenters are. */
 @Controller()
@@ -56,7 +56,7 @@ export class FederationController {
 /** Consul's agents ask with the token of their mesh gateway, which may read services and nodes but is no operator. */
 function readableGateways(tables: ReadTables, { authorizer }: Grant, hasTenants: boolean): Evaluated {
   const { index, watch, value: rows } = entries(tables, FEDERATION_STATE);
-  const isOperator = authorizer.allows('operator', 'read');
+  const isOperator = may(authorizer, toRead.operator());
   let hasHidden = false;
   const datacenters = rows.flatMap((row) => {
     const { gateways } = stateOf(row);

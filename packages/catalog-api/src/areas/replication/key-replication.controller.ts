@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { FROM_PRIMARY, ruleId, SinglePass, type ReplicationRule, type ReplicationStatus } from '@tribune/federation';
 import { keyRuleRequest } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
@@ -31,7 +32,7 @@ export class KeyReplicationController {
   @Serves('GET /v1/internal/replication')
   async status(call: Call): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('operator', 'read');
+    await call.caller.require(toRead.operator());
     const { value: rows } = await this.fence.read(TOPICS, true, ({ entries }) => entries.ofKind(REPLICATION_STATUS));
     // A former configuration may have had others.
     const { datacenter, primaryDatacenter = datacenter, keyRules = [] } = this.options;

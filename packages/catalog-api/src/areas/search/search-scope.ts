@@ -1,4 +1,4 @@
-import { canReadRow, type Authorizer } from '@tribune/acl';
+import { canReadRow, may, toList, type Authorizer } from '@tribune/acl';
 import type { Searched } from '@tribune/http-api';
 import type { KvEntry, Node, ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
@@ -37,7 +37,7 @@ export class SearchScope {
   readonly seesInstance = (row: ServiceInstance): boolean => this.tell(canReadRow(this.authorizer, 'services', row));
   /** With `enable_key_list_policy`, who may read a key may not always learn that it exists. */
   readonly seesKey = (row: KvEntry): boolean =>
-    this.tell(canReadRow(this.authorizer, 'kv', row) && this.authorizer.allows('key', 'list', row.key));
+    this.tell(canReadRow(this.authorizer, 'kv', row) && may(this.authorizer, toList.keys(row.key)));
 
   private tell(isVisible: boolean): boolean {
     if (!isVisible) this.hasHidden = true;

@@ -1,7 +1,8 @@
 import { Controller } from '@nestjs/common';
+import { toRead, may } from '@tribune/acl';
 import type { KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { isUnder, localName, qualify, type StoredName } from '@tribune/tenancy';
+import { isUnder, localName, type StoredName } from '@tribune/tenancy';
 import { SingleReads } from '../../http/answers/single-reads';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';
@@ -23,7 +24,7 @@ export class LocksController {
     return this.reads.answer(call, sessionsAndKeys(prefix), async ({ sessions, kv }, { authorizer }, run) => {
       const held: KvEntry[] = [];
       await run.each([...sessions.rows()], ({ id }) => void held.push(...kv.heldBy(id).filter(isAsked)));
-      const visible = held.filter(({ key }) => authorizer.allows('key', 'read', key));
+      const visible = held.filter(({ key }) => may(authorizer, toRead.key(key)));
       const locks = visible.map(({ key, session }) => ({ Session: session, Key: localName(key) }));
       return { members: { Locks: locks }, isFiltered: visible.length < held.length };
     });
@@ -31,16 +32,16 @@ export class LocksController {
 
   @Serves('GET /v1/session/locks/{node}')
   async onNode(call: Call): Promise<Reply> {
-    const name = call.requiredTail('Missing node name');
-    const node = call.qualifyNode(name);
+    const node = call.qualifyNode(call.requiredTail('Missing node name'));
     return this.reads.answer(call, sessionsAndKeys(call.qualify('')), async ({ sessions, kv }, { authorizer }) => {
       const held = sessions
         .onNode(node)
-        .flatMap(({ id }) => kv.heldBy(id).map(({ key }) => ({ Session: id, Key: key })));
-      const maySee = authorizer.allows('session', 'read', qualify(call.tenant, name));
-      const visible = held.filter(({ Key }) => maySee && authorizer.allows('key', 'read', Key));
+        .flatMap((session) => kv.heldBy(session.id).map(({ key }) => ({ session, key })));
+      const visible = held.filter(
+        ({ session, key }) => may(authorizer, toRead.session(session)) && may(authorizer, toRead.key(key)),
+      );
       return {
-        members: { Locks: visible.map(({ Session, Key }) => ({ Session, Key: localName(Key) })) },
+        members: { Locks: visible.map(({ session, key }) => ({ Session: session.id, Key: localName(key) })) },
         isFiltered: visible.length < held.length,
       };
     });

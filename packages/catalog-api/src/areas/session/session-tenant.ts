@@ -1,3 +1,4 @@
+import { toRead } from '@tribune/acl';
 import type { Session, Unindexed } from '@tribune/model';
 import { isDefaultTenant, localName, qualify, unscoped, type Local, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
@@ -15,7 +16,7 @@ export async function sessionIn(
   // The result tells whether such a check exists, and whether it is critical.
   for (const namespace of new Set(serviceChecks?.map((check) => check.namespace)))
     if (namespace !== tenant.namespace)
-      await call.caller.require('service', 'read', qualify({ ...tenant, namespace }, ''));
+      await call.caller.require(toRead.service(qualify({ ...tenant, namespace }, '')));
   return {
     ...given,
     node: call.qualifyNode(given.node, tenant),

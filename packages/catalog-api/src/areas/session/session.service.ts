@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { sessionName } from '@tribune/acl';
+import { toWrite } from '@tribune/acl';
 import {
   formatGoDuration,
   goDurationProblem,
@@ -83,7 +83,7 @@ export class SessionService {
     if (!needsOnlyTtl(session) || (await this.hasNode(session.node))) return session;
     const node = leasedNode(this.options.datacenter, leasedNodeOf(session.node));
     if (!(await this.hasNode(node.node))) {
-      await caller.require('session', 'write', sessionName({ ...session, node: node.node }));
+      await caller.require(toWrite.session({ ...session, node: node.node }));
       await this.writes.propose({ type: 'register', node, skipNodeUpdate: true, checks: [] }, caller);
     }
     return { ...session, node: node.node, nodeChecks: [] };

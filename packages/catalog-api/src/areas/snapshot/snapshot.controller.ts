@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toWrite } from '@tribune/acl';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
@@ -23,7 +24,7 @@ export class SnapshotController {
   async save(call: Call): Promise<Reply> {
     const isStale = readOptions(call, 0).consistency === 'stale';
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('acl', 'write');
+    await call.caller.require(toWrite.acl());
     const { index, file } = await this.snapshots.save(isStale, call.signal, call.caller.token);
     const { leaderAddress, lastContactMs } = await this.state.status();
     const contactMs = isStale && Number.isFinite(lastContactMs) ? Math.round(lastContactMs) : 0;
@@ -37,7 +38,7 @@ export class SnapshotController {
   @Serves('PUT /v1/snapshot/stored')
   async stored(call: Call): Promise<Reply> {
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('acl', 'write');
+    await call.caller.require(toWrite.acl());
     const size = call.query.get('size') || '0';
     if (!/^\d{1,15}$/.test(size)) throw badRequest('size must be a number of bytes');
     await this.snapshots.remember(Number(size), call.caller);
@@ -48,7 +49,7 @@ export class SnapshotController {
   async restore(call: Call): Promise<Reply> {
     readOptions(call, 0);
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
-    await call.caller.require('acl', 'write');
+    await call.caller.require(toWrite.acl());
     await this.snapshots.restore(call.upload(), call.query.has('partial'), call.caller);
     return empty(200);
   }

@@ -1,4 +1,4 @@
-import { serverSecret, type Authorizer, type Requirement } from '@tribune/acl';
+import { serverSecret, toList, type Authorizer, type Requirement } from '@tribune/acl';
 import { encodeJson, encodeString, instanceRecord, nodeRecord } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
@@ -122,7 +122,7 @@ const events = ({ tenant, hasTenants }: Call): Topic<RecordedEvent, never> => ({
 const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvEntry, StoredName> => ({
   name: topic,
   // Only with `enable_key_list_policy`. For `*`, every namespace must allow it.
-  requires: { resource: 'key', permission: 'list', name: prefix },
+  requires: toList.keys(prefix),
   keyPrefix: prefix,
   open: ({ watches }, rules, reader) => watchedKeys(watches, prefix, rules, reader),
   rowText: (entry) => encodeKvEntry(entry, false, hasTenants),

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { serverSecret } from '@tribune/acl';
+import { serverSecret, toWrite } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { quoteGo } from '@tribune/http-api';
 import { NAMESPACE, namespaceEntryName, type Namespace } from '@tribune/model';
@@ -44,7 +44,7 @@ export class NamespaceRestoreController {
     const tenant = { partition: call.tenant.partition, namespace: requestedName(call, 'Namespace') };
     checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.fence.pass();
-    await call.caller.require('operator', 'write');
+    await call.caller.require(toWrite.operator());
     await this.tenants.awaitDeletion((tables) => namespaceOf(tables, tenant), DELETION_WAIT_MS);
     if (namespaceOf(view.tables, tenant)?.DeletedAt) throw conflict(tenant, 'its deletion has not ended yet');
     // Only the servers may read the history of a deleted namespace, and write all kinds of its rows.

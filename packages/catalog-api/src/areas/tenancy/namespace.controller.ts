@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { canReadNamespace, defaultLinks, denied, type Grant } from '@tribune/acl';
+import { canReadNamespace, defaultLinks, denied, toRead, type Grant } from '@tribune/acl';
 import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
 import { metadataProblem, type Namespace } from '@tribune/model';
 import type { Random } from '@tribune/platform';
@@ -81,8 +81,7 @@ export class NamespaceController {
 }
 
 function requireRead(grant: Grant, tenant: Tenant): void {
-  if (!canReadNamespace(grant.authorizer, tenant))
-    throw denied(grant, { resource: 'operator', permission: 'read', name: '' });
+  if (!canReadNamespace(grant.authorizer, tenant)) throw denied(grant, toRead.operator());
 }
 
 /** A write replaces everything that a client can set, except a quota that it does not mention. */

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { canReadPartition, denied } from '@tribune/acl';
+import { canReadPartition, denied, toRead } from '@tribune/acl';
 import { partitionRecord, quoteGo } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest } from '@tribune/platform/http-error';
@@ -40,7 +40,7 @@ export class PartitionController {
   read(call: Call): Answering | Promise<Answering> {
     const name = requestedName(call, 'Partition');
     return this.serve(call, (tables, grant) => {
-      if (!canReadPartition(grant, name)) throw denied(grant, { resource: 'operator', permission: 'read', name: '' });
+      if (!canReadPartition(grant, name)) throw denied(grant, toRead.operator());
       return tenantResponse(tables, partitionJson(tables, name), `Partition not found for ${quoteGo(name)}`);
     });
   }

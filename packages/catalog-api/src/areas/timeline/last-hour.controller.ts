@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import type { Authorizer } from '@tribune/acl';
+import { may, toRead, type Authorizer } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import { isInTenant, localName, tenantOf, type StoredName } from '@tribune/tenancy';
@@ -23,12 +23,11 @@ const MEMBERS = { services: 'Services', nodes: 'Nodes' } as const;
 type MayKnow = (authorizer: Authorizer, tables: ReadTables, name: StoredName) => boolean;
 
 const mayKnowService: MayKnow = (authorizer, { services }, name) =>
-  authorizer.allows('service', 'read', name) &&
-  services.named(name).every(({ node }) => authorizer.allows('node', 'read', node));
+  may(authorizer, toRead.service(name)) && services.named(name).every(({ node }) => may(authorizer, toRead.node(node)));
 
 const mayKnowNode: MayKnow = (authorizer, { services }, name) =>
-  authorizer.allows('node', 'read', name) &&
-  services.onNode(name).every(({ service }) => authorizer.allows('service', 'read', service));
+  may(authorizer, toRead.node(name)) &&
+  services.onNode(name).every(({ service }) => may(authorizer, toRead.service(service)));
 
 /** The last hour of health in a short form, for lists of thousands of services or nodes. */
 @Controller()

@@ -1,4 +1,4 @@
-import { canReadEntry, type Authorizer } from '@tribune/acl';
+import { canReadEntry, may, toRead, type Authorizer } from '@tribune/acl';
 import {
   boundApiGateway,
   compileChain,
@@ -109,8 +109,8 @@ class MeshCalls {
 
   add(source: StoredName, destination: StoredName, isRegistered: boolean): void {
     if (source === destination || this.callers.get(destination)?.has(source)) return;
-    const isShown = (name: string): boolean =>
-      !isWildcard(name) && this.request.authorizer.allows('service', 'read', name);
+    const isShown = (name: StoredName): boolean =>
+      !isWildcard(name) && may(this.request.authorizer, toRead.service(name));
     if (![source, destination].some((name) => isInTenant(this.request.tenant, name))) return;
     if (!isShown(source) || !isShown(destination)) return;
     this.isCut ||= this.count === CALLS_MAX;

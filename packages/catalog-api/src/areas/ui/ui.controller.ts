@@ -1,7 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { nodeInfoRecord, quoteGo, serviceHealthRecord } from '@tribune/http-api';
 import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
+import type { StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { CATALOG } from '../../http/answers/discovery';
@@ -68,7 +70,7 @@ export class UiController {
     const evaluate: ReadSpec['evaluate'] = (tables) => wholeCatalog(tables, overviewQuery(call.hasTenants));
     return this.reads.serve(call, {
       topics: CATALOG,
-      access: needs('operator', 'read'),
+      access: needs(toRead.operator()),
       family: 'plain',
       crossesTenants: true,
       evaluate,
@@ -120,8 +122,8 @@ export class UiController {
   }
 
   /** Of one service, which the token must be allowed to read. Its neighbours can be in other tenants. */
-  private serveMesh(call: Call, service: string, query: CatalogQuery): Answering | Promise<Answering> {
-    const access = { ...needs('service', 'read', service), isFiltered: true };
+  private serveMesh(call: Call, service: StoredName, query: CatalogQuery): Answering | Promise<Answering> {
+    const access = { ...needs(toRead.service(service)), isFiltered: true };
     return this.serve(call, (tables) => wholeMesh(tables, query), { access, crossesTenants: true });
   }
 

@@ -1,4 +1,4 @@
-import { ANONYMOUS_ACCESSOR, type Grant, type Permission, type Resource } from '@tribune/acl';
+import { ANONYMOUS_ACCESSOR, type Grant, type Requirement } from '@tribune/acl';
 import type { ReadAccess } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
 import type { Evaluated } from './content';
@@ -9,10 +9,7 @@ export type { ReadAccess };
 export const PUBLIC: ReadAccess = { isFiltered: false };
 export const FILTERED: ReadAccess = { isFiltered: true };
 
-export const needs = (resource: Resource, permission: Permission, name = ''): ReadAccess => ({
-  requires: { resource, permission, name },
-  isFiltered: false,
-});
+export const needs = (requires: Requirement): ReadAccess => ({ requires, isFiltered: false });
 
 /** The header of answers without the rows that the token may not read. */
 export const HIDDEN_ROWS: readonly string[] = ['X-Consul-Results-Filtered-By-Acls', 'true'];

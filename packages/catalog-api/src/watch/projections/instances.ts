@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { canReadRow, may, toRead, type Authorizer } from '@tribune/acl';
 import type { CheckServiceNode, ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import {
@@ -40,7 +40,7 @@ export function instanceProjection(
 
 function connectProjection(service: StoredName, rules: Authorizer): Projection<CheckServiceNode, InstanceKey> {
   const name = service.toLowerCase();
-  const isReadable = rules.allows('service', 'read', service);
+  const isReadable = may(rules, toRead.service(service));
   return {
     topics: [{ kind: 'service', service }],
     watch: (tables) => connectWatch(service, linkedGateways(tables, service)),
@@ -100,10 +100,7 @@ function instanceChanges(
     *changes(tables, revisions) {
       const isChosen = choose(tables);
       const isMember = (one: ServiceInstance | undefined): one is ServiceInstance =>
-        one !== undefined &&
-        isChosen(one) &&
-        rules.allows('node', 'read', one.node) &&
-        rules.allows('service', 'read', one.service);
+        one !== undefined && isChosen(one) && canReadRow(rules, 'services', one);
       const rows = new PastRows(tables, revisions);
       for (const { revision, deltas } of revisions) {
         const touched = new Map<string, InstanceKey>();
@@ -144,6 +141,5 @@ function touchedBy(delta: Delta, rows: PastRows): readonly InstanceKey[] {
 
 function visibleHealth(one: CheckServiceNode | undefined, rules: Authorizer): CheckServiceNode | undefined {
   if (!one || rules.isUnlimited) return one;
-  const isVisible = (name: string): boolean => name === '' || rules.allows('service', 'read', name);
-  return { ...one, checks: one.checks.filter(({ serviceName }) => isVisible(serviceName)) };
+  return { ...one, checks: one.checks.filter((check) => canReadRow(rules, 'checks', check)) };
 }

@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { may, toRead, type Authorizer } from '@tribune/acl';
 import { inPartitionOf, STAGED_KEY, type KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import {
@@ -44,6 +44,6 @@ export const keyProjection = (
     rowChanges<KvEntry>(revisions, (delta, changed) => {
       if (delta.table !== 'kv') return;
       const { key } = delta.row;
-      if (coversKey(prefix, key) && rules.allows('key', 'read', key)) changed.set(key, rowAfter(delta));
+      if (coversKey(prefix, key) && may(rules, toRead.key(key))) changed.set(key, rowAfter(delta));
     }),
 });

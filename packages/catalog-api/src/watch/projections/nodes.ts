@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { may, toRead, type Authorizer } from '@tribune/acl';
 import type { Node } from '@tribune/model';
 import { inTenant, listNodes, rowAfter } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
@@ -11,9 +11,9 @@ export function nodeProjection(
   tenant = DEFAULT_TENANT,
 ): Projection<Node, StoredName> {
   const wanted = only?.toLowerCase();
-  const isWanted = (name: string): boolean =>
+  const isWanted = (name: StoredName): boolean =>
     (wanted === undefined ? tenantOf(name).partition === tenant.partition : name.toLowerCase() === wanted) &&
-    rules.allows('node', 'read', name);
+    may(rules, toRead.node(name));
   return {
     topics: only === undefined ? [{ kind: 'catalog' }] : [{ kind: 'node', node: only }],
     watch: [wanted === undefined ? 'nodes' : `node/${wanted}`],

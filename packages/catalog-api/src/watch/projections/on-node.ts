@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { canReadRow, type Authorizer } from '@tribune/acl';
 import type { HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { inTenant, isRowIn, type Delta, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
@@ -20,10 +20,7 @@ export function onNodeProjection(
   tenant = DEFAULT_TENANT,
 ): Projection<RowOnNode, RowOnNodeKey> {
   const wanted = name.toLowerCase();
-  const isReadable = ({ table, row }: RowOnNode): boolean =>
-    rules.allows('node', 'read', row.node) &&
-    (table === 'nodes' || readsService(rules, table === 'services' ? row.service : row.serviceName));
-  const isVisible = (one: RowOnNode): boolean => isRowIn(tenant, one) && isReadable(one);
+  const isVisible = (one: RowOnNode): boolean => isRowIn(tenant, one) && canReadRow(rules, one.table, one.row);
   return {
     topics: [{ kind: 'node', node: name }],
     watch: [`node/${wanted}`],
@@ -41,9 +38,6 @@ export function onNodeProjection(
       }),
   };
 }
-
-const readsService = (rules: Authorizer, service: string): boolean =>
-  service === '' || rules.allows('service', 'read', service);
 
 function rowsOn(tables: ReadTables, name: StoredName): readonly RowOnNode[] {
   const node = tables.nodes.get(name);

@@ -1,4 +1,4 @@
-import type { Authorizer } from '@tribune/acl';
+import { may, toRead, type Authorizer } from '@tribune/acl';
 import { inTenant, listServices, type Delta } from '@tribune/state-store';
 import { DEFAULT_TENANT, isInTenant, type StoredName } from '@tribune/tenancy';
 import { PastRows } from '../past-rows';
@@ -17,10 +17,10 @@ export const serviceNameProjection = (
     const rows = new PastRows(tables, revisions);
     // The name can have another letter case than that of other instances.
     const exists = (name: StoredName): boolean =>
-      rows.someInstance(name, ({ service, node }) => service === name && rules.allows('node', 'read', node));
+      rows.someInstance(name, ({ service, node }) => service === name && may(rules, toRead.node(node)));
     for (const { revision, deltas } of revisions) {
       const names = [...new Set(deltas.flatMap(comingOrGoing))].filter(
-        (name) => isInTenant(tenant, name) && rules.allows('service', 'read', name),
+        (name) => isInTenant(tenant, name) && may(rules, toRead.service(name)),
       );
       const before = names.map(exists);
       rows.apply(deltas);

@@ -1,9 +1,10 @@
-import { denied } from '@tribune/acl';
+import { enforceKeyWrite } from '@tribune/acl';
 import { tokenAbroad, type Asker } from '@tribune/forwarding';
 import { eventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
 import { Datacenters } from '../../datacenters/datacenters';
 import { ServerWrites } from '../server-writes';
 import { ChangedKeys } from './changed-keys';
@@ -42,8 +43,7 @@ export class SinglePass {
 
   async run(rule: ReplicationRule, caller: Asker, signal: AbortSignal): Promise<PassResult> {
     const grant = await caller.grant();
-    if (!grant.authorizer.allowsKeyTree(rule.destination))
-      throw denied(grant, { resource: 'key', permission: 'write', name: rule.destination });
+    enforceKeyWrite(grant, { verb: 'delete-tree', key: qualify(DEFAULT_TENANT, rule.destination) });
     if (this.running >= PASSES_MAX)
       throw new HttpError(503, `${PASSES_MAX} requests are copying keys already`, { retryAfterS: 5 });
     this.running++;

@@ -1,4 +1,4 @@
-import { canReadCatalog, canReadRow, type Authorizer, type Grant } from '@tribune/acl';
+import { canReadCatalog, canReadRow, may, toRead, type Authorizer, type Grant } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
@@ -112,9 +112,9 @@ export class ClientTokens {
 
 /** A forbidden name is refused even without rows, or the latency of a response would tell whether it has some. */
 function readsName(authorizer: Authorizer, topic: Topic): boolean {
-  if (topic.kind === 'kvPrefix') return authorizer.allows('key', 'read', topic.prefix);
-  if (topic.kind === 'service') return authorizer.allows('service', 'read', topic.service);
-  return topic.kind !== 'node' || authorizer.allows('node', 'read', topic.node);
+  if (topic.kind === 'kvPrefix') return may(authorizer, toRead.key(topic.prefix));
+  if (topic.kind === 'service') return may(authorizer, toRead.service(topic.service));
+  return topic.kind !== 'node' || may(authorizer, toRead.node(topic.node));
 }
 
 /** Many tokens may read all nodes and services. Listing a service's instances for them would slow down every reconnection. */

@@ -1,4 +1,4 @@
-import { visibleDeltas, visibleRows, type Grant } from '@tribune/acl';
+import { may, toWrite, visibleDeltas, visibleRows, type Grant } from '@tribune/acl';
 import type { Delta } from '@tribune/state-store';
 
 /** What the token of a feed may read. */
@@ -41,6 +41,6 @@ export class FeedVisibility {
   /** Who may take a backup may read everything, tokens included. */
   private get includesAll(): boolean {
     const { authorizer } = this.grant;
-    return authorizer.isUnlimited || authorizer.allows('acl', 'write');
+    return authorizer.isUnlimited || may(authorizer, toWrite.acl());
   }
 }

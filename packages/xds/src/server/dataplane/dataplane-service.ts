@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import { enforce, read } from '@tribune/acl';
+import { enforce, toRead } from '@tribune/acl';
 import { entriesIn, withCentralConfig, type Proxy } from '@tribune/config-entry';
 import { identityOf, type Message } from '@tribune/mesh';
 import type { Node, ServiceInstance } from '@tribune/model';
@@ -35,7 +35,7 @@ export const dataplaneService = (
     const node = nodeOf(request, tables.nodes, client);
     const instance = tables.services.get(node.node, client.name(request.serviceId || request.proxyId));
     if (!instance) throw notFound('Service not found');
-    enforce(grant, read('service', instance.service));
+    enforce(grant, toRead.instance(instance));
     const identity = identityOf(instance);
     const { Config, AccessLogs } = withCentralConfig(
       identity,

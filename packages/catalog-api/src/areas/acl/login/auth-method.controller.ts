@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, ownedBy, type AuthMethod } from '@tribune/acl';
+import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, ownedBy, toWrite, type AuthMethod } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { authMethodRecord, formatGoDuration, quoteGo } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
@@ -91,7 +91,7 @@ export class AuthMethodController {
     if (call.tail !== '' && given.Name !== '' && given.Name !== call.tail)
       throw badRequest('AuthMethod Name in URL and payload do not match');
     const tenant = ownerIn(call, { Partition, Namespace });
-    await call.caller.require('acl', 'write', call.qualify('', tenant));
+    await call.caller.require(toWrite.acl(tenant));
     const NamespaceRules = given.NamespaceRules?.length ? given.NamespaceRules : undefined;
     const method = { ...given, Name: given.Name || call.tail, NamespaceRules, ...ownedBy(tenant) } as AuthMethod;
     const name = call.qualify(method.Name, tenant);

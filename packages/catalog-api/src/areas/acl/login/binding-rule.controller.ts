@@ -9,6 +9,7 @@ import {
   ownedBy,
   ownerOf,
   ruleOf,
+  toWrite,
   type BindingRule,
 } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
@@ -97,7 +98,7 @@ export class BindingRuleController {
     } = decodeBytes(call, body, bindingRuleRecord, true, 'BindingRule decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('BindingRule ID in URL and payload do not match');
     const tenant = ownerIn(call, { Partition, Namespace });
-    await call.caller.require('acl', 'write', call.qualify('', tenant));
+    await call.caller.require(toWrite.acl(tenant));
     const AuthMethod = localName(call.qualify(given.AuthMethod, tenant));
     const rule = await this.checked({ ...given, ID: call.tail, AuthMethod, ...ownedBy(tenant) });
     const ID = rule.ID || this.random.uuid();

@@ -1,4 +1,4 @@
-import { tokenWithAccessor, type Authorizer } from '@tribune/acl';
+import { may, tokenWithAccessor, toRead, type Authorizer } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
 import { isFirst, type ReadTables } from '@tribune/state-store';
 import { tenantOf, type StoredName } from '@tribune/tenancy';
@@ -11,7 +11,7 @@ export function canaryNodes(first: readonly string[], tables: ReadTables, author
   return Array.from(tables.nodes.rows(), ({ node }) => node).filter(
     (node) =>
       isFirst(choices, { node, address: '', accessor: '' }, tables, tenantOf(node).partition) &&
-      authorizer.allows('node', 'read', node),
+      may(authorizer, toRead.node(node)),
   );
 }
 
@@ -37,7 +37,7 @@ function selectorWarning(choice: string, tables: ReadTables, authorizer: Authori
 }
 
 function guardWarning(service: StoredName, tables: ReadTables, authorizer: Authorizer): string | undefined {
-  if (!authorizer.allows('service', 'read', service))
+  if (!may(authorizer, toRead.service(service)))
     return `Your token may not read the service ${quoteGo(service)}, so its name was not checked`;
   if (tables.services.named(service).length > 0) return undefined;
   return `The service ${quoteGo(service)} has no instance, so it triggers no rollback`;

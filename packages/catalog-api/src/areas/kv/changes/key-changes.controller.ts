@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { canReadEntry } from '@tribune/acl';
+import { canReadEntry, toRead, toWrite } from '@tribune/acl';
 import { indexFrom, quoteGo } from '@tribune/http-api';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
@@ -65,7 +65,7 @@ export class KeyChangesController {
     const key = this.keyOf(call);
     return this.reads.serve(call, {
       topics: [...TOPICS, CATALOG, { kind: 'kvPrefix', prefix: key }],
-      access: { ...needs('key', 'read', key), isFiltered: true },
+      access: { ...needs(toRead.key(key)), isFiltered: true },
       family: 'session',
       evaluate: (tables, { authorizer }) => {
         const { proposal, staged } = keyState(tables, key);
@@ -89,7 +89,7 @@ export class KeyChangesController {
     const key = this.keyOf(call);
     return this.reads.serve(call, {
       topics: TOPICS,
-      access: needs('key', 'read', key),
+      access: needs(toRead.key(key)),
       family: 'session',
       evaluate: (tables) => {
         const rules = rulesFor(tables, key);
@@ -139,8 +139,8 @@ export class KeyChangesController {
     return json(await this.changes.withdraw(this.keyOf(call), call.caller));
   }
 
-  private async reachOf(key: string, options: Omit<Proposed, 'value'>, { caller, tenant }: Call) {
-    await caller.require('key', 'write', key);
+  private async reachOf(key: StoredName, options: Omit<Proposed, 'value'>, { caller, tenant }: Call) {
+    await caller.require(toWrite.key(key));
     const { authorizer } = await caller.grant();
     const { value } = await this.fence.read(
       [CATALOG],

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { personOf } from '@tribune/acl';
+import { personOf, toWrite } from '@tribune/acl';
 import { KEY_PROPOSAL, STAGED_KEY, WITHDRAWN_PROPOSAL, type KeyChange } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
@@ -43,7 +43,7 @@ export class KeyChanges {
   ) {}
 
   async propose(key: StoredName, proposed: Proposed, caller: Caller): Promise<State> {
-    await caller.require('key', 'write', key);
+    await caller.require(toWrite.key(key));
     const known = await this.look(key, proposed.service);
     const { entry, needsApproval, proposal, staged } = known;
     const Base = entry?.modifyIndex ?? 0;
@@ -73,7 +73,7 @@ export class KeyChanges {
 
   /** Without an `id`, the approver could mean a proposal that was withdrawn since. Then nothing is approved. */
   async approve(key: StoredName, id: string, caller: Caller): Promise<State> {
-    await caller.require('key', 'write', key);
+    await caller.require(toWrite.key(key));
     const { proposal, withdrawal } = await this.look(key);
     const found = current(key, id, proposal, 'Nothing waits for an approval');
     if (id === '' && withdrawal?.value === String(found.change.Base))
@@ -91,7 +91,7 @@ export class KeyChanges {
   }
 
   async release(key: StoredName, id: string, caller: Caller): Promise<State> {
-    await caller.require('key', 'write', key);
+    await caller.require(toWrite.key(key));
     const found = current(key, id, (await this.look(key)).staged, 'No clients have another value');
     if (found.change.Ended !== undefined) throw conflict(`The value has gone back: ${found.change.Ended}`);
     await this.write(key, found.change, caller);
@@ -101,7 +101,7 @@ export class KeyChanges {
 
   /** False if there is nothing to end. */
   async withdraw(key: StoredName, caller: Caller): Promise<boolean> {
-    await caller.require('key', 'write', key);
+    await caller.require(toWrite.key(key));
     const { proposal, staged } = await this.look(key);
     const found = [proposal, staged].filter((one) => one !== undefined);
     if (proposal?.state === 'waiting') await this.noteWithdrawal(key, proposal.change, caller);

@@ -1,4 +1,4 @@
-import { tokenOf, tokenWithAccessor, type Authorizer } from '@tribune/acl';
+import { may, tokenOf, tokenWithAccessor, toRead, type Authorizer } from '@tribune/acl';
 import { concernsKey, keyRules, type KeyRules } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import {
@@ -12,7 +12,7 @@ import {
 } from '@tribune/model';
 import { formatTime } from '@tribune/http-api';
 import { tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
-import { localName, qualify, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
+import { localName, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
 import { tenantJson } from '../../../http/tenant-json';
 
 /** What the changes of keys depend on, besides the keys. */
@@ -72,9 +72,7 @@ export function changeJson(
 ): object {
   const author = tokenWithAccessor(tables, change.Author);
   const token =
-    author && authorizer.allows('acl', 'read', qualify(tenantOfRow({ table: 'entries', row: author }), ''))
-      ? author
-      : undefined;
+    author && may(authorizer, toRead.acl(tenantOfRow({ table: 'entries', row: author }))) ? author : undefined;
   const before = tables.kv.get(row.name)?.value;
   const { Value = null, Flags, Author, Reason, AtMs, First = null, Service = '', ApprovedBy = '', UntilMs } = change;
   return {

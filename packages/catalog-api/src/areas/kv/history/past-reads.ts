@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
 import { PAST_PARAMETERS } from '@tribune/http-api';
 import { hasHiddenRows, LOCAL, rowsFor } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
@@ -75,7 +76,7 @@ export class PastReads {
 
   private async versions(call: Call, { name, isPrefix }: RowSubject): Promise<Reply> {
     if (isPrefix) throw badRequest('history is about one key. For several, see /v1/events');
-    await call.caller.require('key', 'read', name);
+    await call.caller.require(toRead.key(name));
     const versions = await this.history.versions(name, versionQuery(call.query), readerOf(call));
     return json(historyJson(versions, kvEntryJson, call.hasTenants));
   }

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { denied, enforce } from '@tribune/acl';
+import { enforceKeyWrite } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
@@ -118,8 +118,5 @@ export class KeyRestore {
 
 /** Who may delete all keys below a prefix may also restore them. */
 async function requireWrite({ name, isPrefix }: RowSubject, caller: Caller): Promise<void> {
-  const grant = await caller.grant();
-  const requirement = { resource: 'key', permission: 'write', name } as const;
-  if (!isPrefix) enforce(grant, requirement);
-  else if (!grant.authorizer.allowsKeyTree(name)) throw denied(grant, requirement);
+  enforceKeyWrite(await caller.grant(), { verb: isPrefix ? 'delete-tree' : 'set', key: name });
 }

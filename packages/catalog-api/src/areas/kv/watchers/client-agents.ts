@@ -28,7 +28,8 @@ export async function askClientAgents(
   const answers = await Promise.all(pools.map((pool) => askSegment(membership, pool, key)));
   return agents.map((agent) => {
     const answer = answers[pools.indexOf(poolOf(agent))]!.get(agent.name);
-    return answer && watchersIn(Buffer.from(answer).toString(), agent.name);
+    const report = answer && watchersIn(Buffer.from(answer).toString(), agent.name);
+    return report && { ...report, rows: report.rows.map((row) => ({ ...row, partition: partitionOfMember(agent) })) };
   });
 }
 

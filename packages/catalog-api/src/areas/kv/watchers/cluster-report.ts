@@ -1,3 +1,4 @@
+import { DEFAULT_NAME } from '@tribune/tenancy';
 import { ROWS_MAX, type CountedWatcher, type WatcherReport } from '../../../watch/key-watchers';
 
 /** What all agents together know. */
@@ -13,7 +14,7 @@ export function clusterReport(answers: readonly (WatcherReport | undefined)[]): 
   const merged = new Map<string, CountedWatcher>();
   // Clients of one agent can be connected to several servers.
   for (const row of reports.flatMap(({ rows }) => rows)) {
-    const id = JSON.stringify([row.node, row.address, row.description, row.watches]);
+    const id = JSON.stringify([row.partition ?? DEFAULT_NAME, row.node, row.address, row.description, row.watches]);
     merged.set(id, { ...row, count: row.count + (merged.get(id)?.count ?? 0) });
   }
   return {

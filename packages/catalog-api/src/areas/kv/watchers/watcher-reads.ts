@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforce, tokenOf, tokenWithAccessor, visiblePerson, type Grant } from '@tribune/acl';
+import { enforce, may, tokenOf, tokenWithAccessor, toRead, visiblePerson, type Grant } from '@tribune/acl';
 import { OtherServers } from '@tribune/forwarding';
 import { keyOf } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import type { MembershipApi } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, localName, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
 import { MEMBERSHIP } from '../../../http/tokens';
@@ -36,10 +36,10 @@ export class WatcherReads {
   ) {}
 
   /** Whoever may read a key may know how many watch it, and at which agents if he may read the nodes. */
-  async answer(call: Call, key: string): Promise<Reply> {
+  async answer(call: Call, key: StoredName): Promise<Reply> {
     checkConflicts(call.query, [PARAMETER, 'keys', 'recurse', 'raw', 'index', 'history', 'revision', 'at']);
     const grant = await call.caller.grant();
-    enforce(grant, { resource: 'key', permission: 'read', name: key });
+    enforce(grant, toRead.key(key));
     if (call.query.get(PARAMETER) === LOCAL) return json(reportJson(visible(this.here(key), grant)));
     return json(clusterReportJson(visible(await this.everywhere(call, key), grant)));
   }
@@ -91,6 +91,6 @@ const withLocalKeys = ({ total, rows }: WatcherReport): WatcherReport => ({
 const visible = <T extends WatcherReport>(report: T, { authorizer }: Grant): T => ({
   ...report,
   rows: report.rows
-    .filter(({ node }) => authorizer.allows('node', 'read', node))
+    .filter(({ node, partition = DEFAULT_NAME }) => may(authorizer, toRead.node(inPartition(partition, node))))
     .map((row) => visiblePerson(authorizer, row)),
 });

@@ -1,3 +1,4 @@
+import { toRead, may } from '@tribune/acl';
 import { compareUtf8, encodeJson, nodeRecord } from '@tribune/http-api';
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
 import { localName, tenantOf } from '@tribune/tenancy';
@@ -36,7 +37,7 @@ export const nodeSummaries: Summary = {
     });
   },
   isIn: ({ partition }, name) => tenantOf(name).partition === partition,
-  mayRead: (rules, name) => rules.allows('node', 'read', name),
+  mayRead: (rules, name) => may(rules, toRead.node(name)),
 };
 
 function placed(services: readonly ServiceInstance[]): object {

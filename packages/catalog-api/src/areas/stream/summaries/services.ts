@@ -1,3 +1,4 @@
+import { toRead, may } from '@tribune/acl';
 import { encodeJson } from '@tribune/http-api';
 import type { ServiceInstance } from '@tribune/model';
 import { connectTarget, instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
@@ -34,7 +35,7 @@ export const serviceSummaries: Summary = {
     });
   },
   isIn: isInTenant,
-  mayRead: (rules, name) => rules.allows('service', 'read', name),
+  mayRead: (rules, name) => may(rules, toRead.service(name)),
 };
 
 /** A proxy counts for the service behind it, too. */

@@ -16,7 +16,7 @@ export interface Summary {
   row(tables: ReadTables, name: StoredName, hasTenants: boolean): string | undefined;
   /** Whether a row with this name can be one of the tenant's. */
   isIn(tenant: Tenant, name: string): boolean;
-  mayRead(rules: Authorizer, name: string): boolean;
+  mayRead(rules: Authorizer, name: StoredName): boolean;
 }
 
 export interface SummaryRow {

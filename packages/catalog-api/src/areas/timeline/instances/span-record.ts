@@ -1,8 +1,8 @@
-import { serverSecret, type Authorizer } from '@tribune/acl';
+import { may, serverSecret, toRead, type Authorizer } from '@tribune/acl';
 import { isOverrideCheck } from '@tribune/model';
 import type { JournalEntry } from '@tribune/protocol';
 import { decodeChange, type Change, type Tables } from '@tribune/state-store';
-import { isInTenant, type Tenant } from '@tribune/tenancy';
+import { isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { JournalReads } from '../../journal/journal-reads';
 import type { QueryRun } from '../../../http/queries/query-run';
 import { Bars, type Bar } from './bars';
@@ -108,7 +108,7 @@ export class SpanRecord {
       if (entry.revision !== undone) mark(entry.timeMs);
       undone = entry.revision;
       const change = decodeChange(entry.change);
-      if (isNodeFailure(change) && this.rules.allows('node', 'read', change.row.node))
+      if (isNodeFailure(change) && may(this.rules, toRead.node(change.row.node)))
         failures.push({ timeMs: entry.timeMs, node: change.row.node });
       counter.undo(change);
     };
@@ -143,11 +143,8 @@ export class SpanRecord {
     }
   }
 
-  private maySee(node: string, service: string): boolean {
-    return (
-      this.rules.isUnlimited ||
-      (this.rules.allows('service', 'read', service) && this.rules.allows('node', 'read', node))
-    );
+  private maySee(node: StoredName, service: StoredName): boolean {
+    return this.rules.isUnlimited || (may(this.rules, toRead.service(service)) && may(this.rules, toRead.node(node)));
   }
 }
 
