@@ -28,13 +28,13 @@ export const forbidden = (reason?: string): AccessError =>
 
 /** Names the token by its accessor, never by its secret. */
 export function denied(
-  { accessor, tenant }: Pick<Grant, 'accessor' | 'tenant'>,
+  { accessor, hasTenants }: Pick<Grant, 'accessor' | 'hasTenants'>,
   requirement: Requirement,
 ): AccessError {
   const { resource, permission, name } = requirement;
   const isAnonymous = accessor === ANONYMOUS_ACCESSOR;
   const who = isAnonymous ? 'anonymous token' : `token with AccessorID '${accessor}'`;
-  const where = tenant ? `${onName(localName(name))}${inTenant(requirement)}` : onName(name);
+  const where = hasTenants ? `${onName(localName(name))}${inTenant(requirement)}` : onName(name);
   const hint = isAnonymous ? '. The anonymous token is used implicitly when a request does not specify a token.' : '';
   return new AccessError(
     { code: 'DENIED' },

@@ -24,6 +24,8 @@ export interface Grant {
   readonly changedAt?: number;
   /** The token's partition and namespace, which are the defaults of its requests. Only grants without a stored token, such as a peer's, lack it. */
   readonly tenant?: Tenant | undefined;
+  /** The position of the switch where the token was resolved, by which denials are printed. @default false */
+  readonly hasTenants?: boolean | undefined;
   /** The token is valid in this datacenter only. */
   readonly isLocal?: boolean;
   /** The permissions, for `decodeTerms` on a client agent. Undefined for the tokens of servers. */

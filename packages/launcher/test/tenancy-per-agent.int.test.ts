@@ -59,6 +59,16 @@ test.each([
   }
 });
 
+test('only the one with tenancy names a tenant in a denial', async () => {
+  const denialBy = async (agent: TestAgent): Promise<string> => {
+    await send(agent, 'PUT acl/policy', { Name: 'nothing', Rules: 'key_prefix "" { policy = "deny" }' });
+    const { text } = await send(agent, 'PUT acl/token', { Policies: [{ Name: 'nothing' }] });
+    return (await send(agent, `PUT kv/color?token=${(JSON.parse(text) as { SecretID: string }).SecretID}`)).text;
+  };
+  expect(await denialBy(plain)).toMatch(/ on "color"$/);
+  expect(await denialBy(withTenants)).toMatch(/ on "color" in partition "default" in namespace "default"$/);
+});
+
 test.each([
   ['PUT agent/service/register', { Name: 'api', Namespace: 'default' }],
   ['PUT catalog/register', { Node: 'n3', Address: '10.0.0.3', Partition: 'default' }],

@@ -49,6 +49,7 @@ interface TokenFacts {
   readonly expiresMs?: number;
   readonly isLocal?: boolean;
   readonly tenant: Tenant;
+  readonly hasTenants: boolean;
   /** @default 0 */
   readonly changedAt?: number;
 }
@@ -60,6 +61,7 @@ class TokenGrant implements Grant {
   readonly name: string;
   readonly isLocal: boolean;
   readonly tenant: Tenant;
+  readonly hasTenants: boolean;
   readonly changedAt: number;
   private readonly expiresMs: number;
   private hasEnded = false;
@@ -67,10 +69,11 @@ class TokenGrant implements Grant {
   private place: Place | undefined;
 
   constructor(
-    { accessor, description, secret, name, tenant, expiresMs = Infinity, isLocal = false, changedAt = 0 }: TokenFacts,
+    facts: TokenFacts,
     private readonly rules: Rules,
     private readonly nowMs: () => number,
   ) {
+    const { accessor, description, secret, name, tenant, expiresMs = Infinity, isLocal = false, changedAt = 0 } = facts;
     this.accessor = accessor;
     this.description = description;
     this.secret = secret;
@@ -78,6 +81,7 @@ class TokenGrant implements Grant {
     this.expiresMs = expiresMs;
     this.isLocal = isLocal;
     this.tenant = tenant;
+    this.hasTenants = facts.hasTenants;
     this.changedAt = changedAt;
   }
 
@@ -252,11 +256,11 @@ export class TokenResolver implements AccessControl {
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
     const facts = { accessor, description, secret, name: row.name, tenant, expiresMs, isLocal, changedAt };
-    return new TokenGrant(facts, rules, this.nowMs);
+    return new TokenGrant({ ...facts, hasTenants: hasTenants(tables) }, rules, this.nowMs);
   }
 
   private withoutEntry(tables: ReadTables, secret: string, name: string): TokenGrant {
-    const facts = { description: '', secret, name, tenant: DEFAULT_TENANT };
+    const facts = { description: '', secret, name, tenant: DEFAULT_TENANT, hasTenants: hasTenants(tables) };
     const own = [serverSecret(tables), this.options.serviceSecret].filter((one) => one !== undefined && one !== '');
     if (own.some((one) => secretName(one!) === name))
       return new TokenGrant({ ...facts, accessor: SERVER_ACCESSOR }, SERVER_RULES, this.nowMs);

@@ -34,7 +34,13 @@ class World {
   }
 
   static token(rules: string, expiresMs = Infinity): KnownToken {
-    return { accessor: 'x', expiresMs, tenant: DEFAULT_TENANT, policies: [{ ID: 'p', Name: 'p', Rules: rules }] };
+    return {
+      accessor: 'x',
+      expiresMs,
+      tenant: DEFAULT_TENANT,
+      hasTenants: false,
+      policies: [{ ID: 'p', Name: 'p', Rules: rules }],
+    };
   }
 
   async reads(key: string): Promise<boolean> {

@@ -18,6 +18,7 @@ export interface KnownToken {
   /** Wall clock, milliseconds; Infinity if it does not expire. */
   readonly expiresMs: number;
   readonly tenant: Tenant;
+  readonly hasTenants: boolean;
   readonly policies: readonly PolicyText[];
 }
 
@@ -118,7 +119,7 @@ export class RemoteAccess implements AccessControl {
     return { accessor: '', authorizer: this.authorizer([], policy), isCurrent: false };
   }
 
-  private grantOf(secret: string, { accessor, expiresMs, tenant, policies }: KnownToken): KnownGrant {
+  private grantOf(secret: string, { accessor, expiresMs, tenant, hasTenants, policies }: KnownToken): KnownGrant {
     const { clock, follow } = this.collaborators;
     const untilMs = clock.monotonicMs() + this.config.tokenTtlMs;
     let followed: Pick<Grant, 'isCurrent'> | undefined;
@@ -130,6 +131,7 @@ export class RemoteAccess implements AccessControl {
     return {
       accessor,
       tenant,
+      hasTenants,
       authorizer: this.authorizer(policies, this.defaultPolicy),
       get isCurrent() {
         return clock.monotonicMs() < untilMs && !this.hasExpired && followed?.isCurrent !== false;

@@ -38,7 +38,13 @@ export async function askForToken(
     .map((policy) => policyText(policy, token));
   const { ExpirationTime: expires } = token;
   const expiresMs = expires ? (parseTime(expires) ?? 0) : Infinity;
-  return { accessor: token.AccessorID, expiresMs, tenant: ownerOf(token), policies };
+  return {
+    accessor: token.AccessorID,
+    expiresMs,
+    tenant: ownerOf(token),
+    hasTenants: Boolean(token.Namespace),
+    policies,
+  };
 }
 
 function policyText(policy: ExpandedPolicy, { OwnPolicyIDs }: ExpandedToken): PolicyText {

@@ -21,7 +21,7 @@ export const replica: Stage<Read> =
 
 /** An agent that has just started may not know yet that names are parsed with the token's tenant. */
 const lacksTenant = ({ operation, query }: Read, { hasTenants }: Permit): boolean =>
-  hasTenants && !operation.hasTenants && !query.crossesTenants;
+  hasTenants === true && !operation.hasTenants && !query.crossesTenants;
 
 function permitFor({ operation: { caller }, query, options }: Read, permits: Permits): ReturnType<Permits['get']> {
   const { keys } = query;

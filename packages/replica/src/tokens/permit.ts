@@ -3,8 +3,6 @@ import type { Sender, Topic } from '@tribune/protocol';
 
 /** What the server has allowed a token on this agent: to be resolved here, or to read one topic here. */
 export interface Permit extends Grant {
-  /** The position of the switch at the server, which can be ahead of this agent. */
-  readonly hasTenants: boolean;
   /** False if the token itself has changed, not only its right to this topic. */
   readonly isTokenCurrent: boolean;
   /** Keeps the permit until the returned function is called. `ended` is called before its rows disappear. */
