@@ -113,6 +113,32 @@ test('no route changes anything for a token without permissions', async () => {
   expect(changing).toEqual([]);
 });
 
+test('hidden rows are reported only if ?node-meta would have found them', async () => {
+  const Service = { Service: 'hidden', Port: 80 };
+  const Check = { CheckID: 'up', ServiceID: 'hidden', Status: 'passing' };
+  const node = { Node: 'racked', Address: '10.0.0.2', NodeMeta: { rack: 'a' } };
+  await as('management', 'PUT /v1/catalog/register', { ...node, Service, Check });
+  const paths = ['catalog/services', 'catalog/service/hidden', 'health/service/hidden', 'health/checks/hidden'];
+  for (const path of [...paths, 'health/state/any']) {
+    const headerFor = async (rack: string): Promise<unknown> =>
+      (await as('web', `GET /v1/${path}?node-meta=rack:${rack}`)).headers['x-consul-results-filtered-by-acls'];
+    expect([path, await headerFor('a'), await headerFor('b')]).toEqual([path, 'true', undefined]);
+  }
+  await as('management', 'PUT /v1/catalog/deregister', { Node: node.Node });
+});
+
+test('a node whose services are all hidden has an empty list of them', async () => {
+  expect(jsonOf(await as('web', 'GET /v1/catalog/node-services/hidden-node'))).toMatchObject({ Services: [] });
+});
+
+test('the instances for the mesh are found whatever ?tag says', async () => {
+  const Service = { Service: 'native', Port: 80, Connect: { Native: true }, Tags: ['v1'] };
+  await as('management', 'PUT /v1/catalog/register', { Node: 'meshed', Address: '10.0.0.3', Service });
+  for (const area of ['health', 'catalog'])
+    expect(jsonOf(await as('management', `GET /v1/${area}/connect/native?tag=v2`))).toHaveLength(1);
+  await as('management', 'PUT /v1/catalog/deregister', { Node: 'meshed' });
+});
+
 test('lists have what the token may read, and say that something is missing', async () => {
   const services = await as('web', 'GET /v1/catalog/services');
   expect(Object.keys(jsonOf<object>(services))).toEqual(['web']);

@@ -1,5 +1,13 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
-import { frozenTables, tagsByService, WrappedTables, type CoordinateRow, type ReadTables } from '@tribune/state-store';
+import {
+  frozenTables,
+  metaTest,
+  type Meta,
+  tagsByService,
+  WrappedTables,
+  type CoordinateRow,
+  type ReadTables,
+} from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadRow } from './row-access';
@@ -14,14 +22,17 @@ type Coordinates = ReadTables['coordinates'];
 /** Which rows a token may read, and whether a query has met one that it may not. */
 class Visibility {
   hasHidden = false;
+  /** A hidden row of another node does not count. */
+  isAsked: ((node: StoredName) => boolean) | undefined;
 
   constructor(readonly authorizer: Authorizer) {}
 
-  readonly node = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));
-  readonly service = (row: ServiceInstance): boolean => this.tell(canReadRow(this.authorizer, 'services', row));
+  readonly node = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row), row.node);
+  readonly service = (row: ServiceInstance): boolean =>
+    this.tell(canReadRow(this.authorizer, 'services', row), row.node);
   /** Who asks for the proxies or the tags of a service must be allowed to read it. */
   readonly serviceName = (name: StoredName): boolean => this.tell(this.authorizer.allows('service', 'read', name));
-  readonly check = (row: HealthCheck): boolean => this.tell(canReadRow(this.authorizer, 'checks', row));
+  readonly check = (row: HealthCheck): boolean => this.tell(canReadRow(this.authorizer, 'checks', row), row.node);
   readonly key = (row: KvEntry): boolean => this.tell(canReadRow(this.authorizer, 'kv', row));
   readonly session = (row: Session): boolean => this.tell(canReadRow(this.authorizer, 'sessions', row));
   readonly coordinate = (row: CoordinateRow): boolean => this.tell(canReadRow(this.authorizer, 'coordinates', row));
@@ -34,8 +45,8 @@ class Visibility {
     for (const row of rows) if (isVisible(row)) yield row;
   }
 
-  private tell(isVisible: boolean): boolean {
-    if (!isVisible) this.hasHidden = true;
+  private tell(isVisible: boolean, node?: StoredName): boolean {
+    if (!isVisible) this.hasHidden ||= node === undefined || (this.isAsked?.(node) ?? true);
     return isVisible;
   }
 }
@@ -69,6 +80,12 @@ export class VisibleTables extends WrappedTables implements ReadTables {
   /** Whether a query has met a row that the token may not read. */
   get hasHidden(): boolean {
     return this.visibility.hasHidden;
+  }
+
+  /** The query is only about nodes with this metadata, so {@link hasHidden} says nothing about the rows of others. */
+  narrowTo(nodeMeta: Meta): void {
+    const fits = metaTest(nodeMeta);
+    this.visibility.isAsked = (node) => fits(this.all.nodes.get(node)?.meta);
   }
 
   /** For `frozenTables`. */

@@ -59,7 +59,7 @@ export const catalog = operations(COMMON, {
   'GET /v1/catalog/connect/{service}': {
     hasPeers: true,
     hasAddresses: true,
-    summary: 'The instances through which a service is reached in the mesh',
+    summary: 'The instances through which a service is reached in the mesh, whatever their tags',
     needs: ['node:read', 'service:read'],
     query: INSTANCES,
     answer: json(schema.list(serviceNodeRecord.printedSchema())),

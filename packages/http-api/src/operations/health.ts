@@ -76,7 +76,7 @@ export const health = operations(COMMON, {
   },
   'GET /v1/health/connect/{service}': {
     isForPeers: true,
-    summary: 'The instances through which a service is reached in the mesh, with their checks',
+    summary: 'The instances through which a service is reached in the mesh, with their checks, whatever their tags',
     needs: ['node:read', 'service:read'],
     ...INSTANCES,
     query: [...INSTANCES.query, ...SAMENESS_GROUP],

@@ -16,7 +16,7 @@ import { decodeBytes, explained } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
 import { CatalogService } from './catalog.service';
-import { nodeMetaOf, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
+import { nodeMetaOf, onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
 import { qualifiedRegistration } from './registration-tenant';
 import { importing } from './imports';
 
@@ -66,14 +66,22 @@ export class CatalogController {
   nodes(call: Call): Answering | Promise<Answering> {
     const nodeMeta = nodeMetaOf(call);
     const selection = rowSelectionOf(call, nodeRecord, this.options);
-    return serveDiscovery(this.reads, call, (tables) => this.catalog.nodes(tables, nodeMeta, selection()));
+    return serveDiscovery(
+      this.reads,
+      call,
+      onNodesWith(nodeMeta, (tables) => this.catalog.nodes(tables, nodeMeta, selection())),
+    );
   }
 
   @Serves('GET /v1/catalog/services')
   services(call: Call): Answering | Promise<Answering> {
     const nodeMeta = nodeMetaOf(call);
     const selection = rowSelectionOf(call, serviceNodeRecord, this.options);
-    return serveDiscovery(this.reads, call, (tables) => this.catalog.services(tables, nodeMeta, selection()));
+    return serveDiscovery(
+      this.reads,
+      call,
+      onNodesWith(nodeMeta, (tables) => this.catalog.services(tables, nodeMeta, selection())),
+    );
   }
 
   @Serves('GET /v1/catalog/service/{service}')
@@ -88,13 +96,16 @@ export class CatalogController {
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
-    const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect };
+    const instances = { tags: connect ? [] : tagsOf(call), nodeMeta: nodeMetaOf(call), connect };
     const selection = rowSelectionOf(call, serviceNodeRecord, this.options);
     const topics = topicsOfService(call, name, connect);
     return serveDiscovery(
       this.reads,
       call,
-      importing(name, (tables) => this.catalog.instances(tables, name, instances, selection())),
+      importing(
+        name,
+        onNodesWith(instances.nodeMeta, (tables) => this.catalog.instances(tables, name, instances, selection())),
+      ),
       topics,
     );
   }

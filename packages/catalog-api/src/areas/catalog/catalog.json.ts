@@ -13,9 +13,13 @@ export function nodeServicesJson({ node, services }: NodeServices, hasTenants: b
 }
 
 /** `/v1/catalog/node-services/`: services as a list; `null` when there are none. */
-export function nodeServiceListJson({ node, services }: NodeServices, hasTenants: boolean): unknown {
+export function nodeServiceListJson(
+  { node, services }: NodeServices,
+  hasTenants: boolean,
+  hasHidden: boolean,
+): unknown {
   const list = services.map((service) => instanceRecord.print(service, hasTenants));
-  return { Node: nodeRecord.print(node, hasTenants), Services: list.length === 0 ? null : list };
+  return { Node: nodeRecord.print(node, hasTenants), Services: list.length === 0 && !hasHidden ? null : list };
 }
 
 export const nodeRows = new RowMemo<Node>(nodeRecord.print, (node) => [node]);

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { instanceRecord, sortedMap } from '@tribune/http-api';
 import { localityOf, type Node } from '@tribune/model';
-import { chain } from '@tribune/pipeline';
+import { chain, hasHiddenRows } from '@tribune/pipeline';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import {
   listInstances,
@@ -70,7 +70,9 @@ export class CatalogService {
     const found = nodeServices(tables, name);
     const { index, watch, value } = selection.isMerged ? mergeOnNode(tables, found) : found;
     const nothing = { kind: 'json', value: { Node: null, Services: null } } as const;
-    return { index, watch, content: value ? onNode(value, selection, nodeServiceListJson) : nothing };
+    const toJson = (one: NodeServices, hasTenants: boolean): unknown =>
+      nodeServiceListJson(one, hasTenants, hasHiddenRows(tables));
+    return { index, watch, content: value ? onNode(value, selection, toJson) : nothing };
   }
 
   async register(command: RegisterCommand, by: Requester): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { VisibleTables } from '@tribune/acl';
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
 import type { PrintedType } from '@tribune/http-api';
 import { parseLocality, type Locality } from '@tribune/model';
@@ -5,6 +6,7 @@ import type { Topic } from '@tribune/protocol';
 import type { Meta } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
+import type { Evaluate } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';
 import { CATALOG } from '../../http/answers/discovery';
@@ -67,4 +69,13 @@ export function nodeMetaOf(call: Call): Meta | undefined {
 /** `tag`, repeatable: an instance must have all of them. */
 export function tagsOf(call: Call): readonly string[] | undefined {
   return call.query.has('tag') ? call.query.all('tag') : undefined;
+}
+
+/** Makes a query with `?node-meta` report only those hidden rows that it would otherwise have found. */
+export function onNodesWith(nodeMeta: Meta | undefined, evaluate: Evaluate): Evaluate {
+  if (!nodeMeta) return evaluate;
+  return (tables, grant) => {
+    if (tables instanceof VisibleTables) tables.narrowTo(nodeMeta);
+    return evaluate(tables, grant);
+  };
 }

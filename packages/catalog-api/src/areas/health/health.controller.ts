@@ -6,7 +6,7 @@ import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { SingleReads } from '../../http/answers/single-reads';
-import { nodeMetaOf, tagsOf, topicsOfService, rowSelectionOf } from '../catalog/query-parameters';
+import { nodeMetaOf, onNodesWith, tagsOf, topicsOfService, rowSelectionOf } from '../catalog/query-parameters';
 import { GATEWAY_TOPICS } from '../config-entry/gateways';
 import type { Call } from '../../http/call';
 import type { Answering, Reply } from '../../http/reply';
@@ -57,18 +57,28 @@ export class HealthController {
     if (groupOf(call) !== '') throw badRequest('Ingress gateways cannot be found through a sameness group');
     const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), passingOnly: passingOnly(call) };
     const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
-    const evaluate: ReadSpec['evaluate'] = (tables) => this.health.ingress(tables, name, instances, selection());
+    const evaluate: ReadSpec['evaluate'] = onNodesWith(instances.nodeMeta, (tables) =>
+      this.health.ingress(tables, name, instances, selection()),
+    );
     const access = { ...needs(toRead.service(name)), isFiltered: true };
     return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', evaluate });
   }
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {
     const name = call.qualify(call.requiredTail('Missing service name'));
-    const instances = { tags: tagsOf(call), nodeMeta: nodeMetaOf(call), connect, passingOnly: passingOnly(call) };
+    const instances = {
+      tags: connect ? [] : tagsOf(call),
+      nodeMeta: nodeMetaOf(call),
+      connect,
+      passingOnly: passingOnly(call),
+    };
     const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const group = groupOf(call);
     if (group === '') {
-      const evaluate = importing(name, (tables) => this.health.instances(tables, name, instances, selection()));
+      const evaluate = importing(
+        name,
+        onNodesWith(instances.nodeMeta, (tables) => this.health.instances(tables, name, instances, selection())),
+      );
       return serveDiscovery(this.reads, call, evaluate, topicsOfService(call, name, connect));
     }
     const evaluate: ReadSpec['evaluate'] = (tables, grant) => {
@@ -93,7 +103,11 @@ export class HealthController {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const nodeMeta = nodeMetaOf(call);
     const selection = rowSelectionOf(call, checkRecord, this.options);
-    return serveDiscovery(this.reads, call, (tables) => this.health.ofService(tables, name, nodeMeta, selection()));
+    return serveDiscovery(
+      this.reads,
+      call,
+      onNodesWith(nodeMeta, (tables) => this.health.ofService(tables, name, nodeMeta, selection())),
+    );
   }
 
   @Serves('GET /v1/health/state/{state}')
@@ -101,7 +115,11 @@ export class HealthController {
     const state = call.requiredTail('Missing check state');
     const nodeMeta = nodeMetaOf(call);
     const selection = rowSelectionOf(call, checkRecord, this.options);
-    return serveDiscovery(this.reads, call, (tables) => this.health.inState(tables, state, nodeMeta, selection()));
+    return serveDiscovery(
+      this.reads,
+      call,
+      onNodesWith(nodeMeta, (tables) => this.health.inState(tables, state, nodeMeta, selection())),
+    );
   }
 }
 
