@@ -139,7 +139,8 @@ async function bundle(folder) {
   const plugins = [plugin, usedExports(packages), messages(join(root, 'proto'), folder), ...options.plugins];
   await build({ ...options, ...AS_FUNCTION, stdin, outfile: join(folder, 'services.js'), plugins });
   await buildParts(options, folder);
-  const command = { command: join(packages, 'cli/src/main.ts'), start: join(packages, 'cli/src/start.ts') };
+  // The npm package has a `start.js` of its own.
+  const command = { command: join(packages, 'cli/src/main.ts'), startup: join(packages, 'cli/src/start.ts') };
   await build({
     ...options,
     ...AS_FUNCTION,
@@ -149,7 +150,7 @@ async function bundle(folder) {
   });
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });
-  for (const name of ['services', 'command', 'start']) prepareForLoading(join(folder, `${name}.js`));
+  for (const name of ['services', 'command', 'startup']) prepareForLoading(join(folder, `${name}.js`));
   await build({ ...options, entryPoints: workers(), outdir: folder, entryNames: '[name]' });
 }
 
@@ -179,7 +180,7 @@ function workers() {
 }
 
 function copyFiles(folder) {
-  const starters = { tribune: "load('start').start()" };
+  const starters = { tribune: "load('startup').start()" };
   for (const [name, module] of Object.entries(SERVICES)) starters[name] = `load('services')['${module}']()`;
   for (const [name, start] of Object.entries(starters))
     writeFileSync(join(folder, `${name}.js`), `#!/usr/bin/env node\nrequire('./load-bundle.js').${start};\n`);

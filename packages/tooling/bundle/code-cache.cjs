@@ -7,7 +7,7 @@ const { join } = require('node:path');
 const { setFlagsFromString } = require('node:v8');
 
 const { load, writeCodeCaches } = require(join(process.argv[2], 'load-bundle.js'));
-load('start');
+load('startup');
 const { runCommandLine } = load('command');
 
 /** This is enough for an emulated processor, too. */

@@ -7,7 +7,7 @@ import { program, thirdPartyLicences } from './program.mjs';
 
 const PLATFORMS = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64'];
 
-export function npmPackage({ version, epoch }) {
+export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
   const { name, description, license, engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const manifest = {
     name,
@@ -20,7 +20,7 @@ export function npmPackage({ version, epoch }) {
     os: ['linux', 'darwin'],
     cpu: ['x64', 'arm64'],
   };
-  const tree = program(PLATFORMS, { musl: true })
+  const tree = program(platforms, { musl: true })
     .add('package.json', `${JSON.stringify(manifest, null, 2)}\n`)
     .copy(join(root, 'deploy/packages/npm/start.js'), 'start.js')
     .copy(join(root, 'deploy/packages/README.md'), 'README.md')

@@ -1,20 +1,25 @@
 // Compiled binaries for every platform, as packages of the npm registry. npm keeps them in its cache.
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { list } from 'tar';
 import { root } from '../bin/setup.mjs';
 import { NODE, withArchive } from '../runtime/shipped-node.mjs';
 
+const COMPILED = /\.node$/;
+
 /** The files of Node's binary distribution for Linux, by path. */
 export const nodeRuntime = (arch) =>
   download(`node-linux-${arch}`, NODE.version, NODE.integrity[arch], /^(bin\/node|LICENSE)$/);
 
-/** The compiled files of an optional dependency for another platform, in the version of the lock file. */
+/** The compiled files of an optional dependency for a platform, in the version of the lock file. Installed ones need no download. */
 export function compiledFiles(name) {
   const lock = readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8');
   const found = new RegExp(`'${name}@([^']+)':\\n +resolution: {integrity: ([^}]+)}`).exec(lock);
   if (!found) throw new Error(`pnpm-lock.yaml does not name ${name}`);
-  return download(name, found[1], found[2], /\.node$/);
+  const installed = join(root, 'node_modules/.pnpm', `${name.replace('/', '+')}@${found[1]}`, 'node_modules', name);
+  if (!existsSync(installed)) return download(name, found[1], found[2], COMPILED);
+  const paths = readdirSync(installed, { recursive: true }).filter((path) => COMPILED.test(path));
+  return new Map(paths.map((path) => [path, readFileSync(join(installed, path))]));
 }
 
 const downloaded = new Map();
