@@ -1,5 +1,6 @@
 // Each read of a global in Jest's sandbox is a slow native call. This environment declares the common built-ins as constants of the
 // sandbox, which V8 reads directly. Jest's `sandboxInjectedGlobals` would break modules that declare such a name, as asn1js does.
+const { writeFileSync } = require('node:fs');
 const { runInContext } = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 
@@ -9,7 +10,32 @@ const BUILT_INS = `
   Object, Promise, Reflect, RegExp, Set, String, Symbol, Uint8Array, Uint16Array, Uint32Array, WeakMap, WeakSet
 `;
 
+/** In a group of `test-groups.mjs`, each outermost `describe` is a test file. */
+const GROUP = /[\\/]dist[\\/]tests[\\/]groups[\\/]/;
+
 module.exports = class extends TestEnvironment {
+  #testPath;
+  #startedMs = 0;
+  #durationsMs = {};
+
+  constructor(config, context) {
+    super(config, context);
+    this.#testPath = context.testPath;
+  }
+
+  /**
+   * Times the files of a group with their hooks, which Jest's report leaves out, and stores the result beside the group.
+   *
+   * @param {{ name: string, describeBlock?: { name: string, parent?: { parent?: object } } }} event
+   */
+  handleTestEvent({ name, describeBlock: block }) {
+    if (name === 'run_finish' && GROUP.test(this.#testPath))
+      writeFileSync(`${this.#testPath}.json`, JSON.stringify(this.#durationsMs));
+    if (!block?.parent || block.parent.parent) return;
+    if (name === 'run_describe_start') this.#startedMs = performance.now();
+    if (name === 'run_describe_finish') this.#durationsMs[block.name] = Math.round(performance.now() - this.#startedMs);
+  }
+
   /** @returns {Promise<void>} */
   async setup() {
     await super.setup();

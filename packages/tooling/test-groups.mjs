@@ -36,6 +36,21 @@ export function groupTests(folder, files, size) {
   return [...written, ...alone.map((file) => join(folder, file))];
 }
 
+/**
+ * Returns the duration of each test file in milliseconds, by its path from the package's directory.
+ *
+ * @param {string} directory
+ * @param {readonly { name: string, startTime: number, endTime: number }[]} results `testResults` of Jest's report
+ * @returns {Record<string, number>}
+ */
+export function durationsOf(directory, results) {
+  const ofResult = ({ name, startTime, endTime }) =>
+    existsSync(`${name}.json`)
+      ? JSON.parse(readFileSync(`${name}.json`, 'utf8'))
+      : { [relative(directory, name)]: endTime - startTime };
+  return Object.assign({}, ...results.map(ofResult));
+}
+
 /** A file that cannot be loaded is one failed test, and hides none of the others. */
 const describeFile = (name, path) => `describe(${JSON.stringify(name)}, () => {
   try {

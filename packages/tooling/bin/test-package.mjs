@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join, resolve } from 'node:path';
-import { groupTests, testsOf } from '../test-groups.mjs';
+import { durationsOf, groupTests, testsOf } from '../test-groups.mjs';
 import { root } from './installation.mjs';
 
 /** Time for Jest to exit after its report; a longer one means that a test left a handle open. */
@@ -98,6 +98,7 @@ function writeSummary({ status, reason }) {
     passed: full?.numPassedTests ?? 0,
     failed: failed + (hasProblem ? 1 : 0),
     skipped: (full?.numPendingTests ?? 0) + (full?.numTodoTests ?? 0),
+    durationsMs: durationsOf(process.cwd(), full?.testResults ?? []),
   };
   writeFileSync(report, `${JSON.stringify(summary)}\n`);
   return summary;
