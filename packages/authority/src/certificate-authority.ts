@@ -13,7 +13,7 @@ import {
   type ShownConfiguration,
 } from '@tribune/protocol';
 import type { Command, View } from '@tribune/state-store';
-import { localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import { CertificateSigner } from './certificate-signer';
 import { ConfigurationChanges } from './configuration-changes';
 
@@ -119,7 +119,7 @@ export class CertificateAuthority implements ServerAuthority {
     return parts;
   }
 
-  private countFor(service: string): void {
+  private countFor(service: StoredName): void {
     const reason = this.collaborators.refusalByRate?.(tenantOf(service));
     if (reason !== undefined) throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, reason);
   }

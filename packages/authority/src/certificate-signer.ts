@@ -22,7 +22,16 @@ import {
   type LeafRequest,
 } from '@tribune/protocol';
 import { hasTenants, namespaceOf, type View } from '@tribune/state-store';
-import { displayName, isQualified, localName, qualify, tenantOf } from '@tribune/tenancy';
+import {
+  displayName,
+  inPartition,
+  isQualified,
+  localName,
+  qualify,
+  tenant,
+  tenantOf,
+  type StoredName,
+} from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { isRoot } from './root-id';
@@ -88,16 +97,16 @@ export class CertificateSigner {
   }
 
   /** PEM. `name` is the stored name of what is identified. */
-  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>, name = ''): Promise<string> {
+  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>, name: StoredName = ''): Promise<string> {
     const chain = this.chain();
     const content = meshCertificate(identity, this.settings.leafTtlMs, this.collaborators);
     return this.withChain(await this.sign(content, identity.publicKey, chain, name), chain);
   }
 
   /** As Consul's `auto_encrypt` does it. PEM. */
-  signAgent({ datacenter, node, publicKey, dnsNames, ipAddresses }: CertificateRequest): Promise<string> {
+  signAgent({ datacenter, node, partition, publicKey, dnsNames, ipAddresses }: CertificateRequest): Promise<string> {
     return this.signIdentity({
-      uri: agentIdentity(trustDomainOf(this.chain().root), datacenter, node),
+      uri: agentIdentity(trustDomainOf(this.chain().root), datacenter, inPartition(tenant(partition).partition, node)),
       publicKey,
       dnsNames: ['localhost', ...dnsNames],
       ipAddresses: ['127.0.0.1', '::1', ...ipAddresses],
@@ -132,7 +141,7 @@ export class CertificateSigner {
     content: CertificateContent,
     publicKey: string,
     { authority }: IssuingChain,
-    name = '',
+    name: StoredName = '',
   ): Promise<string> {
     const key = keyIn(publicKey);
     const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
@@ -144,7 +153,7 @@ export class CertificateSigner {
   }
 
   /** The tenant becomes a part of the URI, so it must not be text of the caller's choice. */
-  private checkTenant(service: string): void {
+  private checkTenant(service: StoredName): void {
     const { tables } = this.collaborators.view;
     const tenant = tenantOf(service);
     if (!namespaceOf(tables, tenant) || qualify(tenant, localName(service)) !== service)

@@ -11,7 +11,7 @@ import {
 import type { View } from '@tribune/state-store';
 import { quoteGo, type RequestCategory } from '@tribune/http-api';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
-import { tenantOf, type Tenant } from '@tribune/tenancy';
+import { tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import { LimitedClients } from './limited-clients';
 import { NamespaceRates } from './namespace-rates';
 import { Spending, type Spent } from './spending';
@@ -116,7 +116,7 @@ export class ClientLimits {
   }
 
   /** The same for one namespace, which can be given by any stored name in it. */
-  hasRateFor(namespace: Tenant | string): boolean {
+  hasRateFor(namespace: Tenant | StoredName): boolean {
     if (this.namespaces.isEmpty) return false;
     return this.namespaces.rateOf(typeof namespace === 'string' ? tenantOf(namespace) : namespace) !== undefined;
   }

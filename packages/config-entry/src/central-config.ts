@@ -71,7 +71,7 @@ export function withCentralConfig(service: StoredName, proxy: Proxy, entries: En
 
 /** Returns the stored name of the service that an upstream of `owner` leads to. Without tenants, its namespace means nothing. */
 export function upstreamName(
-  owner: string,
+  owner: StoredName,
   upstream: Pick<ProxyUpstream, 'DestinationName' | 'DestinationNamespace' | 'DestinationPartition'>,
   entries: Entries,
 ): StoredName {
@@ -223,7 +223,7 @@ class Upstreams {
 const gatewayJson = (mode: string): Json =>
   mode === '' ? {} : { mesh_gateway: meshGateway.print({ Mode: mode }, false) };
 
-const centralUpstream = (name: string, peer: string, config: Json): ProxyUpstream => ({
+const centralUpstream = (name: StoredName, peer: string, config: Json): ProxyUpstream => ({
   DestinationType: '',
   DestinationNamespace: tenantOf(name).namespace,
   DestinationPartition: partitionOfName(name),

@@ -18,7 +18,7 @@ export const exportsOf = (entries: Entries, partition: string): ExportedServices
   entries.get(exportedServices, inPartition(partition, partition));
 
 /** Whether the partition of a service exports it to a peer or to another partition. */
-export function isExported(entries: Entries, service: string, { peer, partition }: GroupMember): boolean {
+export function isExported(entries: Entries, service: StoredName, { peer, partition }: GroupMember): boolean {
   if (isSameName(service, CONSUL_SERVICE_NAME)) return false;
   const isConsumer = (one: GroupMember): boolean => one.peer === peer && one.partition === partition;
   return (exportsOf(entries, partitionOfName(service))?.Services ?? []).some(
@@ -75,7 +75,7 @@ function sortedNames(given: readonly (string | undefined)[]): readonly string[] 
 
 /** A service that a peer may use, as `/v1/imported-services` shows it. */
 export interface Import {
-  readonly Service: string;
+  readonly Service: StoredName;
   readonly SourcePeer: string;
 }
 

@@ -10,7 +10,7 @@ import { TenantReading } from './tenancy/tenant-reading';
 /** An entry as it is stored: `value` is its JSON. */
 export interface EntryText {
   readonly kind: string;
-  readonly name: string;
+  readonly name: StoredName;
   readonly value: string;
 }
 

@@ -107,7 +107,7 @@ export class HealthRunner implements AgentApi, Startable {
       viewOfToken: collaborators.viewOfToken ?? (() => undefined),
       tokenOf: (checkId) => this.syncTokens.of(local.check(checkId)!),
     });
-    const reroute = (serviceId: string): void => this.registry.reroute(serviceId);
+    const reroute = (serviceId: StoredName): void => this.registry.reroute(serviceId);
     this.exposingProxies = new ExposingProxies({ local, view, clock, logger, reroute });
     this.results = new LastResults(this.store.results, local, clock);
     this.registry = new CheckRegistry({

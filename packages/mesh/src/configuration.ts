@@ -68,7 +68,7 @@ export class Configuration {
   }
 
   /** Whether a stored name belongs to the partition of the proxies. */
-  isOwn(name: string): boolean {
+  isOwn(name: StoredName): boolean {
     return partitionOfName(name) === this.partition;
   }
 

@@ -34,11 +34,11 @@ export const proxyDestination = ({ service, proxy }: Proxied): StoredName =>
   nameLike(service, proxy?.DestinationServiceName);
 
 /** Returns the stored ID of the instance that a sidecar proxy stands for, or '' if it names none. */
-export const proxyDestinationId = ({ service, proxy }: Proxied): string =>
+export const proxyDestinationId = ({ service, proxy }: Proxied): StoredName =>
   nameLike(service, proxy?.DestinationServiceID);
 
 /** Returns the stored name of an upstream's service. The parts of the tenant that it does not name are those of the proxy `owner`. */
-export function upstreamService(owner: string, upstream: JsonObject): string {
+export function upstreamService(owner: StoredName, upstream: JsonObject): StoredName {
   const { partition, namespace } = tenantOf(owner);
   const of = tenant(
     String(upstream.DestinationPartition || partition),
@@ -48,7 +48,7 @@ export function upstreamService(owner: string, upstream: JsonObject): string {
 }
 
 /** Returns the labels by which a DNS name says the tenant of a stored name. Those of `default` are left out. */
-export function dnsTenantLabels(name: string): readonly string[] {
+export function dnsTenantLabels(name: StoredName): readonly string[] {
   const { partition, namespace } = tenantOf(name);
   return [
     ...(namespace === DEFAULT_NAME ? [] : [namespace, 'ns']),

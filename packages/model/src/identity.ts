@@ -11,7 +11,7 @@ import {
 } from '@tribune/tenancy';
 
 /** The name in the certificate of a service of the mesh (SPIFFE). `service` is its stored name. */
-export function serviceIdentity(trustDomain: string, datacenter: string, service: string): string {
+export function serviceIdentity(trustDomain: string, datacenter: string, service: StoredName): string {
   const { partition, namespace } = tenantOf(service);
   const name = encodeURIComponent(localName(service));
   return `${partitionUri(trustDomain, partition)}/ns/${namespace}/dc/${datacenter}/svc/${name}`;
@@ -21,7 +21,7 @@ export function serviceIdentity(trustDomain: string, datacenter: string, service
 export const gatewayIdentity = (trustDomain: string, datacenter: string, partition = DEFAULT_NAME): string =>
   `${partitionUri(trustDomain, partition)}/gateway/mesh/dc/${datacenter}`;
 
-export const agentIdentity = (trustDomain: string, datacenter: string, node: string): string =>
+export const agentIdentity = (trustDomain: string, datacenter: string, node: StoredName): string =>
   `${partitionUri(trustDomain, tenantOf(node).partition)}/agent/client/dc/${datacenter}/id/${encodeURIComponent(localName(node))}`;
 
 const partitionUri = (trustDomain: string, partition: string): string =>

@@ -34,7 +34,7 @@ export const LEASED_NODE = 'leased';
 export const isLeasedNode = (name: string): boolean => localName(name).toLowerCase() === LEASED_NODE;
 
 /** Returns the stored name of that node in the partition of another stored name, such as the ID of an instance. */
-export const leasedNodeOf = (name: string): StoredName => inPartition(tenantOf(name).partition, LEASED_NODE);
+export const leasedNodeOf = (name: StoredName): StoredName => inPartition(tenantOf(name).partition, LEASED_NODE);
 
 /** The critical check of an instance whose lease was not renewed, and that stays for a while because its service is guarded. */
 export const expiredLeaseCheck = (

@@ -1,4 +1,4 @@
-import { DEFAULT_NAME, isQualified, localName, tenantOf, type StoredName } from '@tribune/tenancy';
+import { decodedName, DEFAULT_NAME, isQualified, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { hostNameOf } from './discovery/named-port';
 
 /*
@@ -8,7 +8,7 @@ import { hostNameOf } from './discovery/named-port';
 
 /** Some instances of a service. An empty subset stands for all of them. */
 export interface MeshDestination {
-  readonly service: string;
+  readonly service: StoredName;
   readonly subset: string;
   readonly datacenter: string;
 }
@@ -36,7 +36,7 @@ export function peerInServerName(name: string): string {
 }
 
 /** This names the Envoy cluster of an imported service. */
-export const peerClusterName = (service: string, peer: string, trustDomain: string): string =>
+export const peerClusterName = (service: StoredName, peer: string, trustDomain: string): string =>
   `${peerStatisticsName(service, peer)}.external.${trustDomain}`;
 
 /** Prepared queries belong to no tenant. */
@@ -44,23 +44,23 @@ export const queryServerName = (query: string, datacenter: string, trustDomain: 
   `${query}.${DEFAULT_NAME}.${datacenter}.query.${trustDomain}`;
 
 /** This names the router or splitter of a service in a discovery chain. */
-export const chainNodeName = (service: string): string => `${localName(service)}.${tenantLabels(service)}`;
+export const chainNodeName = (service: StoredName): string => `${localName(service)}.${tenantLabels(service)}`;
 
 export const chainTargetId = ({ service, subset, datacenter }: MeshDestination, peer: string): string =>
   peer === ''
     ? `${withSubset(service, subset)}.${tenantLabels(service)}.${datacenter}`
     : `${chainNodeName(service)}.external.${peer}`;
 
-export const statisticsName = (service: string, datacenter: string): string =>
+export const statisticsName = (service: StoredName, datacenter: string): string =>
   `${chainNodeName(service)}.${datacenter}`;
 
-export const peerStatisticsName = (service: string, peer: string): string =>
+export const peerStatisticsName = (service: StoredName, peer: string): string =>
   `${localName(service)}.${tenantOf(service).namespace}.${peer}`;
 
 /** Listeners, routes and secrets are named `web` in the default tenant, and `partition/namespace/web` in others. */
 export function resourceName(name: string): string {
   if (!isQualified(name)) return name;
-  const { partition, namespace } = tenantOf(name);
+  const { partition, namespace } = tenantOf(decodedName(name));
   return `${partition}/${namespace}/${localName(name)}`;
 }
 
@@ -73,7 +73,7 @@ export function ingressHost(service: StoredName): string {
 const withSubset = (service: string, subset: string): string =>
   subset === '' ? localName(service) : `${subset}.${localName(service)}`;
 
-function tenantLabels(name: string): string {
+function tenantLabels(name: StoredName): string {
   const { partition, namespace } = tenantOf(name);
   return `${namespace}.${partition}`;
 }

@@ -70,7 +70,7 @@ export interface PeerService {
   readonly name: StoredName;
   readonly protocol: string;
   /** Other services whose instances can answer, as they present themselves. */
-  readonly others?: readonly string[];
+  readonly others?: readonly StoredName[];
   /** None of its instances can answer now, though its gateways can. */
   readonly isDown?: boolean;
 }

@@ -22,20 +22,20 @@ export interface ReferredTenant {
 }
 
 /** Returns the stored name that a reference means. `owner` is the stored name of the object that contains it. */
-export function referredName(owner: string, name: string, { Partition, Namespace }: ReferredTenant): StoredName {
+export function referredName(owner: StoredName, name: string, { Partition, Namespace }: ReferredTenant): StoredName {
   const own = tenantOf(owner);
   const namespace = Namespace || (own.namespace === ANY_NAMESPACE ? DEFAULT_NAME : own.namespace);
   return qualify(tenant(Partition || own.partition, namespace), name);
 }
 
-export const partitionOfName = (name: string): string => tenantOf(name).partition;
+export const partitionOfName = (name: StoredName): string => tenantOf(name).partition;
 
 /** Returns the stored name of an object that holds for the whole partition of `other`, such as `proxy-defaults`. */
 export const inPartitionOf = (other: StoredName, name: LocalName): StoredName =>
   isQualified(other) ? inPartition(partitionOfName(other), name) : unscoped(name);
 
 /** Returns the name with the same namespace in another partition. */
-export const movedTo = (partition: string, name: string): StoredName =>
+export const movedTo = (partition: string, name: StoredName): StoredName =>
   qualify({ partition, namespace: tenantOf(name).namespace }, localName(name));
 
 const WILDCARD = '*';
@@ -43,7 +43,7 @@ const WILDCARD = '*';
 /** A wildcard stands for all services of its namespace, or of all namespaces if that is `*`, too. */
 export const isWildcard = (name: string): boolean => localName(name) === WILDCARD;
 
-export const isCoveredBy = (pattern: string, name: string): boolean =>
+export const isCoveredBy = (pattern: StoredName, name: StoredName): boolean =>
   isWildcard(pattern) && isInTenant(tenantOf(pattern), name);
 
 export const partitionWildcard = (partition: string): StoredName =>

@@ -18,7 +18,7 @@ export const PARTITION = 'partition';
 
 export const namespaceEntryName = ({ partition, namespace }: Tenant): StoredName => inPartition(partition, namespace);
 
-export const namespaceOfEntry = (name: string): Tenant => ({
+export const namespaceOfEntry = (name: StoredName): Tenant => ({
   partition: tenantOf(name).partition,
   namespace: localName(name),
 });

@@ -1,16 +1,17 @@
 import { changesAccess, type AccessControl, type Grant } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
 import { coversKey, type Delta, type View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 interface Wait {
   readonly grant: Grant;
   /** What the keys begin with that are waited for. */
-  readonly keys: readonly string[];
+  readonly keys: readonly StoredName[];
   readonly end: (hasOtherValues: boolean) => void;
 }
 
 const NOTHING = (): void => undefined;
-const NONE: readonly string[] = [];
+const NONE: readonly StoredName[] = [];
 
 /**
  * Blocking queries and streams with a token: they end at once when the token or its policies change, and those about keys also when
@@ -18,7 +19,7 @@ const NONE: readonly string[] = [];
  */
 export class GrantedWaits {
   private readonly waits = new Set<Wait>();
-  private readonly changedKeys = new Set<string>();
+  private readonly changedKeys = new Set<StoredName>();
   private isScheduled = false;
 
   constructor(

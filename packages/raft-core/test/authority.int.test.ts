@@ -75,6 +75,12 @@ describe('authority.v1', () => {
     expect(Date.parse(agent.validTo) - Date.parse(agent.validFrom)).toBe(72 * 3_600_000);
   });
 
+  it('names the partition in the certificate of an agent', async () => {
+    const request = { datacenter: 'dc1', node: 'c1', partition: 'eu', publicKey, dnsNames: [], ipAddresses: [] };
+    const agent = new X509Certificate(await server.running.authority.signAgent(request));
+    expect(agent.subjectAltName).toMatch(/\.consul\/ap\/eu\/agent\/client\/dc\/dc1\/id\/c1$/);
+  });
+
   it('gives all mesh gateways of a datacenter one identity', async () => {
     const issued = await remote.signLeaf({ ...web, service: '', dnsNames: ['server.example'] }, TOKEN);
     expect(new X509Certificate(issued.certificate).subjectAltName).toMatch(

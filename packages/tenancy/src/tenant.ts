@@ -115,7 +115,7 @@ export const localName = (name: string): string => (isQualified(name) ? name.sli
 /** Returns a stored name as a response shows it. Without tenants, a user's own name can begin with the marker, and stays whole. */
 export const shownName = (name: string, hasTenants: boolean): string => (hasTenants ? localName(name) : name);
 
-export function tenantOf(name: string): Tenant {
+export function tenantOf(name: StoredName): Tenant {
   const end = localStart(name);
   if (end === 0) return DEFAULT_TENANT;
   const middle = name.indexOf(MARKER, 1);
@@ -123,13 +123,13 @@ export function tenantOf(name: string): Tenant {
 }
 
 /** Whether a stored name belongs to `scope`, whose namespace can be {@link ANY_NAMESPACE}. */
-export function isInTenant(scope: Tenant, name: string): boolean {
+export function isInTenant(scope: Tenant, name: StoredName): boolean {
   const { partition, namespace } = tenantOf(name);
   return partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
 }
 
 /** Whether a stored key begins with a stored prefix. The empty prefix covers only the default tenant. */
-export const isUnder = (prefix: string, key: string): boolean =>
+export const isUnder = (prefix: StoredName, key: StoredName): boolean =>
   prefix === '' ? !isQualified(key) : key.startsWith(prefix);
 
 /** Rewrites the stored names in a message for people: `team/web`, or `partition/team/web` outside the default partition. */

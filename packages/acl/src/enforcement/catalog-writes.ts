@@ -89,7 +89,7 @@ export function enforceInstance(grant: Grant, instance: GivenInstance, { service
 }
 
 /** The permission is checked for the service, so its id and its node must not belong to another tenant. */
-const isInOneTenant = (node: string, id: string, service: string): boolean =>
+const isInOneTenant = (node: StoredName, id: StoredName, service: StoredName): boolean =>
   isSameTenant(tenantOf(id), tenantOf(service)) && tenantOf(node).partition === tenantOf(service).partition;
 
 /** Of an instance that has left with its node, nobody knows the service any more: then it is about the node. */

@@ -127,7 +127,7 @@ function parsed(value: string | undefined): object {
  * Yields the qualified names of the targets of routes, splits, redirects and failovers, at any depth. Services of peers and of other
  * partitions are left out, because their exports decide who reaches them.
  */
-function* servicesIn(value: unknown, entry: string): Generator<StoredName> {
+function* servicesIn(value: unknown, entry: StoredName): Generator<StoredName> {
   if (typeof value !== 'object' || value === null) return;
   const own = tenantOf(entry);
   const [service, namespace, partition] = ['Service', 'Namespace', 'Partition'].map((member) => textIn(value, member));

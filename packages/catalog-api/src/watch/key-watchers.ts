@@ -1,8 +1,9 @@
 import { coversKey } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
 
 /** One key, or all that begin with `name`. */
 export interface KeySelection {
-  readonly name: string;
+  readonly name: StoredName;
   readonly isPrefix: boolean;
 }
 
@@ -39,7 +40,7 @@ export const ROWS_MAX = 100;
 /** Who waits on this agent for changes of which keys: blocking queries, event streams and gRPC watches. */
 export class KeyWatchers {
   private readonly keys = new Map<string, Group>();
-  private readonly prefixes = new Map<string, Group>();
+  private readonly prefixes = new Map<StoredName, Group>();
 
   /** The returned function must be called once, when the client waits no longer. */
   add({ name, isPrefix }: KeySelection, watcher: KeyWatcher): () => void {
@@ -54,7 +55,7 @@ export class KeyWatchers {
   }
 
   /** Those who would notice a change of this key. */
-  of(key: string): WatcherReport {
+  of(key: StoredName): WatcherReport {
     const found = [{ watches: key, group: this.keys.get(key) }];
     for (const [watches, group] of this.prefixes) if (coversKey(watches, key)) found.push({ watches, group });
     const rows: CountedWatcher[] = [];

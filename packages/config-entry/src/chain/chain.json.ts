@@ -1,5 +1,5 @@
 import { formatGoDuration, type Type } from '@tribune/http-api';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { envoyExtension } from '../kinds/proxy-settings';
 import { failoverPolicy, loadBalancer, prioritizeByLocality, subset } from '../kinds/service-resolver';
 import { route } from '../kinds/service-router';
@@ -38,12 +38,12 @@ export const chainJson = (
   ManualVirtualIPs: virtualAddresses?.chosen ?? null,
 });
 
-function tenantJson(name: string): Record<string, string> {
+function tenantJson(name: StoredName): Record<string, string> {
   const { partition, namespace } = tenantOf(name);
   return { Namespace: namespace, Partition: partition };
 }
 
-const definitionJson = (type: Type<unknown>, definition: object, service: string, hasTenants: boolean): unknown =>
+const definitionJson = (type: Type<unknown>, definition: object, service: StoredName, hasTenants: boolean): unknown =>
   hasTenants ? printedReferences(type, definition, service) : type.print(definition, false);
 
 const given = <T extends string | number | boolean>(value: T): T | undefined => value || undefined;
@@ -52,7 +52,7 @@ const durationJson = (ns: number): string | undefined => (ns === 0 ? undefined :
 const byKey = <T>(map: ReadonlyMap<string, T>, print: (one: T) => unknown): Record<string, unknown> =>
   Object.fromEntries([...map.keys()].sort().map((key) => [key, print(map.get(key)!)]));
 
-const nodeJson = (node: ChainNode, service: string, hasTenants: boolean): Record<string, unknown> => ({
+const nodeJson = (node: ChainNode, service: StoredName, hasTenants: boolean): Record<string, unknown> => ({
   Type: node.type,
   Name: node.name,
   ...(node.type === 'router' && {

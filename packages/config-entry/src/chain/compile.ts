@@ -113,7 +113,7 @@ class Compilation {
   }
 
   /** Another tenant writes the entries of such a service, and their absence must not break the chain. */
-  private isOfOtherNamespace(service: string): boolean {
+  private isOfOtherNamespace(service: StoredName): boolean {
     return !this.request.checksNamespaces && !isSameTenant(tenantOf(service), tenantOf(this.request.service));
   }
 
@@ -361,7 +361,7 @@ function refuseForExternal(service: string, { Redirect, Subsets, Failover }: Ser
 }
 
 /** Requests that no route matches go on to the service itself. */
-const routeToAll = (service: string): Route =>
+const routeToAll = (service: StoredName): Route =>
   routeType.read(
     {
       Match: { HTTP: { PathPrefix: '/' } },

@@ -20,7 +20,7 @@ export interface Sameness {
 }
 
 interface Caller {
-  readonly service: string;
+  readonly service: StoredName;
   readonly datacenter: string;
   readonly partition?: string | undefined;
   readonly ignoresGroups?: boolean | undefined;

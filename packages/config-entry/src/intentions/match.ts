@@ -76,7 +76,8 @@ export function matchIntentions(
   );
 }
 
-export const coversSource = (pattern: string, name: string): boolean => pattern === name || isCoveredBy(pattern, name);
+export const coversSource = (pattern: StoredName, name: StoredName): boolean =>
+  pattern === name || isCoveredBy(pattern, name);
 
 /** Returns the names of all entries that can have an intention for this destination. */
 export function coveringNames(destination: StoredName): readonly StoredName[] {

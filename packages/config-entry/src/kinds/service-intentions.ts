@@ -13,7 +13,7 @@ import {
   type ValueOf,
 } from '@tribune/http-api';
 import { isWildcard } from '@tribune/model';
-import { ANY_NAMESPACE, tenantOf } from '@tribune/tenancy';
+import { ANY_NAMESPACE, tenantOf, type StoredName } from '@tribune/tenancy';
 import {
   firstProblem,
   head,
@@ -81,9 +81,9 @@ export function withPrecedence(entry: ServiceIntentions): ServiceIntentions {
   return { ...entry, Sources: sources?.sort((a, b) => b.Precedence - a.Precedence) ?? null };
 }
 
-const precedenceOf = (from: string, to: string): number => 9 - 3 * wildcardCount(to) - wildcardCount(from);
+const precedenceOf = (from: StoredName, to: StoredName): number => 9 - 3 * wildcardCount(to) - wildcardCount(from);
 
-const wildcardCount = (name: string): number =>
+const wildcardCount = (name: StoredName): number =>
   Number(isWildcard(name)) + Number(tenantOf(name).namespace === ANY_NAMESPACE);
 
 type Permission = ValueOf<typeof permission>;
@@ -108,7 +108,7 @@ function problemOf(entry: ServiceIntentions, editionProblem: SourceCheck, hasTen
   );
 }
 
-export function wildcardProblem(title: string, name: string): string | undefined {
+export function wildcardProblem(title: string, name: StoredName): string | undefined {
   if (isWildcard(name)) return undefined;
   if (tenantOf(name).namespace === ANY_NAMESPACE) return `${title}: exact value cannot follow wildcard namespace`;
   return name.includes(WILDCARD) ? `${title}: wildcard character '*' cannot be used with partial values` : undefined;

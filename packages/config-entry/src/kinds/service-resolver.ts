@@ -157,7 +157,7 @@ function editionProblem(members: Readonly<Record<string, string>>, hasTenants: b
 }
 
 /** Only the partition `default` takes part in federation. */
-const federationProblem = (entry: ServiceResolver, service: string, isElsewhere: boolean): string | undefined =>
+const federationProblem = (entry: ServiceResolver, service: StoredName, isElsewhere: boolean): string | undefined =>
   isElsewhere && [entry.Name, service].some((name) => partitionOfName(name) !== DEFAULT_NAME)
     ? 'other datacenters can be reached only from and in the default partition'
     : undefined;

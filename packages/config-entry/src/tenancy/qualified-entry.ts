@@ -2,12 +2,14 @@ import { quoteGo, type Type } from '@tribune/http-api';
 import { referredName, type ReferredTenant } from '@tribune/model';
 import {
   ANY_NAMESPACE,
+  decodedName,
   DEFAULT_NAME,
   localName,
   qualify,
   tenant,
   tenantNameProblem,
   tenantOf,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import { WILDCARD, type Entry, type Kind } from '../kind';
@@ -23,7 +25,7 @@ import { scopeProblem, storedEntryName } from './scope';
 const BOUND_GATEWAY = 'bound-api-gateway';
 
 /** Qualifies the names of an entry that a `TenantReading` has read. `name` is its stored name. */
-export function qualifiedEntry<E extends Entry>({ type, kind }: Kind<E>, entry: E, name: string): E {
+export function qualifiedEntry<E extends Entry>({ type, kind }: Kind<E>, entry: E, name: StoredName): E {
   const qualified = mapReferences(type, entry, entry, (one, rule, part) => ({
     ...part,
     ...qualifiedReference(one, rule, name),
@@ -32,7 +34,7 @@ export function qualifiedEntry<E extends Entry>({ type, kind }: Kind<E>, entry: 
   return { ...rest, Name: name, ...(kind === BOUND_GATEWAY && withServiceKeys(rest, readPath)) } as unknown as E;
 }
 
-function qualifiedReference(one: Fields, { field }: ReferenceRule, owner: string): Fields {
+function qualifiedReference(one: Fields, { field }: ReferenceRule, owner: StoredName): Fields {
   const { Partition, Namespace } = one as ReferredTenant;
   const given = String(one[field]);
   // As in Consul, a source in another cluster does not inherit the namespace of the destination.
@@ -94,15 +96,15 @@ export function printedWithTenants({ type, kind }: Kind, entry: Entry): Fields {
 }
 
 /** The same for a part of the entry named `owner`. */
-export const printedReferences = (type: Type<unknown>, value: unknown, owner: string): unknown =>
+export const printedReferences = (type: Type<unknown>, value: unknown, owner: StoredName): unknown =>
   mapReferences(type, value, type.print(value, false), (one, rule, part) => printedReference(one, rule, part, owner));
 
-function printedReference(one: Fields, rule: ReferenceRule, part: Fields, owner: string): Fields {
+function printedReference(one: Fields, rule: ReferenceRule, part: Fields, owner: StoredName): Fields {
   const { field, members, isShownAsGiven } = rule;
   const name = String(one[field]);
   const local = name === '' ? part : { ...part, [field]: one['isImplied'] ? undefined : localName(name) };
   if (isShownAsGiven || (name === '' && field === 'Name')) return local;
-  const { partition, namespace } = tenantOf(name || owner);
+  const { partition, namespace } = tenantOf(decodedName(name) || owner);
   const hasPartition = members.includes('Partition') && !isForeign(one);
   return { ...local, Namespace: namespace, ...(hasPartition && { Partition: partition }) };
 }
@@ -122,7 +124,7 @@ const withServiceKeys = ({ Services }: Fields, rename: (key: string) => string):
 });
 
 function pathOf(name: string): string {
-  const { partition, namespace } = tenantOf(name);
+  const { partition, namespace } = tenantOf(decodedName(name));
   return `${partition}/${namespace}/${localName(name)}`;
 }
 

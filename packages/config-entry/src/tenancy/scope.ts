@@ -1,13 +1,21 @@
 import { quoteGo } from '@tribune/http-api';
-import { ANY_NAMESPACE, DEFAULT_NAME, inPartition, isInTenant, qualify, type Tenant } from '@tribune/tenancy';
+import {
+  ANY_NAMESPACE,
+  DEFAULT_NAME,
+  inPartition,
+  isInTenant,
+  qualify,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import type { Kind } from '../kind';
 
 /** Returns the stored name of an entry. Kinds that hold for a whole partition ignore the namespace. */
-export const storedEntryName = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: string): string =>
+export const storedEntryName = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: string): StoredName =>
   scope ? inPartition(tenant.partition, name) : qualify(tenant, name);
 
 /** Whether a list for this tenant contains the entry. */
-export const isListedIn = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: string): boolean =>
+export const isListedIn = ({ scope }: Pick<Kind, 'scope'>, tenant: Tenant, name: StoredName): boolean =>
   isInTenant(scope ? { partition: tenant.partition, namespace: ANY_NAMESPACE } : tenant, name);
 
 /** Says why an entry of this kind cannot be in the tenant. */

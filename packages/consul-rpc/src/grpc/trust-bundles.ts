@@ -3,6 +3,7 @@ import { entriesIn, exportedServices, isExported, isSameName } from '@tribune/co
 import { CERTIFICATE_ROOT, ownTrust, PEER_MESH, recognizedPeers, type PeerMesh } from '@tribune/model';
 import type { PeeringProto, Received } from '@tribune/protocol';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { entriesOfKind, type LocalState } from '../methods/local-state';
 import { answeredCall } from './answered-call';
 
@@ -14,7 +15,7 @@ const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 /** The authorities of peered clusters to which a service is exported. */
 function peersOf(tables: ReadTables, { ServiceName: service, Kind: kind }: BundlesRequest): readonly EntryRow[] {
   const { entries } = tables;
-  const isExportedTo = (peer: string): boolean => isExported(entriesIn(entries), service, { peer });
+  const isExportedTo = (peer: string): boolean => isExported(entriesIn(entries), inDefaultTenant(service), { peer });
   const peers = recognizedPeers(ownTrust(entries.ofKind(CERTIFICATE_ROOT)), entriesOfKind(tables, PEER_MESH));
   return peers.filter(({ name }) => kind === 'mesh-gateway' || isExportedTo(name));
 }

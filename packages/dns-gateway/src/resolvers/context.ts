@@ -7,7 +7,7 @@ import type { ResourceRecord } from '../wire/record';
 import type { Random } from '@tribune/platform';
 import type { CheckServiceNode, Node } from '@tribune/model';
 import type { InstancesQuery } from '@tribune/protocol';
-import { DEFAULT_NAME, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { FetchLookup } from '../cache/catalog-fetch';
 import type { Resolution } from './resolution';
 
@@ -18,7 +18,7 @@ export interface ResolverContext extends DatacenterData {
   /** Whether another datacenter has this name, by the last known list. */
   readonly hasDatacenter: FetchLookup<boolean>;
   /** Name of the service that is registered with this address. */
-  readonly serviceWithAddress: (address: Uint8Array) => ReturnType<FetchLookup<string | undefined>>;
+  readonly serviceWithAddress: (address: Uint8Array) => ReturnType<FetchLookup<StoredName | undefined>>;
   /** The virtual address of a service; '' if it has none. By `<peer>/<service>`, and `/<service>` in this cluster. */
   readonly virtualAddress: FetchLookup<string>;
   /** What a peered cluster exports, by `<peer>/<service>`. */
@@ -77,7 +77,7 @@ export const nodeName = (node: PlacedNode, context: ResolverContext, domain: Nam
     : nameInDomain(nodeLabels(node.node, datacenterOf(node, context), context.ownTenant), domain);
 
 /** Returns the labels of a node's name. They say its partition unless a name without one means the same. */
-function nodeLabels(node: string, datacenter: string, own: Tenant): readonly string[] {
+function nodeLabels(node: StoredName, datacenter: string, own: Tenant): readonly string[] {
   const { partition } = tenantOf(node);
   const isPlain = partition === DEFAULT_NAME && own.partition === DEFAULT_NAME;
   return [...localName(node).split('.'), 'node', ...(isPlain ? [datacenter] : [partition, 'ap', datacenter, 'dc'])];

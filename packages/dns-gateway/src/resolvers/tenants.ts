@@ -1,4 +1,12 @@
-import { DEFAULT_NAME, localName, tenant, tenantNameProblem, tenantOf, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_NAME,
+  localName,
+  tenant,
+  tenantNameProblem,
+  tenantOf,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import type { ResolverContext } from './context';
 import { parseLocality, type Locality } from './question';
 
@@ -22,7 +30,7 @@ export function tenantIn({ partition, namespace }: Locality, own: Tenant): Tenan
 }
 
 /** Returns the labels of a service's name, for a service in the partition of the agent. */
-export function serviceLabels(service: string, context: ResolverContext): readonly string[] {
+export function serviceLabels(service: StoredName, context: ResolverContext): readonly string[] {
   const { namespace } = tenantOf(service);
   const isPlain =
     namespace === DEFAULT_NAME && context.ownTenant.namespace === DEFAULT_NAME && !prefersNamespace(context);

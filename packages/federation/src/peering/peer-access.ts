@@ -3,7 +3,7 @@ import { isExported } from '@tribune/config-entry';
 import { EXPORT_KINDS, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { PEERING } from '@tribune/model';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
-import { isQualified } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isQualified, qualify } from '@tribune/tenancy';
 import { peeringOf, type Peering } from './peering';
 
 /** The peering with this secret. There are few of them. Hashes are compared, so that the time tells nothing about a secret. */
@@ -27,7 +27,8 @@ export function grantForPeer(tables: ReadTables, secret: string): Grant {
 function authorizerFor(peer: string, tables: ReadTables): Authorizer {
   const entries = new StoredEntries(tables);
   // Its sidecar proxy comes with a service.
-  const reads = (name: string): boolean => isExported(entries, name.replace(/-sidecar-proxy$/, ''), { peer });
+  const reads = (name: string): boolean =>
+    isExported(entries, qualify(DEFAULT_TENANT, name.replace(/-sidecar-proxy$/, '')), { peer });
   return {
     id: `peer ${peer} ${latestEntryIndex(tables, EXPORT_KINDS)}`,
     isUnlimited: false,

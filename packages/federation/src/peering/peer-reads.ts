@@ -22,7 +22,7 @@ import { instancesIn } from './imported-instances';
 import { peeringNamed, type Peering } from './peering';
 import { Peers, type PeerAnswer } from './peers';
 import { importedInstances, importedNames } from './stream/imported-rows';
-import { sidecarOf } from './stream/imports';
+import { storedSidecarOf } from './stream/imports';
 
 /** Answers that are kept for the time in which a peer cannot be reached. */
 const KEPT_MAX = 256;
@@ -74,7 +74,8 @@ export class PeerReads {
     const name = inPartitionOf(service, localName(given));
     const servers = this.remote.peersFor?.(() => caller.token);
     if (servers) return (await servers.instances({ peer: localName(name), service, connect })).value;
-    if (importedNames(this.view.tables, name)) return this.stored(name, connect ? sidecarOf(service) : service, caller);
+    if (importedNames(this.view.tables, name))
+      return this.stored(name, connect ? storedSidecarOf(service) : service, caller);
     const peer = this.connected(name);
     if (!peer || isQualified(service)) return [];
     const path: ApiPath = `/v1/health/${connect ? 'connect' : 'service'}/${encodeURIComponent(service)}`;
@@ -82,7 +83,7 @@ export class PeerReads {
     return instancesIn(body);
   }
 
-  private async stored(peer: string, service: string, caller: Asker): Promise<readonly CheckServiceNode[]> {
+  private async stored(peer: StoredName, service: StoredName, caller: Asker): Promise<readonly CheckServiceNode[]> {
     const { authorizer } = await caller.grant();
     if (!mayReadImported(authorizer, tenantOf(service))) throw forbidden();
     return importedInstances(this.view.tables, peer, service);

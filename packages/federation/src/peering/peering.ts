@@ -74,7 +74,7 @@ export const usesStreams = ({ entries }: ReadTables): boolean =>
 export interface PeerStatus {
   readonly isFailing: boolean;
   /** Names of the services that it exports to this cluster. */
-  readonly imported: readonly string[];
+  readonly imported: readonly StoredName[];
   /** When it last answered. Milliseconds since the Unix epoch; 0 if another server knows it. */
   readonly heardMs: number;
 }
@@ -83,12 +83,12 @@ export interface PeerStatus {
 export function shownPeering(
   row: EntryRow,
   status: PeerStatus | undefined,
-  exported: readonly string[],
+  exported: readonly StoredName[],
   hasTenants: boolean,
 ): ValueOf<typeof peeringRecord> {
   const { ID, Name, Meta, State, Remote, contact } = peeringOf(row);
   const time = status?.heardMs ? new Date(status.heardMs).toISOString() : null;
-  const names = (list: readonly string[] = []): readonly string[] | null =>
+  const names = (list: readonly StoredName[] = []): readonly string[] | null =>
     list.length === 0 ? null : hasTenants ? list.map(exportedName) : list;
   return {
     ID,

@@ -32,7 +32,7 @@ export interface PeerAnswer {
 
 /** What a cluster tells another about itself. */
 export interface Exports {
-  readonly Services: readonly string[];
+  readonly Services: readonly StoredName[];
   readonly Contact: PeerContact;
   /** None without a service mesh. */
   readonly Mesh?: PeerMesh | undefined;

@@ -16,7 +16,7 @@ import type {
   QueryEvent,
   UserEvent,
 } from '@tribune/protocol';
-import { DEFAULT_NAME, localName, tenantNameProblem, tenantOf } from '@tribune/tenancy';
+import { decodedName, DEFAULT_NAME, localName, tenantNameProblem, tenantOf } from '@tribune/tenancy';
 import { validateOptions, type GossipOptions } from '../config/gossip-options';
 import { gossipMetrics, type GossipMetrics } from '../metrics';
 import type { KeyOperation, KeyStore } from '../serf/key-operations';
@@ -180,7 +180,7 @@ export class Gossip implements MembershipApi, Startable {
   /** A server that is removed from the LAN pool is removed from the WAN pool, too. */
   async forceLeave(pool: Pool, name: string, prune: boolean): Promise<'done' | 'unknown'> {
     const { datacenter } = this.options;
-    const { partition: wanted } = tenantOf(name);
+    const { partition: wanted } = tenantOf(decodedName(name));
     const hasIt = ({ partition = DEFAULT_NAME, node }: JoinedPool): boolean =>
       partition === wanted || node.member(name)?.tags.role === 'consul';
     const [outcomes] = await Promise.all([

@@ -35,7 +35,7 @@ export interface CheckRegistryCollaborators {
   /** For checks that go through proxies. */
   readonly exposePorts: PortRange;
   /** The proxy through which the checks of a service go. */
-  readonly exposingProxy: (serviceId: string) => LocalServiceRecord | undefined;
+  readonly exposingProxy: (serviceId: StoredName) => LocalServiceRecord | undefined;
 }
 
 /** A check that is not run. */
@@ -101,7 +101,7 @@ export class CheckRegistry {
   }
 
   /** After a change of the proxy that passes on the checks of a service, or does so no longer. */
-  reroute(serviceId: string): void {
+  reroute(serviceId: StoredName): void {
     const { local, runners, exposingProxy } = this.collaborators;
     for (const record of local.checksOf(serviceId)) {
       if (!record.definition) continue;

@@ -12,7 +12,7 @@ export interface ExposingProxiesCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Called for each service whose checks may go another way than before. */
-  readonly reroute: (serviceId: string) => void;
+  readonly reroute: (serviceId: StoredName) => void;
 }
 
 const RETRY_MS = 5_000;
@@ -20,7 +20,7 @@ const KINDS = [proxyDefaults.kind, serviceDefaults.kind];
 const TOPICS = KINDS.map((of) => ({ kind: 'entries', of }) as const);
 const WATCHES = KINDS.map((kind) => `entries/${kind}`);
 /** Returns what stands for all services in the partition of a stored name. */
-const allBeside = (name: string): StoredName => inPartition(tenantOf(name).partition, '*');
+const allBeside = (name: StoredName): StoredName => inPartition(tenantOf(name).partition, '*');
 
 /** Proxies that pass on the checks of their service (`Expose.Checks`): as registered, or as configuration entries say. */
 export class ExposingProxies {
@@ -48,7 +48,7 @@ export class ExposingProxies {
   }
 
   /** The proxy through which the checks of a service go. */
-  of = (serviceId: string): LocalServiceRecord | undefined =>
+  of = (serviceId: StoredName): LocalServiceRecord | undefined =>
     this.collaborators.local.proxiesOf(serviceId).find(({ service }) => {
       const expose = service.proxy?.Expose as { readonly Checks?: boolean } | undefined;
       return (

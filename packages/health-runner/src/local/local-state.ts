@@ -13,7 +13,7 @@ export type LocalChange =
 export class LocalState {
   private readonly serviceRecords = new Map<string, LocalServiceRecord>();
   /** Ids of sidecar proxies, by the id of their service. */
-  private readonly proxyIds = new Map<string, Set<string>>();
+  private readonly proxyIds = new Map<StoredName, Set<string>>();
   private readonly checkRecords = new Map<string, LocalCheckRecord>();
   /** Check ids by service id; '' for checks of the node. */
   private readonly checkIds = new Map<string, Set<string>>();
@@ -49,12 +49,12 @@ export class LocalState {
   }
 
   /** The sidecar proxies of a service. */
-  proxiesOf(serviceId: string): readonly LocalServiceRecord[] {
+  proxiesOf(serviceId: StoredName): readonly LocalServiceRecord[] {
     return [...(this.proxyIds.get(serviceId) ?? [])].map((id) => this.serviceRecords.get(id)!);
   }
 
   /** The ids of all services that have one. */
-  proxiedServices(): readonly string[] {
+  proxiedServices(): readonly StoredName[] {
     return [...this.proxyIds.keys()];
   }
 
@@ -156,7 +156,7 @@ export class LocalState {
 }
 
 /** The id of the service whose sidecar this is; undefined for most services. */
-const servedBy = ({ service }: LocalServiceRecord): string | undefined =>
+const servedBy = ({ service }: LocalServiceRecord): StoredName | undefined =>
   service.kind === 'connect-proxy' ? proxyDestinationId(service) : undefined;
 
 function isSameButState(a: LocalCheckRecord, b: LocalCheckRecord): boolean {

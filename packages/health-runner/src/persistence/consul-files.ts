@@ -1,6 +1,6 @@
 import { formatGoDuration, instanceRecord, serviceCheckRecord } from '@tribune/http-api';
 import type { CheckDefinition } from '@tribune/model';
-import { isQualified, localName, tenantOf, type Local } from '@tribune/tenancy';
+import { decodedName, isQualified, localName, tenantOf, type Local, type StoredName } from '@tribune/tenancy';
 import { kindOf } from '../checks/probe-of';
 import type { StoredCheck, StoredService, StoredTtl } from './agent-store';
 
@@ -38,7 +38,7 @@ export function checkForConsul({ definition, name, notes, serviceId, type, token
       ServiceID: localName(serviceId),
       Status: 'critical',
       ...displayed(definition, type),
-      ...tenantMembers(id),
+      ...tenantMembers(decodedName(id)),
     },
     ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(definition), false) : null,
     Token: token ?? definition?.token ?? '',
@@ -47,7 +47,7 @@ export function checkForConsul({ definition, name, notes, serviceId, type, token
 }
 
 /** Files of the default tenant do not change when tenants are enabled. */
-function tenantMembers(id: string): object {
+function tenantMembers(id: StoredName): object {
   const { partition, namespace } = isQualified(id) ? tenantOf(id) : {};
   return { Partition: partition, Namespace: namespace };
 }

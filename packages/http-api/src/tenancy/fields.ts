@@ -1,4 +1,4 @@
-import { shownName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { decodedName, shownName, tenantOf, type Tenant } from '@tribune/tenancy';
 import { as, maybe, text, type FromField, type Type } from '../type';
 
 /** A stored name, which is printed without its tenant. It is read as it is given, and the handler qualifies it. */
@@ -32,5 +32,5 @@ const tenantMember = <Part extends keyof Tenant>(part: Part, field: string): Ten
   as(part, {
     ...withTenantsOnly(maybe(text)),
     printedFrom: field,
-    print: (name = '') => tenantOf(name)[part],
+    print: (name = '') => tenantOf(decodedName(name))[part],
   });

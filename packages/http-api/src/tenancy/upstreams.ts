@@ -1,4 +1,4 @@
-import { tenantOf } from '@tribune/tenancy';
+import { decodedName, tenantOf } from '@tribune/tenancy';
 import type { JsonObject } from '../json/json-value';
 
 interface Proxied {
@@ -10,7 +10,7 @@ interface Proxied {
 export function withUpstreamTenants<Instance extends Proxied>(instance: Instance, hasTenants: boolean): Instance {
   const upstreams = hasTenants ? instance.proxy?.Upstreams : undefined;
   if (!Array.isArray(upstreams)) return instance;
-  const { partition, namespace } = tenantOf(instance.id);
+  const { partition, namespace } = tenantOf(decodedName(instance.id));
   const Upstreams = (upstreams as readonly JsonObject[]).map((upstream) =>
     upstream.DestinationType === 'prepared_query'
       ? upstream

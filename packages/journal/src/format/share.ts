@@ -29,7 +29,7 @@ export function concerns({ subject, tenant, kinds }: JournalQuery, share: Share)
   const isNamed = subject && subject.of !== 'node' && kind !== 'acl' && !spansNamespaces(subject.name);
   if (isNamed) return share === qualifyLike(subject.name, '');
   if (isShare(share) && (subject || kinds?.includes(share) === false)) return false;
-  const owner = tenantOf(share);
+  const owner = tenantOf(decodedName(share));
   if (!tenant || isWithin(tenant, owner)) return true;
   // Nodes belong to every namespace of their partition.
   const wantsNodes = subject ? subject.of === 'node' : kinds?.includes('node') !== false;

@@ -2,7 +2,7 @@ import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
 import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
-import { isInTenant } from '@tribune/tenancy';
+import { decodedName, isInTenant } from '@tribune/tenancy';
 import { firstOf } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
 import { headOf, type Line } from '../format/block';
@@ -122,7 +122,7 @@ export class Reader {
     const wanted = (line: Line): boolean =>
       (!kinds || kinds.includes(line.kind)) &&
       (!prefix || line.entity.startsWith(prefix)) &&
-      (!tenant || !line.entity.startsWith('k') || isInTenant(tenant, line.entity.slice(1)));
+      (!tenant || !line.entity.startsWith('k') || isInTenant(tenant, decodedName(line.entity.slice(1))));
     return changesListed(database, direction, { line: wanted, author: isAuthor(author) });
   }
 }

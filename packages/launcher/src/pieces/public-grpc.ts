@@ -29,13 +29,14 @@ export interface PublicGrpcNeeds extends CatalogNeeds {
 export function publicGrpc({ config, ports, security, owner }: CompositionInput, needs: PublicGrpcNeeds): PublicGrpc {
   const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
-  const { nodeName } = config;
+  const { nodeName, partition } = config;
   const { all, program } = config.pieces;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const serve = (one: GrpcServer, address: ListenAddress): void => {
     servePublicGrpc(one, api, {
       nodeName,
+      partition,
       callers: 'applications',
       discovery: discovery && { ...discovery, streams },
       tenancy: state.data.tenancy,

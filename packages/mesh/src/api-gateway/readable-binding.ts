@@ -8,14 +8,14 @@ type Reference = NonNullable<Binding['Routes']>[number];
 
 /** Leaves out the routes and certificates that the gateway's token may not read, and adds the reasons to `problems`. */
 export function readableBinding(
-  gateway: string,
+  gateway: StoredName,
   binding: Binding,
   { configuration, sources }: Surroundings,
   problems: string[],
 ): Binding {
   const own = tenantOf(gateway);
   // No token of a namespace can have mesh:read. What an operator has put there is for the gateways of that namespace.
-  const isOwn = (name: string): boolean => own.namespace !== DEFAULT_NAME && isSameTenant(tenantOf(name), own);
+  const isOwn = (name: StoredName): boolean => own.namespace !== DEFAULT_NAME && isSameTenant(tenantOf(name), own);
   const mayRead = ({ Kind, Name }: Reference): boolean =>
     sources.access?.readsEntry(Kind, Name) !== false || isOwn(Name);
   const denied = [...(binding.Routes ?? []), ...(binding.Certificates ?? [])].filter((one) => !mayRead(one));

@@ -7,7 +7,7 @@ export interface Accepting {
   /** Undefined while another datacenter has not answered. */
   readonly instances: readonly CheckServiceNode[] | undefined;
   /** Who they are in their certificates. */
-  readonly service: string;
+  readonly service: StoredName;
   /** '' for the service as a whole. */
   readonly port: string;
 }

@@ -1,10 +1,13 @@
-import { DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Sources } from '../sources';
 import type { ListenerTls } from './listener-tls';
 
 interface Encrypted {
   readonly tls: ListenerTls | undefined;
-  readonly upstreams: readonly { readonly hosts: readonly string[]; readonly chain: { readonly service: string } }[];
+  readonly upstreams: readonly {
+    readonly hosts: readonly string[];
+    readonly chain: { readonly service: StoredName };
+  }[];
 }
 
 const DEFAULT_HOST = /\.ingress\.(?:[a-z0-9-]+\.)?\*$/;

@@ -1,5 +1,6 @@
 import { ingressGateway, type GatewayService, type IngressGateway, type Stored } from '@tribune/config-entry';
 import { ingressHost, isCoveredBy, resourceName, type ServiceInstance } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
 import { upstreamSettings } from '../registration/settings';
@@ -89,5 +90,5 @@ function wantedUpstream(
   };
 }
 
-const serviceNamed = (name: string, { Services }: IngressEntryListener): IngressEntryService =>
+const serviceNamed = (name: StoredName, { Services }: IngressEntryListener): IngressEntryService =>
   Services!.find((service) => service.Name === name) ?? Services!.find((service) => isCoveredBy(service.Name, name))!;

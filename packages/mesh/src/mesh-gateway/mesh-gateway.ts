@@ -14,7 +14,7 @@ import { exportedUpstreams, importedServices, type ExportedService, type Importe
 
 /** A service of the mesh that can be reached from other datacenters. */
 export interface GatewayedService {
-  readonly service: string;
+  readonly service: StoredName;
   readonly resolver: ServiceResolver;
   readonly subsets: readonly InstanceSubset[];
 }

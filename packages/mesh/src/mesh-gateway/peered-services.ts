@@ -57,7 +57,7 @@ function exportedNames({ configuration, catalog }: Surroundings): readonly Store
   return [...new Set(names)].filter((name) => name !== 'consul' && configuration.mayRead(name)).sort();
 }
 
-const peersOf = (service: string, { configuration }: Surroundings): readonly Peer[] =>
+const peersOf = (service: StoredName, { configuration }: Surroundings): readonly Peer[] =>
   recognizedPeersIn(configuration).filter(({ name }) => isExported(configuration.entries, service, { peer: name }));
 
 export const importedServices = ({ configuration }: Surroundings): readonly ImportedService[] =>

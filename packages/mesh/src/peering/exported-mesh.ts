@@ -97,7 +97,7 @@ export class ExportedMesh {
     }
   }
 
-  private otherTargets({ targets, service }: DiscoveryChain): readonly string[] {
+  private otherTargets({ targets, service }: DiscoveryChain): readonly StoredName[] {
     const own = [...targets.values()].filter(
       (one) => one.datacenter === this.sources.datacenter && this.configuration.isOwn(one.service),
     );

@@ -1,5 +1,6 @@
 import type { Target } from '@tribune/config-entry';
 import { gatewayIdentity, namedPort, peerClusterName, serviceIdentity, type PeerService } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
 import { regionsOf } from '../upstream/failover-order';
@@ -22,7 +23,7 @@ export function peerTarget(target: Target, surroundings: Surroundings): Upstream
   if (!found) return unknownTarget(target, surroundings);
   const { peer, exported } = found;
   const { datacenter, trustDomain, roots } = peer;
-  const identity = (service: string): string => serviceIdentity(trustDomain, datacenter, nameAtPeer(service, peer));
+  const identity = (service: StoredName): string => serviceIdentity(trustDomain, datacenter, nameAtPeer(service, peer));
   const gateways = target.meshGatewayMode === 'local' ? ownGateways(surroundings) : peer.gateways;
   // The other cluster then names the service among those that answer.
   const port = namedPort(target.service);

@@ -10,7 +10,7 @@ export interface Peer extends PeerMesh {
 }
 
 /** The peers of all partitions, with their stored names. */
-export const allPeers = (configuration: Configuration): readonly Peer[] =>
+export const allPeers = (configuration: Configuration): readonly (Peer & { readonly name: StoredName })[] =>
   configuration.rows(PEER_MESH).map(({ name, value }) => ({ ...(JSON.parse(value) as PeerMesh), name }));
 
 /** The peers of the proxy's partition. */
@@ -30,8 +30,8 @@ export const recognizedPeersIn = (configuration: Configuration): readonly Peer[]
   });
 
 /** A peer's service is stored in the importing partition. This returns the name that it has in its own cluster. */
-export const nameAtPeer = (service: string, { partition = DEFAULT_NAME }: PeerMesh): StoredName =>
+export const nameAtPeer = (service: StoredName, { partition = DEFAULT_NAME }: PeerMesh): StoredName =>
   movedTo(partition, service);
 
-export const importedServerName = (service: string, peer: PeerMesh): string =>
+export const importedServerName = (service: StoredName, peer: PeerMesh): string =>
   peeredServerName(nameAtPeer(service, peer), peer.ownName, peer.trustDomain);

@@ -83,7 +83,7 @@ export function registrationOf(instance: ServiceInstance, configuration: Configu
 }
 
 /** Prepared queries belong to no tenant, and `*` has the settings of all other upstreams. */
-const qualifiedUpstream = (one: RegisteredUpstream, identity: string, entries: Entries): RegisteredUpstream =>
+const qualifiedUpstream = (one: RegisteredUpstream, identity: StoredName, entries: Entries): RegisteredUpstream =>
   isService(one) && one.DestinationName !== '*'
     ? { ...one, DestinationName: upstreamName(identity, one, entries) }
     : one;

@@ -1,4 +1,5 @@
 import type { Target } from '@tribune/config-entry';
+import type { StoredName } from '@tribune/tenancy';
 import { endpointOf } from '../endpoint/endpoint';
 import { liveValue, type Derivation } from '../live-value';
 import type { Surroundings } from '../surroundings';
@@ -7,7 +8,7 @@ import type { Upstream, UpstreamTarget } from '../upstream/upstream';
 
 /** Instances of a service that may be dialed by their own address, such as the members of a database cluster. */
 export interface DirectTarget extends Pick<UpstreamTarget, 'sni' | 'spiffeIds' | 'trustDomain'> {
-  readonly service: string;
+  readonly service: StoredName;
   readonly connectTimeoutNs: number;
   readonly addresses: readonly string[];
 }

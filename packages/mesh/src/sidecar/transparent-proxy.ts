@@ -25,7 +25,7 @@ export interface VirtualUpstream extends Upstream {
 
 /** Something outside of the mesh that is reached through terminating gateways. */
 export interface Destination {
-  readonly service: string;
+  readonly service: StoredName;
   readonly protocol: string;
   /** Names or IP addresses. */
   readonly addresses: readonly string[];

@@ -16,7 +16,7 @@ import { localCheckNames } from '../grpc/tenant-wire';
  * `catalogIn` makes such requests. Its records have stored names already, because they carry their tenants.
  */
 export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<CatalogApi>): CatalogApi {
-  const of = (name: string, tenant = DEFAULT_TENANT): LocalCalls<CatalogApi> =>
+  const of = (name: StoredName, tenant = DEFAULT_TENANT): LocalCalls<CatalogApi> =>
     catalogIn(name === '' ? tenant : tenantOf(name));
   return {
     register(registration) {

@@ -9,6 +9,7 @@ import {
   tenant,
   tenantOf,
   type Local,
+  type StoredName,
 } from '@tribune/tenancy';
 import type { InstanceKey } from '../api/catalog';
 import type { CatalogProto, Received, Sent } from './messages';
@@ -21,7 +22,7 @@ type CheckNames = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceN
 
 const shownPart = (name: string): string => (name === DEFAULT_NAME ? '' : name);
 
-function tenantToWire(name: string): { readonly partition: string; readonly namespace: string } {
+function tenantToWire(name: StoredName): { readonly partition: string; readonly namespace: string } {
   const { partition, namespace } = tenantOf(name);
   return { partition: shownPart(partition), namespace: shownPart(namespace) };
 }

@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, isInTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isInTenant, type StoredName } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import type { Transaction } from '../transaction/transaction';
 import type { KvEffect } from './outcome';
@@ -26,7 +26,7 @@ export function lockEntry(txn: Transaction, write: KvWrite, session: string): Kv
 }
 
 /** A session locks only keys of its own tenant. For other keys it does not exist. */
-function holderFor({ read }: Transaction, key: string, id: string): string | undefined {
+function holderFor({ read }: Transaction, key: StoredName, id: string): string | undefined {
   const session = read.sessions.get(id);
   return session && (isInTenant(session.tenant ?? DEFAULT_TENANT, key) || !hasTenants(read)) ? session.id : undefined;
 }

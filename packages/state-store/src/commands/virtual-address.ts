@@ -46,7 +46,7 @@ const hasLinkedAddresses = ({ read }: Transaction): boolean =>
   read.entries.get(LINKED_ADDRESSES.kind, LINKED_ADDRESSES.name) !== undefined;
 
 /** A wildcard is no service. */
-const linkedServices = (gateway: string, value: string): StoredName[] =>
+const linkedServices = (gateway: StoredName, value: string): StoredName[] =>
   namedServices(gateway, value).filter((name) => !name.includes('*'));
 
 export const assignVirtualAddress = (txn: Transaction, service: StoredName): string | undefined =>

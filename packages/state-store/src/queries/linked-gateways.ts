@@ -51,7 +51,7 @@ function fitsWildcard({ services, entries }: ReadTables, service: StoredName): b
 }
 
 /** Entries that are not valid here cannot be refused any more. */
-export function namedServices(gateway: string, value: string): readonly StoredName[] {
+export function namedServices(gateway: StoredName, value: string): readonly StoredName[] {
   const { Services: services, Partition: partition } = membersOf(value);
   if (!Array.isArray(services)) return [];
   return (services as readonly (LinkedService | null)[]).map((one) =>

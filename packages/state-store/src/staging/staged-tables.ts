@@ -1,5 +1,5 @@
 import { keyChangeIn, STAGED_KEY, type KeyChange, type KvEntry } from '@tribune/model';
-import { tenantOf } from '@tribune/tenancy';
+import { tenantOf, type StoredName } from '@tribune/tenancy';
 import { entryIndexName } from '../tables/indexes';
 import { coversKey } from '../tables/key-prefix';
 import { frozenTables, type ReadTables } from '../tables/tables';
@@ -29,7 +29,7 @@ function stagedIn(row: EntryRow): Staged | undefined {
 }
 
 /** Whether some clients have another value for a key that begins like this. Here the empty prefix includes all tenants. */
-export const hasStaged = ({ indexes, entries }: ReadTables, prefix: string): boolean =>
+export const hasStaged = ({ indexes, entries }: ReadTables, prefix: StoredName): boolean =>
   indexes.get(STAGED_INDEX) > 0 &&
   entries.ofKind(STAGED_KEY).some(({ name }) => prefix === '' || coversKey(prefix, name));
 

@@ -50,7 +50,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     return this.byNode.size;
   }
 
-  get(node: string, checkId: string): HealthCheck | undefined {
+  get(node: StoredName, checkId: StoredName): HealthCheck | undefined {
     return this.byNode.get(nameKey(node) + SEPARATOR + nameKey(checkId));
   }
 
@@ -58,11 +58,11 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     return this.get(like.node, like.checkId);
   }
 
-  onNode(node: string): HealthCheck[] {
+  onNode(node: StoredName): HealthCheck[] {
     return this.byNode.collect(nameKey(node) + SEPARATOR);
   }
 
-  ofInstance(node: string, serviceId: string): readonly HealthCheck[] {
+  ofInstance(node: StoredName, serviceId: StoredName): readonly HealthCheck[] {
     const instance = nameKey(node) + SEPARATOR + nameKey(serviceId) + SEPARATOR;
     const known = this.instanceLists.get(instance);
     if (known) return known;
@@ -71,7 +71,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     return found;
   }
 
-  ofService(service: string): HealthCheck[] {
+  ofService(service: StoredName): HealthCheck[] {
     return this.byService.collect(nameKey(service) + SEPARATOR);
   }
 
@@ -92,7 +92,7 @@ export class CheckTable implements ReadChecks, Table<HealthCheck> {
     return this.byService.rowsIn(tenantRanges(partition, SEPARATOR));
   }
 
-  onNodeOf(tenant: Tenant, node: string): HealthCheck[] {
+  onNodeOf(tenant: Tenant, node: StoredName): HealthCheck[] {
     return this.byTenant.collect(qualify(tenant, ''), nameKey(node) + SEPARATOR);
   }
 

@@ -13,10 +13,10 @@ import {
   type StoredName,
 } from '@tribune/tenancy';
 
-export const spansNamespaces = (prefix: string): boolean =>
+export const spansNamespaces = (prefix: StoredName): boolean =>
   isQualified(prefix) && tenantOf(prefix).namespace === ANY_NAMESPACE;
 
-export const coversKey = (prefix: string, key: string): boolean =>
+export const coversKey = (prefix: StoredName, key: StoredName): boolean =>
   spansNamespaces(prefix)
     ? isInTenant(tenantOf(prefix), key) && localName(key).startsWith(localName(prefix))
     : isUnder(prefix, key);
@@ -32,5 +32,5 @@ export function plainPrefixes(prefix: StoredName): readonly StoredName[] {
 }
 
 /** A prefix that ends within the qualifier would be authorized for the default tenant, and match the keys of others. */
-export const namesOneTenant = (prefix: string): boolean =>
+export const namesOneTenant = (prefix: StoredName): boolean =>
   !isQualified(prefix) || (localName(prefix) !== prefix && !spansNamespaces(prefix));

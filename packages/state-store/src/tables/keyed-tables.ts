@@ -49,7 +49,7 @@ export class CoordinateTable extends KeyedTable<CoordinateRow> implements ReadCo
     return nameKey(row.node) + SEPARATOR + sortKey(row.segment);
   }
 
-  ofNode(node: string): CoordinateRow[] {
+  ofNode(node: StoredName): CoordinateRow[] {
     return this.byKey.collect(nameKey(node) + SEPARATOR);
   }
 
@@ -72,7 +72,7 @@ export class LockDelayTable extends KeyedTable<LockDelayRow> implements ReadLock
     return sortKey(row.key);
   }
 
-  get(key: string): LockDelayRow | undefined {
+  get(key: StoredName): LockDelayRow | undefined {
     return this.byKey.get(sortKey(key));
   }
 
@@ -129,15 +129,15 @@ export class EntryTable extends KeyedTable<EntryRow> implements ReadEntries {
     return kind + SEPARATOR + sortKey(name);
   }
 
-  get(kind: string, name: string): EntryRow | undefined {
+  get(kind: string, name: StoredName): EntryRow | undefined {
     return this.byKey.get(kind + SEPARATOR + sortKey(name));
   }
 
-  named(kind: string, name: string): EntryRow | undefined {
+  named(kind: string, name: StoredName): EntryRow | undefined {
     return this.get(kind, name) ?? this.spellings(kind, name)[0];
   }
 
-  spellings(kind: string, name: string): EntryRow[] {
+  spellings(kind: string, name: StoredName): EntryRow[] {
     const key = kind + SEPARATOR + nameKey(name);
     const lower = this.byKey.get(key);
     const others = this.byOtherCase.collect(key + SEPARATOR);

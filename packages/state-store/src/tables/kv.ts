@@ -34,7 +34,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.byKey.size;
   }
 
-  get(key: string): KvEntry | undefined {
+  get(key: StoredName): KvEntry | undefined {
     return this.byKey.get(sortKey(key));
   }
 
@@ -42,11 +42,11 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.get(like.key);
   }
 
-  withPrefix(prefix: string): KvEntry[] {
+  withPrefix(prefix: StoredName): KvEntry[] {
     return this.byKey.collect(sortKey(prefix));
   }
 
-  eachWithPrefix(prefix: string, visit: (entry: KvEntry) => boolean | void): void {
+  eachWithPrefix(prefix: StoredName, visit: (entry: KvEntry) => boolean | void): void {
     this.byKey.each(sortKey(prefix), visit);
   }
 
@@ -54,11 +54,11 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.bySession.collect(session + SEPARATOR);
   }
 
-  rows(after?: string): IterableIterator<KvEntry> {
+  rows(after?: StoredName): IterableIterator<KvEntry> {
     return this.byKey.rows(after === undefined ? undefined : sortKey(after) + SEPARATOR);
   }
 
-  rowsOf(scope: Tenant, after?: string): IterableIterator<KvEntry> {
+  rowsOf(scope: Tenant, after?: StoredName): IterableIterator<KvEntry> {
     return this.byKey.rowsIn(tenantRanges(scope), after === undefined ? undefined : sortKey(after) + SEPARATOR);
   }
 
@@ -82,7 +82,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
   }
 
   /** Removes the entries whose key starts with `prefix`, and returns them. */
-  removePrefix(prefix: string): KvEntry[] {
+  removePrefix(prefix: StoredName): KvEntry[] {
     return this.released(this.byKey.deletePrefix(sortKey(prefix)));
   }
 

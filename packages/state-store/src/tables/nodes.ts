@@ -25,7 +25,7 @@ export class NodeTable implements ReadNodes, Table<Node> {
     return this.byName.size;
   }
 
-  get(name: string): Node | undefined {
+  get(name: StoredName): Node | undefined {
     return this.byName.get(nameKey(name));
   }
 
@@ -43,11 +43,11 @@ export class NodeTable implements ReadNodes, Table<Node> {
     return this.get(like.node);
   }
 
-  rows(after?: string): IterableIterator<Node> {
+  rows(after?: StoredName): IterableIterator<Node> {
     return this.byName.rows(after === undefined ? undefined : nameKey(after) + SEPARATOR);
   }
 
-  rowsOf(scope: Tenant, after?: string): IterableIterator<Node> {
+  rowsOf(scope: Tenant, after?: StoredName): IterableIterator<Node> {
     return this.byName.rowsIn(tenantRanges(scope), after === undefined ? undefined : nameKey(after) + SEPARATOR);
   }
 

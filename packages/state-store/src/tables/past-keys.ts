@@ -1,4 +1,5 @@
 import type { KvEntry } from '@tribune/model';
+import type { StoredName } from '@tribune/tenancy';
 import type { ReadTables, Tables } from './tables';
 
 /** A copy of the tables, in which keys can be put back to what they were. */
@@ -14,7 +15,7 @@ export class PastKeys {
   }
 
   /** Undefined: there was no such key. */
-  put(key: string, entry: KvEntry | undefined): void {
+  put(key: StoredName, entry: KvEntry | undefined): void {
     const { kv } = this.copy;
     const existing = kv.get(key);
     if (entry) kv.put(entry);

@@ -63,7 +63,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.byConnect.size;
   }
 
-  get(node: string, id: string): ServiceInstance | undefined {
+  get(node: StoredName, id: StoredName): ServiceInstance | undefined {
     return this.byNode.get(nameKey(node) + SEPARATOR + nameKey(id));
   }
 
@@ -71,36 +71,36 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.get(like.node, like.id);
   }
 
-  onNode(node: string): ServiceInstance[] {
+  onNode(node: StoredName): ServiceInstance[] {
     return this.byNode.collect(nameKey(node) + SEPARATOR);
   }
 
-  named(service: string): ServiceInstance[] {
+  named(service: StoredName): ServiceInstance[] {
     return this.byService.collect(nameKey(service) + SEPARATOR);
   }
 
-  hasNamed(service: string): boolean {
+  hasNamed(service: StoredName): boolean {
     return this.byService.has(nameKey(service) + SEPARATOR);
   }
 
-  hasSpelled(service: string): boolean {
+  hasSpelled(service: StoredName): boolean {
     let found = false;
     this.byService.each(nameKey(service) + SEPARATOR, (row) => !(found = row.service === service));
     return found;
   }
 
-  hasPlain(service: string): boolean {
+  hasPlain(service: StoredName): boolean {
     let found = false;
     this.byService.each(nameKey(service) + SEPARATOR, (row) => !(found = isPlainInstance(row)));
     return found;
   }
 
-  connectFor(service: string, gateways?: readonly string[]): ServiceInstance[] {
+  connectFor(service: StoredName, gateways?: readonly StoredName[]): ServiceInstance[] {
     const own = this.byConnect.collect(nameKey(service) + SEPARATOR);
     return gateways?.length ? [...new Set([...own, ...gateways.flatMap((name) => this.named(name))])] : own;
   }
 
-  hasConnectFor(service: string): boolean {
+  hasConnectFor(service: StoredName): boolean {
     return this.byConnect.has(nameKey(service) + SEPARATOR);
   }
 
@@ -108,7 +108,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return [...this.byGateway.rows()];
   }
 
-  byName(after?: string): IterableIterator<ServiceInstance> {
+  byName(after?: StoredName): IterableIterator<ServiceInstance> {
     return this.byService.rows(after === undefined ? undefined : nameKey(after) + AFTER_SEPARATOR);
   }
 
@@ -126,12 +126,12 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     return this.byTenant.rows(scope, qualifierOf({ node, id }) + nameKey(node) + SEPARATOR + nameKey(id) + SEPARATOR);
   }
 
-  byNameOf(scope: Tenant, after?: string): IterableIterator<ServiceInstance> {
+  byNameOf(scope: Tenant, after?: StoredName): IterableIterator<ServiceInstance> {
     const lowest = after === undefined ? undefined : nameKey(after) + AFTER_SEPARATOR;
     return this.byService.rowsIn(tenantRanges(scope), lowest);
   }
 
-  onNodeOf(tenant: Tenant, node: string): ServiceInstance[] {
+  onNodeOf(tenant: Tenant, node: StoredName): ServiceInstance[] {
     return this.byTenant.collect(qualify(tenant, ''), nameKey(node) + SEPARATOR);
   }
 

@@ -32,11 +32,11 @@ export class SessionTable implements ReadSessions, Table<Session> {
     return this.get(like.id);
   }
 
-  onNode(node: string): Session[] {
+  onNode(node: StoredName): Session[] {
     return this.byNode.collect(nameKey(node) + SEPARATOR);
   }
 
-  dependingOn(node: string, checkId: string): Session[] {
+  dependingOn(node: StoredName, checkId: StoredName): Session[] {
     return this.byCheck.collect(nameKey(node) + SEPARATOR + nameKey(checkId) + SEPARATOR);
   }
 

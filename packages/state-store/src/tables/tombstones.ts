@@ -1,4 +1,4 @@
-import { isUnder, type StoredName } from '@tribune/tenancy';
+import { isUnder, truncated, type StoredName } from '@tribune/tenancy';
 import { sortKey } from './order';
 import { RowTree } from './row-tree';
 import type { ReadTable, Table } from './table';
@@ -27,7 +27,7 @@ export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {
     return this.byKey.size;
   }
 
-  get(key: string): TombstoneRow | undefined {
+  get(key: StoredName): TombstoneRow | undefined {
     return this.byKey.get(sortKey(key));
   }
 
@@ -35,20 +35,20 @@ export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {
     return this.get(like.key);
   }
 
-  withPrefix(prefix: string): TombstoneRow[] {
+  withPrefix(prefix: StoredName): TombstoneRow[] {
     return this.byKey.collect(sortKey(prefix));
   }
 
-  treesAbove(prefix: string): TombstoneRow[] {
+  treesAbove(prefix: StoredName): TombstoneRow[] {
     const found: TombstoneRow[] = [];
     for (const length of this.treeLengths.keys()) {
-      const row = length < prefix.length ? this.get(prefix.slice(0, length)) : undefined;
+      const row = length < prefix.length ? this.get(truncated(prefix, length)) : undefined;
       if (row?.tree && isUnder(row.key, prefix)) found.push(row);
     }
     return found;
   }
 
-  maxIndexWithPrefix(prefix: string): number {
+  maxIndexWithPrefix(prefix: StoredName): number {
     let max = 0;
     for (const row of this.treesAbove(prefix)) max = Math.max(max, row.index);
     this.byKey.each(sortKey(prefix), (row) => {

@@ -1,11 +1,13 @@
 import { ACL_KINDS } from '@tribune/model';
 import {
   ANY_NAMESPACE,
+  decodedName,
   DEFAULT_TENANT,
   isQualified,
   QUALIFIED_RANGE,
   tenant,
   tenantOf,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import type { EntryRow, Rows, TableName } from '../view/delta';
@@ -50,10 +52,10 @@ export function isRowIn(scope: Tenant, of: TableRow): boolean {
   return isOfNode ? tenantOf(of.row.node).partition === scope.partition : isWithin(scope, tenantOfRow(of));
 }
 
-const firstTenant = (...names: readonly string[]): Tenant => tenantOf(names.find(isQualified) ?? '');
+const firstTenant = (...names: readonly StoredName[]): Tenant => tenantOf(names.find(isQualified) ?? '');
 
 /** Names of indexes, and some kinds of entries, end with a stored name. */
-const tenantIn = (text: string): Tenant => tenantOf(text.slice(Math.max(0, text.indexOf(MARKER))));
+const tenantIn = (text: string): Tenant => tenantOf(decodedName(text.slice(Math.max(0, text.indexOf(MARKER)))));
 
 function tenantOfEntry({ kind, name, value }: EntryRow): Tenant {
   if (!ACL_ENTRIES.has(kind)) return tenantIn(name.includes(MARKER) ? name : kind);

@@ -1,6 +1,6 @@
 /** Says whose quota a row counts for, and with how much. Every table and every kind of entry is measured in the same way. */
 import { entryKind, isOfPeer, PROXY_REJECTION, type KvEntry } from '@tribune/model';
-import { ANY_NAMESPACE, DEFAULT_TENANT, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, decodedName, DEFAULT_TENANT, localName, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import { partitionScope } from '../tables/tenant-ranges';
 import type { EntryRow, TableName } from '../view/delta';
@@ -71,7 +71,7 @@ export function payerOfRow(tables: Pick<ReadTables, 'sessions'>, of: TableRow): 
 
 function tenantOfProxy({ value }: EntryRow): Tenant {
   try {
-    return tenantOf((JSON.parse(value) as { readonly proxy: string }).proxy);
+    return tenantOf(decodedName((JSON.parse(value) as { readonly proxy: string }).proxy));
   } catch {
     // A restored backup can contain any text.
     return DEFAULT_TENANT;

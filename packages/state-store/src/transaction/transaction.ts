@@ -1,5 +1,5 @@
 import type { KvEntry } from '@tribune/model';
-import type { Tenant } from '@tribune/tenancy';
+import type { StoredName, Tenant } from '@tribune/tenancy';
 import type { Delta, Rows, TableName } from '../view/delta';
 import type { ReadTables, Tables } from '../tables/tables';
 
@@ -31,7 +31,7 @@ export class Transaction {
   }
 
   /** Removes the keys that start with `prefix`, and returns how many there were. */
-  removeKeys(prefix: string): number {
+  removeKeys(prefix: StoredName): number {
     return this.recordRemoved(this.tables.kv.removePrefix(prefix));
   }
 

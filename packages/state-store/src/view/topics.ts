@@ -1,6 +1,6 @@
 import { STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { isUnder } from '@tribune/tenancy';
+import { isUnder, type StoredName } from '@tribune/tenancy';
 import {
   connectIndexName,
   entryIndexName,
@@ -63,7 +63,7 @@ function isOnNode(delta: Delta, node: string): boolean {
 }
 
 /** Deletions below the prefix, and of trees that contain it. */
-function concerns(row: TombstoneRow, prefix: string): boolean {
+function concerns(row: TombstoneRow, prefix: StoredName): boolean {
   return row.key.startsWith(prefix) || (row.tree && isUnder(row.key, prefix));
 }
 

@@ -2,7 +2,7 @@ import { status } from '@grpc/grpc-js';
 import { partitionOfName } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
-import { localName, readable } from '@tribune/tenancy';
+import { decodedName, localName, readable } from '@tribune/tenancy';
 import { DeltaStream } from '../delta/delta-stream';
 import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';
@@ -78,7 +78,7 @@ export class EnvoyStream {
     const { agentNode, token } = this.envoy;
     const node = nodeNameOf(wire);
     const named = tenantInNode(wire);
-    const partition = named.partition || (node === '' ? partitionOfName(agentNode) : '');
+    const partition = named.partition || (node === '' ? partitionOfName(decodedName(agentNode)) : '');
     const client = clientTenant({ ...named, partition }, token, this.collaborators);
     return { node: client.node(node || localName(agentNode)), id: client.name(wire.id) };
   }

@@ -12,7 +12,7 @@ export const EXPORT_TOPICS: readonly Topic[] = EXPORT_KINDS.map((of) => ({ kind:
 export const EXPORT_WATCHES: readonly WatchKey[] = EXPORT_KINDS.map((kind) => `entries/${kind}`);
 
 /** Whether exports decide if this token may read the service. */
-export const mayImport = ({ tenant, authorizer }: Grant, service: string): boolean =>
+export const mayImport = ({ tenant, authorizer }: Grant, service: StoredName): boolean =>
   tenant !== undefined &&
   !authorizer.isUnlimited &&
   tenant.partition !== partitionOfName(service) &&

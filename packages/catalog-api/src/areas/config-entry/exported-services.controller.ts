@@ -4,7 +4,7 @@ import { exportedServices, importedServices, resolvedExports, serviceIntentions 
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { movedTo, partitionOfName } from '@tribune/model';
 import { frozenTables, type ReadTables } from '@tribune/state-store';
-import { shownName, tenantOf } from '@tribune/tenancy';
+import { shownName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -72,7 +72,7 @@ export class ExportedServicesController {
 }
 
 /** The services that other partitions export to this one. */
-async function exportedHere(partition: string, tables: ReadTables, run: QueryRun): Promise<readonly string[]> {
+async function exportedHere(partition: string, tables: ReadTables, run: QueryRun): Promise<readonly StoredName[]> {
   const entries = new StoredEntries(tables);
   const names = (await meshServicesIn(run, tables)).map(({ name }) => name);
   return entries
@@ -82,7 +82,7 @@ async function exportedHere(partition: string, tables: ReadTables, run: QueryRun
     .map(({ Service }) => Service);
 }
 
-const serviceJson = (name: string, hasTenants: boolean): object => ({
+const serviceJson = (name: StoredName, hasTenants: boolean): object => ({
   Service: shownName(name, hasTenants),
   ...tenantJson(tenantOf(name), hasTenants),
 });

@@ -57,7 +57,7 @@ export class IntentionController {
     readOptions(call, 0);
     const filter = RowFilter.of(call.query.get('filter'), intentionRecord, call.hasTenants);
     const evaluate = (entries: StoredEntries, grant: Grant): Answered => {
-      const isListed = (name: string): boolean => !call.hasTenants || isInTenant(call.tenant, name);
+      const isListed = (name: StoredName): boolean => !call.hasTenants || isInTenant(call.tenant, name);
       const stored = listIntentions(entries.stored(serviceIntentions).filter(({ entry }) => isListed(entry.Name)));
       const all = stored.filter((one) => readsIntention(grant, one));
       const isFiltered = (): boolean => all.length < stored.length;

@@ -63,7 +63,7 @@ const mayList = (rules: Authorizer, prefix: string, key: StoredName): boolean =>
   may(rules, toList.keys(qualifyLike(key, localName(prefix))));
 
 /** A list of names cannot tell namespaces apart, so a key that several of them have is in it once. */
-const localKeys = (keys: readonly StoredName[], prefix: string, rules: Authorizer): readonly string[] =>
+const localKeys = (keys: readonly StoredName[], prefix: StoredName, rules: Authorizer): readonly string[] =>
   spansNamespaces(prefix)
     ? [...new Set(keys.filter((key) => mayList(rules, prefix, key)).map(localName))]
     : keys.map(localName);

@@ -4,7 +4,7 @@ import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstan
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
-import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix } from '@tribune/tenancy';
+import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
 import { leaseCommand } from './registration';
@@ -96,7 +96,7 @@ export class Leases {
   }
 
   /** Of the process that asks. On the machine of an agent, it has the agent's address. */
-  private async addressOf({ node, address }: Sender, instance: string): Promise<string> {
+  private async addressOf({ node, address }: Sender, instance: StoredName): Promise<string> {
     if (address !== '' && !isLocalClient(address)) return address;
     const { view, membership } = this;
     const known =

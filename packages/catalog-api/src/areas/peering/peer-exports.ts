@@ -10,13 +10,13 @@ import type { QueryRun } from '../../http/queries/query-run';
 /** What is exported to a peer. */
 export class PeerExports {
   private constructor(
-    private readonly peer: string,
+    private readonly peer: StoredName,
     private readonly tables: ReadTables,
     private readonly registered: readonly StoredName[],
   ) {}
 
   /** @param tables that do not change */
-  static async of(peer: string, tables: ReadTables, run: QueryRun): Promise<PeerExports> {
+  static async of(peer: StoredName, tables: ReadTables, run: QueryRun): Promise<PeerExports> {
     const registered = await meshServicesIn(run, tables);
     return new PeerExports(
       peer,
@@ -30,7 +30,7 @@ export class PeerExports {
   }
 
   /** A peer of an earlier version gets only those of the default tenant. */
-  get plainServices(): readonly string[] {
+  get plainServices(): readonly StoredName[] {
     return this.services.filter(isPlain);
   }
 

@@ -35,7 +35,7 @@ export interface PublicStateCollaborators {
 interface Followed<Item, Key> {
   open(grant: Grant): Watched<Subject<Item, Key>> | Promise<Watched<Subject<Item, Key>>>;
   /** What the keys begin with, if it is about keys. */
-  readonly keys?: string;
+  readonly keys?: StoredName;
   readonly requires?: Requirement;
 }
 
@@ -183,7 +183,7 @@ export class PublicState {
   }
 
   /** Counts this client among those that watch keys, until the returned function is called. */
-  async watchesKeys(prefix: string): Promise<() => void> {
+  async watchesKeys(prefix: StoredName): Promise<() => void> {
     const watcher = watcherOf(this.caller, await this.authorize());
     return this.collaborators.watches.keyWatchers.add({ name: prefix, isPrefix: true }, watcher);
   }

@@ -1,6 +1,7 @@
 import {
   addRelay,
   catalogService,
+  DISCOVERY_SERVICE,
   KV_VALUE_BYTES_MAX,
   kvService,
   leaseService,
@@ -14,10 +15,12 @@ import {
   type RelayOptions,
   type Sender,
 } from '@tribune/protocol';
-import type { Tenancy, Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type Tenancy, type Tenant } from '@tribune/tenancy';
 
 export interface PublicGrpcOptions {
   readonly nodeName: string;
+  /** The partition of this agent. @default default */
+  readonly partition?: string | undefined;
   readonly callers: Callers;
   /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
   readonly discovery?: RelayOptions;
@@ -29,7 +32,7 @@ const UNNAMED: Partial<Tenant> = {};
 
 /** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
 export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: PublicGrpcOptions): void {
-  const { nodeName, callers, discovery } = options;
+  const { discovery } = options;
   const clientOf = (token: string, sender: CallSender | undefined): Parameters<PublicClient['kvFor']> => [
     () => token,
     sender && senderFor(sender, options),
@@ -37,7 +40,7 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
   ];
   if (discovery)
     for (const name of PROXY_SERVICES)
-      addRelay(server, name, { ...discovery, sender: (one) => vouchedSender(one, nodeName, callers) });
+      addRelay(server, name, { ...discovery, sender: (one) => relayedSender(one, name, options) });
   server.add(
     'tribune.catalog.v1.Catalog',
     catalogService((...call) => ofApplication(api.catalogFor(...clientOf(...call))), options.tenancy),
@@ -50,6 +53,12 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
     'tribune.lease.v1.Leases',
     leaseService((...call) => ofApplication(api.leasesFor(...clientOf(...call)))),
   );
+}
+
+/** A proxy that names no node runs on that of its agent, so xDS gets the stored name of that node. */
+function relayedSender(given: CallSender, service: string, options: PublicGrpcOptions): Sender {
+  const { nodeName, partition = DEFAULT_NAME, callers } = options;
+  return vouchedSender(given, service === DISCOVERY_SERVICE ? inPartition(partition, nodeName) : nodeName, callers);
 }
 
 function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions): Sender {

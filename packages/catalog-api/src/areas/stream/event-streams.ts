@@ -7,7 +7,7 @@ import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
 import { resumptionStart } from '@tribune/state-store';
-import { withLocalNames } from '@tribune/tenancy';
+import { withLocalNames, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { acceptsGzip } from '../../http/gzip';
 import { noClusterLeader } from '../../http/http-error';
@@ -195,7 +195,7 @@ export class EventStreams {
   }
 }
 
-const keysOf = (topics: readonly Topic[]): readonly string[] => topics.flatMap(({ keyPrefix }) => keyPrefix ?? []);
+const keysOf = (topics: readonly Topic[]): readonly StoredName[] => topics.flatMap(({ keyPrefix }) => keyPrefix ?? []);
 
 async function granted(caller: Caller, topics: readonly Topic[]): Promise<Grant> {
   const grant = await caller.grant();

@@ -5,7 +5,15 @@ import { badRequest } from '@tribune/platform/http-error';
 import type { CheckServiceNode, KvEntry } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { resumptionStart, type KeyReader } from '@tribune/state-store';
-import { ANY_NAMESPACE, localName, qualify, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
+import {
+  ANY_NAMESPACE,
+  decodedName,
+  localName,
+  qualify,
+  tenantOf,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { noWildcard } from '../../http/request-tenant';
 import { tenantJson } from '../../http/tenant-json';
@@ -34,7 +42,7 @@ export interface Topic<Item = unknown, Key = unknown> {
   /** Without this permission the stream is refused. */
   readonly requires?: Requirement;
   /** It is about all keys that begin with this. */
-  readonly keyPrefix?: string;
+  readonly keyPrefix?: StoredName;
   open(collaborators: TopicCollaborators, rules: Authorizer, reader: KeyReader): Opened<Item, Key>;
   /** JSON. */
   rowText(item: Item): string;
@@ -84,7 +92,7 @@ const subjectName = ({ view }: Watches, tenant: Tenant, name: string): string =>
   `${qualify(tenant, name)}#${resumptionStart(view.tables, tenant)}`;
 
 /** A removed row is named by a string. In a stream of all namespaces, an object tells its tenant, too. */
-const removedText = (scope: Tenant, member: string, name: string): string =>
+const removedText = (scope: Tenant, member: string, name: StoredName): string =>
   scope.namespace === ANY_NAMESPACE
     ? encodeJson({ [member]: localName(name), ...tenantJson(tenantOf(name), true) })
     : encodeString(localName(name));
@@ -151,7 +159,7 @@ const onNode = (topic: string, node: StoredName, { tenant, hasTenants }: Call): 
     const [member, name] = [MEMBERS[key.slice(0, slash) as RowOnNode['table']], key.slice(slash + 1)];
     return encodeJson({
       [member]: localName(name),
-      ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(name), hasTenants)),
+      ...(tenant.namespace === ANY_NAMESPACE && tenantJson(tenantOf(decodedName(name)), hasTenants)),
     });
   },
 });

@@ -1,5 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
-import { isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
+import { isInTenant, lowerCased, type StoredName, type Tenant } from '@tribune/tenancy';
 import { ABSENT, type Severity } from './severity';
 import { StatusRuns } from './status-runs';
 
@@ -25,9 +25,9 @@ export interface LastChange {
 /** The present health of all services, or of all nodes, and the last hour of those whose health has changed. */
 export class HealthRecord {
   /** Names are case-insensitive: by their lower-case form. */
-  private readonly present = new Map<string, Severity>();
-  private readonly changed = new Map<string, Changed>();
-  private readonly earlier = new Map<string, LastChange>();
+  private readonly present = new Map<StoredName, Severity>();
+  private readonly changed = new Map<StoredName, Changed>();
+  private readonly earlier = new Map<StoredName, LastChange>();
   /** Their rows have changed since they were looked at. */
   private touched = new Map<string, StoredName>();
 
@@ -45,23 +45,23 @@ export class HealthRecord {
 
   /** Its health before all changes that follow. */
   begin(tables: ReadTables, name: StoredName): void {
-    const key = name.toLowerCase();
+    const key = lowerCased(name);
     if (!this.present.has(key)) this.present.set(key, this.severityOf(tables, name));
   }
 
   /** What is known from the time before this record. */
   recall(name: StoredName, runs: StatusRuns): void {
-    this.changed.set(name.toLowerCase(), { name, runs });
+    this.changed.set(lowerCased(name), { name, runs });
   }
 
   /** What is known from the time before that. */
   recallEarlier(name: StoredName, minute: number): void {
-    const key = name.toLowerCase();
+    const key = lowerCased(name);
     if (!this.changed.has(key) && !this.earlier.has(key)) this.earlier.set(key, { name, minute });
   }
 
   look(tables: ReadTables, name: StoredName, minute: number): void {
-    const key = name.toLowerCase();
+    const key = lowerCased(name);
     const before = this.present.get(key) ?? ABSENT;
     const severity = this.severityOf(tables, name);
     if (severity === before) return;
@@ -96,7 +96,7 @@ export class HealthRecord {
     return [...this.earlier.values()];
   }
 
-  private calmDown(key: string, { name, runs }: Changed): void {
+  private calmDown(key: StoredName, { name, runs }: Changed): void {
     this.changed.delete(key);
     if (runs.now !== ABSENT) this.earlier.set(key, { name, minute: runs.since });
   }

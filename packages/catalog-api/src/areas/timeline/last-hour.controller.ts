@@ -51,7 +51,7 @@ export class LastHourController {
 
   private serve(call: Call, of: keyof HealthRecords, mayKnow: MayKnow): Answering | Promise<Answering> {
     const { tenant } = call;
-    const isOwn = (name: string): boolean =>
+    const isOwn = (name: StoredName): boolean =>
       of === 'nodes' ? tenantOf(name).partition === tenant.partition : isInTenant(tenant, name);
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
       const isVisible = (name: StoredName): boolean =>

@@ -60,7 +60,7 @@ export const meshCallsQuery =
     return { kind: 'members', members: { Calls, IsCut: calls.isCut } };
   };
 
-function endsJson(source: string, destination: string, hasTenants: boolean): object {
+function endsJson(source: StoredName, destination: StoredName, hasTenants: boolean): object {
   const [from, to] = [tenantJson(tenantOf(source), hasTenants), tenantJson(tenantOf(destination), hasTenants)];
   return {
     Source: localName(source),

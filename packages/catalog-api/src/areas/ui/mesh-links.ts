@@ -20,7 +20,7 @@ export class MeshLinks {
   readonly unbound = new Set<string>();
 
   private constructor(
-    private readonly service: string,
+    private readonly service: StoredName,
     /** Services whose requests can reach it. */
     private readonly sources: ReadonlySet<string>,
   ) {}

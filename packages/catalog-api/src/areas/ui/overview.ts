@@ -1,6 +1,6 @@
 import { compareUtf8 } from '@tribune/http-api';
 import { aggregatedStatus } from '@tribune/model';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { localName, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 
@@ -15,7 +15,7 @@ export const overviewQuery =
     await run.each([...tables.services.rows()], ({ node, id, service }) =>
       services.add(service, aggregatedStatus(tables.checks.ofInstance(node, id))),
     );
-    await run.each([...tables.checks.rows()], ({ name, status }) => checks.add(name, status));
+    await run.each([...tables.checks.rows()], ({ name, status }) => checks.add(unscoped(name), status));
     return {
       kind: 'members',
       members: { Nodes: nodes.json(hasTenants), Services: services.json(hasTenants), Checks: checks.json(hasTenants) },
@@ -30,12 +30,12 @@ interface Counts {
 }
 
 class HealthCounts {
-  private readonly byName = new Map<string, Counts>();
+  private readonly byName = new Map<StoredName, Counts>();
 
   /** @param hasStoredNames the names are those of services, which say their tenants */
   constructor(private readonly hasStoredNames = false) {}
 
-  add(name: string, status: string): void {
+  add(name: StoredName, status: string): void {
     let counts = this.byName.get(name);
     if (!counts) this.byName.set(name, (counts = { total: 0, passing: 0, warning: 0, critical: 0 }));
     counts.total++;

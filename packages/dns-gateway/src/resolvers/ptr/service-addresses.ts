@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import type { CatalogApi } from '@tribune/protocol';
-import { ANY_NAMESPACE, isInTenant, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
 import { CatalogFetch } from '../../cache/catalog-fetch';
 import type { ResolverContext } from '../context';
 
@@ -17,7 +17,7 @@ export function serviceAddresses(
   ownTenant: () => Tenant | undefined,
   collaborators: { readonly clock: Clock; readonly logger: Logger },
 ): ResolverContext['serviceWithAddress'] {
-  const ask = async (address: string): Promise<{ readonly value: string | undefined }> => {
+  const ask = async (address: string): Promise<{ readonly value: StoredName | undefined }> => {
     const own = ownTenant();
     const tenant = own && { partition: own.partition, namespace: ANY_NAMESPACE };
     const { value } = await catalog.instances({ service: '', address, tenant, consistency: 'stale' });

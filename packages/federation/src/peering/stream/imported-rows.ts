@@ -27,17 +27,19 @@ import {
   type ReadTables,
 } from '@tribune/state-store';
 import {
+  DEFAULT_TENANT,
   inDefaultTenant,
   inPartition,
   isQualified,
   localName,
+  qualify,
   qualifyLike,
   unscoped,
   type Local,
   type StoredName,
 } from '@tribune/tenancy';
 import { exportedName, importedName } from './exported-name';
-import { sidecarOf } from './imports';
+import { sidecarOf, storedSidecarOf } from './imports';
 
 /** An entry to write, or to delete if it has no value. */
 export interface ImportedEntry {
@@ -95,13 +97,17 @@ export function importedNames(tables: ReadTables, peer: StoredName): readonly St
 }
 
 /** The kind of the entries that hold the instances of a peer's service. */
-export const instancesKind = (peer: string, service: string): string => peerInstances(peer, exportedName(service));
+export const instancesKind = (peer: string, service: StoredName): string => peerInstances(peer, exportedName(service));
 
 const known = new WeakMap<EntryRow, CheckServiceNode>();
 const knownWithTenants = new WeakMap<EntryRow, CheckServiceNode>();
 
 /** The instances of a service of a peer. With tenants, they are in the partition of the peering. */
-export function importedInstances(tables: ReadTables, peer: string, service: string): readonly CheckServiceNode[] {
+export function importedInstances(
+  tables: ReadTables,
+  peer: StoredName,
+  service: StoredName,
+): readonly CheckServiceNode[] {
   const isQualifying = hasTenants(tables);
   const instances = isQualifying ? knownWithTenants : known;
   return tables.entries.ofKind(instancesKind(peer, service)).flatMap((row) => {
@@ -151,12 +157,14 @@ export function importedMesh(
   const gateways = new Map<string, Endpoint>();
   let ownName = '';
   for (const name of importedNames(tables, peer) ?? []) {
-    const [row] = tables.entries.ofKind(instancesKind(peer, sidecarOf(name)));
+    const [row] = tables.entries.ofKind(instancesKind(peer, storedSidecarOf(name)));
     const { SNI, SpiffeID = [], Protocol = 'tcp' } = row ? peerMetaIn(row) : {};
     if (!SNI?.[0]) continue;
     ownName = peerInServerName(SNI[0]);
     const others = SpiffeID.map((id) => serviceIn(id, peer, tables)).filter((other) => other !== '' && other !== name);
-    const own = importedInstances(tables, peer, sidecarOf(name)).map((one) => endpointOf(one, { isRemote: true }));
+    const own = importedInstances(tables, peer, storedSidecarOf(name)).map((one) =>
+      endpointOf(one, { isRemote: true }),
+    );
     const isDown = !own.some(({ isHealthy }) => isHealthy);
     services.push({
       name,
@@ -174,9 +182,11 @@ export function importedMesh(
 }
 
 /** Returns the stored name of the peer's service with this identity, or '' if it is none. */
-function serviceIn(identity: string, peer: string, tables: ReadTables): string {
+function serviceIn(identity: string, peer: StoredName, tables: ReadTables): StoredName {
   const service = identifiedService(identity) ?? '';
-  return service !== '' && hasTenants(tables) ? movedTo(partitionOfName(peer), service) : localName(service);
+  return service !== '' && hasTenants(tables)
+    ? movedTo(partitionOfName(peer), service)
+    : qualify(DEFAULT_TENANT, localName(service));
 }
 
 interface PeerMeta {

@@ -1,7 +1,7 @@
 import { PEER_EXPORTS } from '@tribune/model';
 import { hasTenants, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
 import { DEFAULT_TENANT, isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
-import { sidecarOf } from './imports';
+import { storedSidecarOf } from './imports';
 import { importedInstances, importedNames, instancesKind } from './imported-rows';
 
 /** What a peer exports, as tables of its own: the queries for the catalog can be asked. */
@@ -15,14 +15,14 @@ export interface ImportedTables {
 export function importedTables(
   tables: ReadTables,
   peer: StoredName,
-  wanted: string | Tenant = DEFAULT_TENANT,
+  wanted: StoredName | Tenant = DEFAULT_TENANT,
 ): ImportedTables {
   const names =
     typeof wanted === 'string'
       ? [wanted]
       : (importedNames(tables, peer) ?? []).filter((name) => !hasTenants(tables) || isInTenant(wanted, name));
   const found = new Tables();
-  const services = names.flatMap((name) => [name, sidecarOf(name)]);
+  const services = names.flatMap((name) => [name, storedSidecarOf(name)]);
   for (const { node, service: instance, checks } of services.flatMap((name) => importedInstances(tables, peer, name))) {
     found.nodes.put(node);
     found.services.put(instance);

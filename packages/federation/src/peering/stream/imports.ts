@@ -1,5 +1,5 @@
 import { PEER_RESOURCES, type InstanceRecord } from '@tribune/protocol';
-import { DEFAULT_NAME, tenantNameProblem } from '@tribune/tenancy';
+import { DEFAULT_NAME, tenantNameProblem, withSuffix, type StoredName } from '@tribune/tenancy';
 import type { OwnResource } from './session';
 
 /** What is to be stored of what a peer exports. */
@@ -22,6 +22,9 @@ const INSTANCES_MAX = 100_000;
 const SIDECAR = '-sidecar-proxy';
 /** What stands for the proxies of a service: the mesh gateways in front of them. */
 export const sidecarOf = (service: string): string => `${service}${SIDECAR}`;
+
+/** The same for a stored name. */
+export const storedSidecarOf = (service: StoredName): StoredName => withSuffix(service, SIDECAR);
 
 /**
  * What one stream brings, in an order in which it can be stored. Only services in the list of exported services count, and those that arrive before the list are

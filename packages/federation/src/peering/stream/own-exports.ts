@@ -23,7 +23,7 @@ import type { OwnResource } from './session';
 /** Services that the configuration entry exports to a peer. `services` are those that a wildcard stands for. */
 export function namedExports(
   tables: ReadTables,
-  peer: string,
+  peer: StoredName,
   services: readonly StoredName[] = [],
 ): readonly StoredName[] {
   const all = resolvedExports(new StoredEntries(tables), partitionOfName(peer), services);

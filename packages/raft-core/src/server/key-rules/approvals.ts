@@ -58,7 +58,7 @@ export class Approvals {
   }
 
   /** Without access control nobody can be told apart, and everybody may do everything. */
-  areNeeded(key: string, isPrefix?: boolean): boolean {
+  areNeeded(key: StoredName, isPrefix?: boolean): boolean {
     return this.access.isEnabled && this.rules.needApproval(key, isPrefix);
   }
 

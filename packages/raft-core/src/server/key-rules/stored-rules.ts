@@ -6,7 +6,7 @@ import { isUnder, qualifyLike, type StoredName } from '@tribune/tenancy';
 /** A rule as it is needed for each write. */
 export interface KeyRule {
   readonly name: string;
-  readonly keys: string;
+  readonly keys: StoredName;
   /** JSON text. */
   readonly schema: string | undefined;
   readonly needsApproval: boolean;
@@ -43,7 +43,7 @@ export class StoredRules {
   }
 
   /** Whether a key, or one of those below a prefix, changes only with the approval of a second token. */
-  needApproval(key: string, isPrefix = false): boolean {
+  needApproval(key: StoredName, isPrefix = false): boolean {
     return this.all().some(
       ({ keys, needsApproval }) => needsApproval && (concernsKey(keys, key) || (isPrefix && isUnder(key, keys))),
     );

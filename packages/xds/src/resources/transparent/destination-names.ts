@@ -1,9 +1,10 @@
 import type { CommonState, Destination } from '@tribune/mesh';
 import { serviceServerName } from '@tribune/model';
+import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 
 /** The cluster of one address outside of the mesh, and the name by which a terminating gateway knows it. */
 export const destinationCluster = (
-  service: string,
+  service: StoredName,
   address: string,
   { datacenter, trustDomain }: CommonState,
 ): string =>
@@ -11,4 +12,4 @@ export const destinationCluster = (
 
 /** Requests to a port share their routes: the name of the host decides which destination is meant. */
 export const sharedRoutes = ({ port }: Pick<Destination, 'port'>, state: CommonState): string =>
-  destinationCluster('~http', String(port), state);
+  destinationCluster(inDefaultTenant('~http'), String(port), state);

@@ -1,6 +1,6 @@
 import { partitionOfMember, partitionPool, segmentsOf, type Member } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
-import { DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
+import { DEFAULT_NAME, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { WatcherReport } from '../../../watch/key-watchers';
 import { watchersIn } from './watcher-text';
 
@@ -16,7 +16,7 @@ const LIMIT_MS = 3_000;
  */
 export async function askClientAgents(
   membership: Pick<MembershipApi, 'members' | 'query'>,
-  key: string,
+  key: StoredName,
 ): Promise<readonly (WatcherReport | undefined)[]> {
   const members = await membership.members('lan');
   // The agents of other partitions must not learn the key.

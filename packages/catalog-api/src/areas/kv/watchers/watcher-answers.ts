@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import type { MembershipApi, ReceivedQuery } from '@tribune/protocol';
+import { decodedName } from '@tribune/tenancy';
 import { CLOCK, LOGGER, MEMBERSHIP } from '../../../http/tokens';
 import { Watches } from '../../../watch/watches';
 import { WATCHERS_QUERY } from './client-agents';
@@ -46,6 +47,9 @@ export class WatcherAnswers implements Startable {
 
   private async answer({ id, payload }: ReceivedQuery): Promise<void> {
     const { keyWatchers } = this.watches;
-    await this.membership.answerQuery(id, Buffer.from(watcherText(keyWatchers.of(Buffer.from(payload).toString()))));
+    await this.membership.answerQuery(
+      id,
+      Buffer.from(watcherText(keyWatchers.of(decodedName(Buffer.from(payload).toString())))),
+    );
   }
 }

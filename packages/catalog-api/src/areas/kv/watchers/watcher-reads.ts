@@ -44,12 +44,12 @@ export class WatcherReads {
     return json(clusterReportJson(visible(await this.everywhere(call, key), grant)));
   }
 
-  private here(key: string): WatcherReport {
+  private here(key: StoredName): WatcherReport {
     return withLocalKeys(this.watches.keyWatchers.of(key));
   }
 
   /** The same questions at the same time share the answers. */
-  private everywhere(call: Call, key: string): Promise<ClusterReport> {
+  private everywhere(call: Call, key: StoredName): Promise<ClusterReport> {
     const [path] = call.url.split('?');
     const { partition, namespace } = call.tenant;
     const target = `${path}?${PARAMETER}=${LOCAL}${call.hasTenants ? `&partition=${partition}&ns=${namespace}` : ''}`;
@@ -63,7 +63,7 @@ export class WatcherReads {
     return asked;
   }
 
-  private async ask({ caller }: Call, path: string, key: string): Promise<ClusterReport> {
+  private async ask({ caller }: Call, path: string, key: StoredName): Promise<ClusterReport> {
     const { others, membership } = this;
     const [servers, agents] = await Promise.all([others.ask(path, caller), askClientAgents(membership, key)]);
     return clusterReport([

@@ -15,7 +15,7 @@ export interface Summary {
   /** As JSON; undefined if there is no such row. `tables` has only what the reader may see. */
   row(tables: ReadTables, name: StoredName, hasTenants: boolean): string | undefined;
   /** Whether a row with this name can be one of the tenant's. */
-  isIn(tenant: Tenant, name: string): boolean;
+  isIn(tenant: Tenant, name: StoredName): boolean;
   mayRead(rules: Authorizer, name: StoredName): boolean;
 }
 

@@ -13,17 +13,18 @@ import {
   readable,
   tenantNameProblem,
   tenantOf,
+  type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 
 /** A row that a command reads, writes or deletes. */
 export interface Subject {
   /** If the row is written, these names must all be in one tenant. */
-  readonly names: readonly string[];
+  readonly names: readonly StoredName[];
   /** If the row is written, its node must be in the partition of its names. */
-  readonly node?: string;
+  readonly node?: StoredName;
   /** These names only refer to other rows. */
-  readonly others?: readonly string[];
+  readonly others?: readonly StoredName[];
   /** These names are stored without a tenant, and get that of the row when they are used. */
   readonly references?: unknown;
   readonly isWritten: boolean;
@@ -71,9 +72,9 @@ function subjectsOfOperation(one: TxnOperation): readonly Subject[] {
   return one.kind === 'check' ? [ofCheck(one.check, isWritten)] : [];
 }
 
-const ofNode = (node: string, isWritten: boolean): Subject => ({ names: [node], node, isWritten });
+const ofNode = (node: StoredName, isWritten: boolean): Subject => ({ names: [node], node, isWritten });
 
-const ofInstance = (node: string, { id, service, proxy }: Instance, isWritten: boolean): Subject => ({
+const ofInstance = (node: StoredName, { id, service, proxy }: Instance, isWritten: boolean): Subject => ({
   names: [id, service],
   node,
   references: proxy,
@@ -131,7 +132,7 @@ export function writtenTenants(subjects: readonly Subject[]): readonly Tenant[] 
 }
 
 /** A plain name is well formed, and so is what `qualify` makes of a valid tenant and a plain name. */
-export function isWellFormed(name: string): boolean {
+export function isWellFormed(name: StoredName): boolean {
   if (!isQualified(name)) return true;
   const [owner, local] = [tenantOf(name), localName(name)];
   return (
