@@ -183,6 +183,7 @@ export {
   isOfConsul,
   servingTags,
   waitingTags,
+  memoryTags,
   serverOf,
   type Member,
   type MemberStatus,

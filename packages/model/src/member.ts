@@ -1,3 +1,4 @@
+import type { MemoryLimits } from '@tribune/platform';
 import { levelOf } from './cluster-level';
 
 export type MemberStatus = 'none' | 'alive' | 'leaving' | 'left' | 'failed';
@@ -27,6 +28,7 @@ export interface ServerTags {
   /** 0 when the server was not started with bootstrap_expect. */
   readonly bootstrapExpect: number;
   readonly bootstrap: boolean;
+  readonly memory?: MemoryLimits;
   /** It gets the log and never votes. */
   readonly isReadReplica: boolean;
   /** Which stored features it knows, see `cluster-level.ts`. */
@@ -58,6 +60,19 @@ export function servingTags(tags: Member['tags']): Member['tags'] {
   return waits === undefined && follows === undefined ? tags : { ...others, role: 'consul' };
 }
 
+const MEMORY_TAG = 'memory';
+const MIB = 1_048_576;
+
+/** A server whose heap was limited announces that, so that the leader accepts no more data than it can hold. */
+export const memoryTags = ({ heapBytes, totalBytes }: MemoryLimits): Member['tags'] => ({
+  [MEMORY_TAG]: `${Math.floor(heapBytes / MIB)}/${Math.floor(totalBytes / MIB)}`,
+});
+
+function memoryIn(tags: Member['tags']): Pick<ServerTags, 'memory'> {
+  const [, heap, total] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(tags[MEMORY_TAG] ?? '') ?? [];
+  return heap ? { memory: { heapBytes: Number(heap) * MIB, totalBytes: Number(total) * MIB } } : {};
+}
+
 /** The server behind a member, or undefined for a client agent. */
 export function serverOf(member: Member): ServerTags | undefined {
   const { tags } = member;
@@ -71,6 +86,7 @@ export function serverOf(member: Member): ServerTags | undefined {
     bootstrap: tags.bootstrap === '1',
     isReadReplica: READ_REPLICA_TAGS.some((tag) => tags[tag] === '1'),
     level: levelOf(tags),
+    ...memoryIn(tags),
   };
 }
 

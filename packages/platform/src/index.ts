@@ -80,11 +80,17 @@ export {
   type FastCounterVec,
   type FastCounter,
 } from './metrics/metrics';
-export { withinMemory } from './memory/memory-limit';
+export { chosenHeapBytes, withinHeap, withinMemory } from './memory/memory-limit';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
 export { CLOUD_METADATA_VARIABLE } from './remote/metadata-variable';
 export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning } from './memory/v8-flags';
-export { processMemory } from './memory/process-memory';
+export {
+  ownMemoryLimits,
+  processMemory,
+  ProcessMemory,
+  processSources,
+  type MemoryLimits,
+} from './memory/process-memory';
 export { RecentLatency } from './metrics/recent-latency';
 export { mergedReadings } from './metrics/merged-readings';
 export type { MetricReading } from './metrics/reading';

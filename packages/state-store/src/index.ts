@@ -159,3 +159,4 @@ export {
 export { usageIn } from './tenancy/tenant-usage';
 export { IndexReads } from './queries/index-reads';
 export { sharedIndexes } from './view/topics';
+export { extraMemoryOf, memoryOf } from './view/memory';

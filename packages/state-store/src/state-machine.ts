@@ -101,10 +101,13 @@ export class StateMachine {
 
   /** The state is replaced when `finish` is called. All blocking queries are woken. */
   restore(revision: number): RestoreBuilder {
-    return new RestoreBuilder((tables, staging) => {
-      this.staging = staging;
-      this.replace(tables, revision);
-    });
+    return new RestoreBuilder(
+      () => this.tables,
+      (tables, staging) => {
+        this.staging = staging;
+        this.replace(tables, revision);
+      },
+    );
   }
 
   hash(table?: TableName): string {

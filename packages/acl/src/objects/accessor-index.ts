@@ -65,5 +65,11 @@ export class AccessorIndex {
 
 const ACCESSOR = /"AccessorID":"([^"]*)"/;
 
-/** Without parsing the whole token. Inside of a text, the quotation marks would have backslashes. */
-const accessorOf = (row: EntryRow): string => (ACCESSOR.exec(row.value)?.[1] ?? '').toLowerCase();
+/**
+ * Without parsing the whole token. Inside of a text, the quotation marks would have backslashes. The match itself would keep the text of a
+ * deleted token in memory, so it is copied.
+ */
+const accessorOf = (row: EntryRow): string =>
+  Buffer.from(ACCESSOR.exec(row.value)?.[1] ?? '')
+    .toString()
+    .toLowerCase();

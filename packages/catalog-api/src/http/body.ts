@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { inviteBody } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
+import { LARGE_BODY_BYTES, largeBodies } from './large-bodies';
 
 const NOTHING = Buffer.alloc(0);
 
@@ -33,11 +34,19 @@ export function readBody(
         reject(new HttpError(413, tooLarge(size)));
       }
     });
-    request.on('end', () => resolve(chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, size)));
+    request.on('end', () => {
+      const body = chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks.splice(0), size);
+      resolve(size < LARGE_BODY_BYTES ? body : inTurn(body, response));
+    });
     request.on('error', (error) => reject(new HttpError(400, 'Request body was cut off', { cause: error })));
     // `close` follows every request, and creating an error costs more than the rest of this function.
     request.on('close', () => {
       if (!request.readableEnded) reject(new HttpError(400, 'Request body was cut off'));
     });
   });
+}
+
+async function inTurn(body: Buffer, response: ServerResponse): Promise<Buffer> {
+  if (await largeBodies.turn(body.length, response)) return body;
+  throw new HttpError(400, 'Request body was cut off');
 }

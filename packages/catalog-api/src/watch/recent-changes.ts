@@ -1,5 +1,5 @@
-import { withinMemory } from '@tribune/platform';
-import type { Delta, View } from '@tribune/state-store';
+import { withinHeap, withinMemory } from '@tribune/platform';
+import { extraMemoryOf, type Delta, type View } from '@tribune/state-store';
 
 /** The changed rows of one revision. */
 export interface RevisionChanges {
@@ -20,7 +20,7 @@ export interface RecentLimits {
 export const recentDefaults: RecentLimits = {
   revisionsMax: 8_192,
   idleRevisionsMax: 1_000,
-  bytesMax: withinMemory(16 << 20, 1 / 32),
+  bytesMax: withinHeap(withinMemory(16 << 20, 1 / 32), 1 / 32),
 };
 
 /** Estimated memory of a changed row without its value: the row and the one before. Bytes. */
@@ -120,9 +120,6 @@ export class RecentChanges {
 
 function bytesOf(deltas: readonly Delta[]): number {
   let bytes = 0;
-  for (const delta of deltas) {
-    bytes += DELTA_BYTES;
-    if (delta.table === 'kv') bytes += delta.row.value.length;
-  }
+  for (const delta of deltas) bytes += DELTA_BYTES + extraMemoryOf(delta);
   return bytes;
 }

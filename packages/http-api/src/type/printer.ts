@@ -20,7 +20,7 @@ function compiled(members: readonly Member[], hasTenants: boolean): Printer {
     const printed = type.print === asItIs ? value : `prints[${at}](${value}, ${hasTenants})`;
     return `member = ${printed}; if (member !== undefined) to[${JSON.stringify(name)}] = member;`;
   });
-  const code = `let member; return (value, to) => { ${lines.join('\n')} return to; };`;
+  const code = `return (value, to) => { let member; ${lines.join('\n')} return to; };`;
   const make = new Function('prints', code) as (prints: readonly unknown[]) => Printer;
   return make(members.map(({ type }) => type.print));
 }

@@ -1,14 +1,15 @@
 import { gossipTags, type AgentConfig, type HostPort } from '@tribune/config';
-import type { GossipOptions, PoolOptions, ProfileName } from '@tribune/gossip';
+import { tagsProblem, type GossipOptions, type PoolOptions, type ProfileName } from '@tribune/gossip';
 import type { AgentIdentity } from './identity';
-import { followerTags, waitingTags } from '@tribune/model';
+import { followerTags, memoryTags, waitingTags, type Member } from '@tribune/model';
+import { chosenHeapBytes, ownMemoryLimits } from '@tribune/platform';
 import { beginsBehindConsul, followsConsul } from '../host/consul-predecessor';
 
 type GossipKnobs = AgentConfig['gossip']['lan'];
 
 export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): GossipOptions {
   const { gossip } = config;
-  const tags = gossipTags(config, nodeId);
+  const tags = withMemory(gossipTags(config, nodeId));
   return {
     name: config.nodeName,
     datacenter: config.datacenter,
@@ -64,4 +65,11 @@ function poolOf(at: HostPort, advertiseAddress: string, profile: ProfileName, kn
       retransmitMult: knobs.retransmit_mult,
     },
   };
+}
+
+/** Many segments can leave no room for the tag. */
+function withMemory(tags: Member['tags']): Member['tags'] {
+  if (tags.role !== 'consul' || chosenHeapBytes() === undefined) return tags;
+  const all = { ...tags, ...memoryTags(ownMemoryLimits()) };
+  return tagsProblem(all) === undefined ? all : tags;
 }

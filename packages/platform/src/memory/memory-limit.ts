@@ -1,6 +1,8 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 
+const MIB = 1_048_576;
+
 /** What this process may use: the limit of its container or systemd unit (cgroup v1 or v2), or the memory of the machine. Bytes. */
 export function memoryLimitBytes(): number {
   const constrained = process.constrainedMemory();
@@ -10,6 +12,31 @@ export function memoryLimitBytes(): number {
 /** `bytes`, but at most this share of what the process may use. */
 export const withinMemory = (bytes: number, share: number): number =>
   Math.min(bytes, Math.floor(share * memoryLimitBytes()));
+
+/** From Node 24 on, the young generation can be this large, however small the rest of the heap is made. */
+const YOUNG_BYTES_MAX = 192 * MIB;
+const CHOSEN_HEAP = /--max[-_]old[-_]space[-_]size(?<isShare>[-_]percentage)?[= ](?<number>[\d.]+)/g;
+
+/** Returns the size that the last of these options of Node gives to the heap's old generation, if any does. */
+export function chosenHeapBytes(
+  options = `${process.env['NODE_OPTIONS'] ?? ''} ${process.execArgv.join(' ')}`,
+): number | undefined {
+  const { isShare, number } = [...options.matchAll(CHOSEN_HEAP)].at(-1)?.groups ?? {};
+  return Number(number) * (isShare ? memoryLimitBytes() / 100 : MIB) || undefined;
+}
+
+/**
+ * V8 ends the process when the objects in use exceed this size. Its own `heap_size_limit` is larger, because it includes the young
+ * generation, where nothing can stay.
+ */
+export function heapLimitBytes(): number {
+  const whole = getHeapStatistics().heap_size_limit;
+  return Math.min(whole, chosenHeapBytes() ?? whole - Math.min(YOUNG_BYTES_MAX, whole / 10));
+}
+
+/** Returns `bytes`, but at most this share of the heap. */
+export const withinHeap = (bytes: number, share: number): number =>
+  Math.min(bytes, Math.floor(share * heapLimitBytes()));
 
 interface WithExecve {
   readonly execve?: (file: string, argv: readonly string[], env: NodeJS.ProcessEnv) => void;

@@ -1,3 +1,4 @@
+import { chosenHeapBytes } from './memory-limit';
 import { ProcessMemory } from './process-memory';
 
 /** A process with live objects and garbage, where 1 is full. A collection takes 50 ms. */
@@ -9,6 +10,7 @@ class World {
   readonly memory = new ProcessMemory({
     nowMs: () => this.nowMs,
     used: () => this.live + this.garbage,
+    shareOf: (bytes) => bytes / 100,
     collect: () => {
       this.collections++;
       this.nowMs += 50;
@@ -55,3 +57,19 @@ test('this process has memory left', () => {
   const memory = new ProcessMemory();
   expect([memory.isFull, memory.isExhausted]).toEqual([false, false]);
 });
+
+test('large writes are noticed before the next measurement and collection are due', () => {
+  const world = new World();
+  world.live = 0.95;
+  world.garbage = 0.1;
+  expect(world.memory.isFull).toBe(false);
+  world.live = 1.15;
+  world.memory.noteGrowth(20);
+  expect(world.memory.isFull).toBe(true);
+});
+
+test.each([
+  ['--enable-source-maps', undefined],
+  ['--max-old-space-size=384', 384 << 20],
+  ['--max-old-space-size=384 --max_old_space_size=160', 160 << 20],
+])('the heap of the options %s is %s', (options, bytes) => expect(chosenHeapBytes(options)).toBe(bytes));

@@ -1,12 +1,17 @@
-import { getHeapStatistics } from 'node:v8';
 import { collectGarbage } from './collect-garbage';
-import { memoryLimitBytes } from './memory-limit';
+import { heapLimitBytes, memoryLimitBytes } from './memory-limit';
 
 /** Half of the limit, less in a small container: the program, the database and what is sent need the rest. */
 const FULL_SHARE = 0.5;
 const FULL_SHARE_OF_SMALL = 0.6;
 const PROGRAM_BYTES = 48 * 1_048_576;
 const HEAP_FULL_SHARE = 0.7;
+/** Requests in progress need this much of the heap, or half of a small one. */
+const HEAP_WORK_BYTES = 128 * 1_048_576;
+/** After growth by this part of what counts as full, the next measurement does not wait for its time. */
+const MEASURED_GROWTH = 0.02;
+/** Growth that may have reached this point makes the next collection begin before its time. */
+const OVERFULL = 1.1;
 /** Above this many times what counts as full, nothing large is made either. */
 const EXHAUSTED = 1.3;
 /** Time between two measurements. Milliseconds. */
@@ -19,7 +24,16 @@ export interface MemorySources {
   /** Memory in use, where 1 is full. Unused objects count until they are collected. */
   used(): number;
   collect(): void;
+  /** The part of the full heap that so many bytes are. */
+  shareOf?(bytes: number): number;
 }
+
+export interface MemoryLimits {
+  readonly heapBytes: number;
+  readonly totalBytes: number;
+}
+
+export const ownMemoryLimits = (): MemoryLimits => ({ heapBytes: heapLimitBytes(), totalBytes: memoryLimitBytes() });
 
 /**
  * Whether this process is close to its memory limit, where the kernel or V8 would end it. Measured when asked. Unused objects are
@@ -29,8 +43,11 @@ export class ProcessMemory {
   private measuredMs = -Infinity;
   private collectAgainMs = -Infinity;
   private used = 0;
+  /** What may have been added since `used` was certain, and since the last measurement. */
+  private growth = 0;
+  private unmeasured = 0;
 
-  constructor(private readonly sources: MemorySources = nodeSources()) {}
+  constructor(private readonly sources: MemorySources = processSources()) {}
 
   /** What stays in memory must not grow any more. */
   get isFull(): boolean {
@@ -42,30 +59,62 @@ export class ProcessMemory {
     return this.measure() > EXHAUSTED;
   }
 
+  /** Objects of about this size were made, and may stay. Large writes can fill a small heap between two measurements. */
+  noteGrowth(bytes: number): void {
+    const share = this.sources.shareOf?.(bytes) ?? 0;
+    this.growth += share;
+    this.unmeasured += share;
+  }
+
   private measure(): number {
     const { sources } = this;
     const nowMs = sources.nowMs();
-    if (nowMs - this.measuredMs < MEASURE_MS) return this.used;
+    if (nowMs - this.measuredMs < MEASURE_MS && this.unmeasured < MEASURED_GROWTH) return this.used;
     this.measuredMs = nowMs;
+    this.unmeasured = 0;
     const used = sources.used();
-    if (used <= 1) return (this.used = used);
-    if (nowMs < this.collectAgainMs && used <= EXHAUSTED) return (this.used = Math.min(this.used, used));
+    if (used <= 1) return this.settle(used);
+    const mayBeOverfull = this.used <= 1 && Math.min(used, this.used + this.growth) > OVERFULL;
+    if (nowMs < this.collectAgainMs && used <= EXHAUSTED && !mayBeOverfull)
+      return (this.used = Math.min(this.used, used));
     sources.collect();
     this.collectAgainMs = sources.nowMs() + COLLECTION_PAUSE_FACTOR * (sources.nowMs() - nowMs);
-    return (this.used = sources.used());
+    return this.settle(sources.used());
+  }
+
+  private settle(used: number): number {
+    this.growth = 0;
+    return (this.used = used);
   }
 }
 
-function nodeSources(): MemorySources {
-  const limitBytes = memoryLimitBytes();
-  const fullBytes = Math.min(FULL_SHARE * limitBytes, FULL_SHARE_OF_SMALL * limitBytes - PROGRAM_BYTES);
-  const heapFullBytes = HEAP_FULL_SHARE * getHeapStatistics().heap_size_limit;
+const fullBytesOf = ({ totalBytes }: MemoryLimits): number =>
+  Math.min(FULL_SHARE * totalBytes, FULL_SHARE_OF_SMALL * totalBytes - PROGRAM_BYTES);
+
+const heapFullBytesOf = ({ heapBytes }: MemoryLimits): number =>
+  Math.min(HEAP_FULL_SHARE * heapBytes, Math.max(heapBytes / 2, heapBytes - HEAP_WORK_BYTES));
+
+export interface MemoryDemands {
+  /** So much of the heap counts as used although it is not yet. */
+  readonly reservedBytes?: () => number;
+  /** What is in use here must also fit into these limits of other processes. */
+  readonly others?: () => readonly MemoryLimits[];
+}
+
+/** Measures this process. */
+export function processSources({ reservedBytes = () => 0, others = () => [] }: MemoryDemands = {}): MemorySources {
+  const own = ownMemoryLimits();
+  let heapFullBytes = heapFullBytesOf(own);
   return {
     nowMs: () => performance.now(),
     used() {
+      const limits = [own, ...others()];
       const { heapUsed, arrayBuffers } = process.memoryUsage();
-      return Math.max((heapUsed + arrayBuffers) / fullBytes, heapUsed / heapFullBytes);
+      const heapBytes = heapUsed + reservedBytes();
+      heapFullBytes = Math.min(...limits.map(heapFullBytesOf));
+      return Math.max((heapBytes + arrayBuffers) / Math.min(...limits.map(fullBytesOf)), heapBytes / heapFullBytes);
     },
+    shareOf: (bytes) => bytes / heapFullBytes,
     collect() {
       collectGarbage();
       // Buffers are released when the next collection begins.

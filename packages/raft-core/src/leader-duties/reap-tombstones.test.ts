@@ -37,6 +37,12 @@ describe('tombstones', () => {
     expect(left()).toEqual([]);
   });
 
+  it('with huge names are removed within a minute', async () => {
+    for (let at = 0; at < 9; at++) remove(String(at).repeat(1 << 20));
+    await world.settle(MINUTE + 1_000);
+    expect(left()).toHaveLength(0);
+  });
+
   it('cause no writes when there are none', async () => {
     world.apply({ type: 'kv', operation: { verb: 'set', key: 'a', value: Buffer.from('x'), flags: 0n } });
     await world.settle(60 * MINUTE);

@@ -4,11 +4,14 @@ import type { Duty, DutyCollaborators } from './duty';
 /** Consul's `TombstoneTTL` and `TombstoneTTLGranularity`. */
 const TOMBSTONE_TTL_MS = 15 * 60_000;
 const GRANULARITY_MS = 30_000;
+/** When the long names among the tombstones exceed this length together, they are kept only until the next round. */
+const LONG_NAMES_MAX = 8 << 20;
+const LONG_NAME_LENGTH = 256;
 
 /**
  * Deletes KV tombstones after blocking queries had time to see the deletion. Every 30 s the current revision is
  * recorded; after 15 minutes tombstones up to that revision are deleted. A new leader starts without records, so no
- * tombstone is deleted early.
+ * tombstone is deleted early, unless their names would keep a full server full.
  */
 export class ReapTombstones implements Duty {
   readonly name = 'reap-tombstones';
@@ -30,7 +33,7 @@ export class ReapTombstones implements Duty {
     const { clock, view } = this.collaborators;
     const nowMs = clock.monotonicMs();
     this.timer = clock.setTimer(GRANULARITY_MS, () => this.note());
-    void this.reap(nowMs - TOMBSTONE_TTL_MS);
+    void this.reap(areTooLarge(view.tables.tombstones.rows()) ? nowMs : nowMs - TOMBSTONE_TTL_MS);
     if (this.notes.at(-1)?.revision !== view.revision) this.notes.push({ atMs: nowMs, revision: view.revision });
   }
 
@@ -52,5 +55,11 @@ export class ReapTombstones implements Duty {
 
 function hasTombstone(rows: Iterable<{ readonly index: number }>, throughIndex: number): boolean {
   for (const { index } of rows) if (index <= throughIndex) return true;
+  return false;
+}
+
+function areTooLarge(rows: Iterable<{ readonly key: string }>): boolean {
+  let length = 0;
+  for (const { key } of rows) if (key.length > LONG_NAME_LENGTH && (length += key.length) > LONG_NAMES_MAX) return true;
   return false;
 }

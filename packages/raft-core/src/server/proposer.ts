@@ -1,7 +1,8 @@
 import { withinMemory, type Clock, type Count } from '@tribune/platform';
 import { ownChange, type ProposeResult, type StateApi } from '@tribune/protocol';
 import type { Admission } from './admission/admission';
-import { refused, Write, type Verdict } from './admission/write';
+import { TOO_MANY } from './admission/checks';
+import { Write, type Verdict } from './admission/write';
 import { CommandLatency } from './command-latency';
 import type { LeaderRouter } from './leader-router';
 import type { ServerMetrics } from './metrics';
@@ -11,7 +12,6 @@ const WRITES_MAX = 16_384;
 const BYTES_MAX = withinMemory(64 << 20, 1 / 8);
 
 const NO_LEADER: ProposeResult = { kind: 'noLeader' };
-const TOO_MANY = refused('too many pending writes', true);
 
 /** Takes writes to the admission of the leader, here or on another server. It waits for a leader, and limits and counts the writes. */
 export class Proposer {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { processMemory, sleep } from '@tribune/platform';
+import { sleep } from '@tribune/platform';
 import { connectState } from '@tribune/protocol';
 import { encodeCommand, HASH_FORMAT, type StateHashes } from '@tribune/state-store';
 import type { MembershipChange } from '../core/membership';
@@ -13,6 +13,7 @@ import { FileSnapshotStore } from '../storage/file-snapshot-store';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
 import { Admission } from './admission/admission';
+import { MemoryGuard } from './admission/memory-guard';
 import { TenantAdmission } from './admission/tenancy/tenant-admission';
 import { ClusterLevel } from './cluster-level';
 import { LeaderGate } from './leader-gate';
@@ -149,7 +150,7 @@ export class ServerCore {
   }
 
   private admissionAt(level: ClusterLevel): Admission {
-    const { options, collaborators, replicated, access, limits, metrics } = this.parts;
+    const { options, collaborators, replicated, access, limits, members, metrics } = this.parts;
     return new Admission({
       node: this.node,
       view: replicated.machine.view,
@@ -169,7 +170,9 @@ export class ServerCore {
         grantOf: (token) => access.grantOf(token),
         appliedMs: () => replicated.stampedMs,
       }),
-      isMemoryFull: () => processMemory.isFull,
+      memory: new MemoryGuard(replicated.machine.view, () =>
+        members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
+      ),
       hasCaughtUp: () => this.hasCaughtUp,
       isHandingOver: () => this.isStopping || this.router.isTransferring,
     });

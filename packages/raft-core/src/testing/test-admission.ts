@@ -42,7 +42,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
       exceeded: () => undefined,
     }),
     stamps: new Stamps('leader', { clock, grantOf: (token) => access.grantOf(token), appliedMs: () => 0 }),
-    isMemoryFull: () => false,
+    memory: { isFull: false, enter: () => true, leave: () => undefined },
     hasCaughtUp: () => true,
     isHandingOver: () => false,
     ...parts,

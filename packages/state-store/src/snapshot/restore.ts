@@ -1,3 +1,5 @@
+import type { KvEntry } from '@tribune/model';
+import { sameRow } from '../commands/same-row';
 import { decodeDeltas } from '../encoding/delta-codec';
 import { stagingMarkOf } from '../encoding/staging-codec';
 import { Tables } from '../tables/tables';
@@ -9,7 +11,11 @@ export class RestoreBuilder {
   private readonly tables = new Tables();
   private staging: Staging | undefined;
 
-  constructor(private readonly onFinish: (tables: Tables, staging: Staging | undefined) => void) {}
+  /** @param current returns the tables that are replaced */
+  constructor(
+    private readonly current: () => Tables,
+    private readonly onFinish: (tables: Tables, staging: Staging | undefined) => void,
+  ) {}
 
   push(chunk: Uint8Array): void {
     const mark = stagingMarkOf(chunk);
@@ -18,12 +24,32 @@ export class RestoreBuilder {
       return;
     }
     const tables = this.staging?.tables ?? this.tables;
-    for (const delta of decodeDeltas(chunk)) putRow(tables, delta);
+    for (const delta of decodeDeltas(chunk)) putRow(tables, this.shared(tables, delta));
+  }
+
+  /** A follower has both states in memory until the end, and they differ in few rows. So they share those that are equal. */
+  private shared(tables: Tables, delta: Delta): Delta {
+    const table = this.current().table(delta.table);
+    const known = table.size > 0 ? table.find(delta.row) : undefined;
+    if (known && isEqual(known, delta.row)) return { ...delta, row: known } as Delta;
+    if (delta.table !== 'checks' || !delta.row.serviceTags?.length) return delta;
+    // A check shared the tags of its instance when it was written, and the memory guard has counted them once.
+    const { tags = null } = tables.services.get(delta.row.node, delta.row.serviceId) ?? {};
+    return sameRow({ tags }, { tags: delta.row.serviceTags })
+      ? { ...delta, row: { ...delta.row, serviceTags: tags } }
+      : delta;
   }
 
   finish(): void {
     this.onFinish(this.tables, this.staging);
   }
+}
+
+function isEqual(a: object, b: object): boolean {
+  const [one, other] = [a, b] as [Partial<KvEntry>, Partial<KvEntry>];
+  if (one.createIndex !== other.createIndex || one.modifyIndex !== other.modifyIndex) return false;
+  if (!(one.value instanceof Uint8Array)) return sameRow(a, b);
+  return Buffer.compare(one.value, other.value!) === 0 && sameRow({ ...a, value: null }, { ...b, value: null });
 }
 
 export function putRow(tables: Tables, delta: Delta): void {

@@ -1,4 +1,7 @@
 import { encodeJson, writeIndented } from '@tribune/http-api';
+import { processMemory } from '@tribune/platform';
+
+const TEXT_LENGTH_MAX = 32_768;
 
 interface Memo {
   readonly parts: readonly unknown[];
@@ -30,8 +33,15 @@ export class RowMemo<T> {
     let memo = this.memos.get(parts[0]);
     if (memo?.hasTenants !== hasTenants || !sameParts(memo.parts, parts))
       this.memos.set(parts[0], (memo = { parts, hasTenants }));
-    if (isIndented) return (memo.indented ??= writeIndented(this.toJson(row, hasTenants), '\n    '));
-    return (memo.compact ??= encodeJson(this.toJson(row, hasTenants)));
+    const form = isIndented ? 'indented' : 'compact';
+    const known = memo[form];
+    if (known !== undefined) return known;
+    const text = isIndented
+      ? writeIndented(this.toJson(row, hasTenants), '\n    ')
+      : encodeJson(this.toJson(row, hasTenants));
+    // The text stays as long as its row, so reads alone could use up the memory that the last write has left.
+    if (text.length <= TEXT_LENGTH_MAX && !processMemory.isFull) memo[form] = text;
+    return text;
   }
 }
 

@@ -14,6 +14,7 @@ import type { KeyRulesCheck } from '../key-rules/key-rules';
 import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
+import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
 import type { TenantAdmission } from './tenancy/tenant-admission';
 import { refused, type Finding, type Write } from './write';
@@ -28,7 +29,7 @@ export interface CheckParts {
   readonly order: WriteOrder;
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
-  readonly isMemoryFull: () => boolean;
+  readonly memory: Pick<MemoryGuard, 'isFull' | 'enter' | 'leave'>;
   /** Whether this server has caught up with a leader since its start. */
   readonly hasCaughtUp: () => boolean;
 }
@@ -55,6 +56,7 @@ const MEMORY_FULL = refused(
   'the memory of the server is nearly full: delete something, or give all servers more memory and restart them',
   true,
 );
+export const TOO_MANY = refused('too many pending writes', true);
 const NOT_YET = refused('not possible before all servers have been upgraded to this version', false);
 
 /** Other processes can send anything, and only some commands are for them. */
@@ -87,9 +89,11 @@ function knownKind(write: Write): Finding {
   return refused(`invalid command: unknown kind of entry ${quoteGo(kind)}`, false);
 }
 
-function memory(write: Write, { view: { tables }, isMemoryFull }: CheckParts): Finding {
-  if (!isMemoryFull() || keepsClusterWorking(write, tables) || !adds(tables, write.command)) return undefined;
-  return write.shortenOutputs(tables) && !adds(tables, write.command) ? undefined : MEMORY_FULL;
+function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): Finding {
+  const grows = (): boolean => adds(tables, write.command);
+  if (guard.isFull && !keepsClusterWorking(write, tables) && grows() && (!write.shortenOutputs(tables) || grows()))
+    return MEMORY_FULL;
+  return write.source === 'leader' || guard.enter(write) ? undefined : TOO_MANY;
 }
 
 /** The servers still renew their authority, and operators still limit or delete a tenant, although that makes its entry longer. */

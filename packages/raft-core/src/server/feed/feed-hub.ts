@@ -3,7 +3,7 @@ import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
 import { KV_VALUE_BYTES_MAX, type FeedStream, type Topic } from '@tribune/protocol';
-import type { Delta } from '@tribune/state-store';
+import { extraMemoryOf, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
 import { Batch, History, historyDefaults, type HistoryLimits, type Revision } from './history';
@@ -104,7 +104,7 @@ export class FeedHub {
     if (deltas.length === 0) return;
     this.pending.push({ revision, deltas, selected: this.topics.select(revision, deltas) });
     this.pendingWeight += commandBytes;
-    for (const delta of deltas) this.pendingWeight += weightOf(delta);
+    for (const delta of deltas) this.pendingWeight += DELTA_WEIGHT + extraMemoryOf(delta);
   }
 
   /** Ends a run of applied entries: everything up to `revision` is sent as one batch. */
@@ -235,10 +235,3 @@ export class FeedHub {
 const mayEndSubscriptions = (delta: Delta): boolean =>
   changesAccess(delta) ||
   (delta.table === 'entries' && (delta.row.kind === STAGED_KEY || LIMIT_KINDS.includes(delta.row.kind)));
-
-/** A delta holds the values of the old and the new row. */
-function weightOf(delta: Delta): number {
-  if (delta.table !== 'kv') return DELTA_WEIGHT;
-  const before = delta.op === 'put' ? delta.before : undefined;
-  return DELTA_WEIGHT + delta.row.value.length + (before?.value.length ?? 0);
-}

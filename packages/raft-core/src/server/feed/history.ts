@@ -1,4 +1,4 @@
-import { withinMemory } from '@tribune/platform';
+import { withinHeap, withinMemory } from '@tribune/platform';
 import { encodeDeltas, type Delta } from '@tribune/state-store';
 import { ALL } from './topic-registry';
 
@@ -75,7 +75,10 @@ export interface HistoryLimits {
 const IDLE_REVISIONS_MAX = 1_000;
 
 /** Default limits for subscribers that reconnect or fall behind. */
-export const historyDefaults: HistoryLimits = { revisionsMax: 20_000, bytesMax: withinMemory(32 << 20, 1 / 16) };
+export const historyDefaults: HistoryLimits = {
+  revisionsMax: 20_000,
+  bytesMax: withinHeap(withinMemory(32 << 20, 1 / 16), 1 / 16),
+};
 
 /** The newest batches, oldest first. Subscribers read at their own pace and have no queues. */
 export class History {

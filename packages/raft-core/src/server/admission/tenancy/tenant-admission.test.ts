@@ -468,7 +468,13 @@ describe('every stored byte counts for a tenant', () => {
 });
 
 describe('a server whose memory is full', () => {
-  const full = () => leaderWith({ isMemoryFull: () => true }, ON, namespace('a'), entry('acl-role', 'id', { a: 1 }));
+  const full = () =>
+    leaderWith(
+      { memory: { isFull: true, enter: () => true, leave() {} } },
+      ON,
+      namespace('a'),
+      entry('acl-role', 'id', { a: 1 }),
+    );
 
   test.each([entry('acl-policy', 'id'), entry('acl-role', 'id', { a: 10 }), namespace('b')])(
     'refuses a $kind',
