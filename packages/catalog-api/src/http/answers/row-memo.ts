@@ -39,8 +39,9 @@ export class RowMemo<T> {
     const text = isIndented
       ? writeIndented(this.toJson(row, hasTenants), '\n    ')
       : encodeJson(this.toJson(row, hasTenants));
-    // The text stays as long as its row, so reads alone could use up the memory that the last write has left.
+    // The text and the other parts stay as long as the first, so reads alone could use up the memory that the last write has left.
     if (text.length <= TEXT_LENGTH_MAX && !processMemory.isFull) memo[form] = text;
+    else this.memos.delete(parts[0]);
     return text;
   }
 }
