@@ -25,6 +25,7 @@ import {
 } from '@tribune/protocol';
 import { messageOf, Metrics } from '@tribune/platform';
 import { createReplica, TokenUseReport } from '@tribune/replica';
+import { type Tenant } from '@tribune/tenancy';
 import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent, type Component } from '../components/component';
@@ -142,7 +143,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
   const client = openClient('tribune.catalog.v1.Catalog', to);
   const settings = { ...to, channel: client.getChannel() };
   const api: PublicClient = {
-    catalogFor: (token, sender, tenant) => connectCatalog({ ...settings, token, sender, tenant }),
+    catalogFor: (token, sender, tenant?: Partial<Tenant>) => connectCatalog({ ...settings, token, sender, tenant }),
     kvFor: (token, sender, tenant) => connectKv({ ...settings, token, sender, tenant }),
     leasesFor: (token, sender, tenant) => connectLeases({ ...settings, token, sender, tenant }),
     close: () => client.close(),

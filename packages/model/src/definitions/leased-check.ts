@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort } from '@tribune/platform';
-import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
+import { inDefaultTenant, type Local, type StoredName } from '@tribune/tenancy';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServiceInstance } from '../catalog';
 import { checkDefinitionFromJson } from './check-definition-json';
@@ -12,7 +12,7 @@ type Target = Pick<ServiceInstance, 'address' | 'port'>;
 const TARGETS = ['http', 'tcp', 'udp', 'grpc', 'h2ping'] as const;
 type LeasedCheckKind = (typeof TARGETS)[number];
 
-export const leasedCheckKind = (check: CheckDefinition): LeasedCheckKind | undefined =>
+export const leasedCheckKind = (check: Local<CheckDefinition>): LeasedCheckKind | undefined =>
   TARGETS.find((kind) => check[kind] !== '');
 
 /** Scheme, host, port and path; all but one can be missing. */

@@ -21,11 +21,11 @@ const revisionOf = ({ revision }: { revision: Uint64 }): number => safeFromWire(
 const sentName = (name: string): StoredName => qualify(DEFAULT_TENANT, name);
 
 /** The {@link CatalogApi} of another process. Reconnects by itself; a broken watch throws and must be restarted. */
-export function connectCatalog(settings: ApiClientSettings): CatalogApi & { close(): void } {
+export function connectCatalog(settings: ApiClientSettings): LocalCalls<CatalogApi> & { close(): void } {
   const stub = openClient<Stub>('tribune.catalog.v1.Catalog', settings);
   const catalog = settings.tenant
     ? callsOf(stub, callerIn(stub, settings))
-    : withStoredNames((tenant) => callsOf(stub, callerIn(stub, settings, tenant)));
+    : (withStoredNames((tenant) => callsOf(stub, callerIn(stub, settings, tenant))) as LocalCalls<CatalogApi>);
   return { ...catalog, close: () => stub.close() };
 }
 

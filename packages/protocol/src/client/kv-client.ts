@@ -1,4 +1,5 @@
 import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
+import { type LocalCalls } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import { openClient } from '../grpc/channel';
 import { consistencyToWire, safeFromWire, type Uint64 } from '../grpc/wire-fields';
@@ -11,7 +12,7 @@ import { callerIn, type ApiClientSettings } from './tenant-caller';
 const revisionOf = ({ revision }: { revision: Uint64 }): number => safeFromWire(revision, 'revision');
 
 /** The {@link KvApi} of another process. Reconnects by itself; a broken watch throws and must be restarted. */
-export function connectKv(settings: ApiClientSettings): KvApi & { close(): void } {
+export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { close(): void } {
   const stub = openClient<InstanceType<KvProto['KV']>>('tribune.kv.v1.KV', settings);
   const caller = callerIn<KvProto['KV']>(stub, settings);
   return {

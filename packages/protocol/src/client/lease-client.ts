@@ -1,3 +1,4 @@
+import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi } from '../api/lease';
 import { openClient } from '../grpc/channel';
 import * as wire from '../grpc/lease-wire';
@@ -5,7 +6,7 @@ import type { LeaseProto } from '../grpc/messages';
 import { callerIn, type ApiClientSettings } from './tenant-caller';
 
 /** The {@link LeaseApi} of another process. Reconnects by itself. */
-export function connectLeases(settings: ApiClientSettings): LeaseApi & { close(): void } {
+export function connectLeases(settings: ApiClientSettings): LocalCalls<LeaseApi> & { close(): void } {
   const stub = openClient('tribune.lease.v1.Leases', settings);
   const caller = callerIn<LeaseProto['Leases']>(stub, settings);
   return {

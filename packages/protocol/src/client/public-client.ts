@@ -1,5 +1,5 @@
 import type { Tenant } from '@tribune/tenancy';
-import type { CatalogApi } from '../api/catalog';
+import type { CatalogApi, LocalCalls } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import type { LeaseApi } from '../api/lease';
 import type { Sender } from '../api/origin';
@@ -14,9 +14,14 @@ export interface PublicClient {
    * For requests with this access token; '' is the anonymous one. `sender`: for whom this agent asks.
    * `tenant` is given for an application: its requests have local names, and the parts that it does not name are those of the token.
    */
-  catalogFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): CatalogApi;
-  kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): KvApi;
-  leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LeaseApi;
+  catalogFor(token: () => string, sender?: Sender): CatalogApi;
+  catalogFor(
+    token: () => string,
+    sender: Sender | undefined,
+    tenant: Partial<Tenant> | undefined,
+  ): LocalCalls<CatalogApi>;
+  kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LocalCalls<KvApi>;
+  leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LocalCalls<LeaseApi>;
   close(): void;
 }
 
@@ -30,7 +35,8 @@ export function connectPublicApi(options: ServersChannelOptions): PublicClient {
     channel: channel.client().getChannel(),
   });
   return {
-    catalogFor: (token, sender = OWN, tenant) => latest(() => connectCatalog({ ...settings(), token, sender, tenant })),
+    catalogFor: (token, sender = OWN, tenant?: Partial<Tenant>) =>
+      latest(() => connectCatalog({ ...settings(), token, sender, tenant })),
     kvFor: (token, sender, tenant) => latest(() => connectKv({ ...settings(), token, sender, tenant })),
     leasesFor: (token, sender, tenant) => latest(() => connectLeases({ ...settings(), token, sender, tenant })),
     close: () => channel.close(),

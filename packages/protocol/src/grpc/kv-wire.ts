@@ -56,7 +56,7 @@ export const historyRequestToWire = ({
   key,
   before = 0,
   limit = 0,
-}: KvHistoryRequest): Sent<KvProto['HistoryRequest']> => ({
+}: Local<KvHistoryRequest>): Sent<KvProto['HistoryRequest']> => ({
   key,
   before: String(before),
   limit,
@@ -97,7 +97,7 @@ const versionFromWire = ({ revision, timeMs, author, entry, ...version }: Receiv
   entry: entry ? entryFromWire(entry) : undefined,
 });
 
-export function putToWire({ key, value, flags = 0n, condition, message }: KvPut): Sent<KvProto['PutRequest']> {
+export function putToWire({ key, value, flags = 0n, condition, message }: Local<KvPut>): Sent<KvProto['PutRequest']> {
   const plain = { key, value, flags: bigToWire(flags, 'flags'), message };
   switch (condition?.kind) {
     case undefined:
@@ -129,7 +129,12 @@ function conditionFromWire({ cas, acquire, release }: Received<KvProto['PutReque
   return release === undefined ? undefined : { kind: 'release', session: release };
 }
 
-export const deleteToWire = ({ key, prefix = false, cas, message }: KvDelete): Sent<KvProto['DeleteRequest']> => ({
+export const deleteToWire = ({
+  key,
+  prefix = false,
+  cas,
+  message,
+}: Local<KvDelete>): Sent<KvProto['DeleteRequest']> => ({
   key,
   prefix,
   message,
@@ -144,7 +149,7 @@ export const deleteFromWire = ({ key, prefix, cas, message }: Received<KvProto['
   ...(cas == null ? {} : { cas: safeFromWire(cas, 'cas') }),
 });
 
-export function txnOpToWire(op: KvTxnOp, position: number): Sent<KvProto['TxnOp']> {
+export function txnOpToWire(op: Local<KvTxnOp>, position: number): Sent<KvProto['TxnOp']> {
   return {
     verb: WIRE_VERBS.get(op.verb)!,
     key: op.key,

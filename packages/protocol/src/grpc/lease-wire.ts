@@ -31,7 +31,7 @@ export function registrationToWire({
   checks,
   ttlMs = 0,
   lease = '',
-}: LeaseRegistration): Sent<LeaseProto['Registration']> {
+}: Local<LeaseRegistration>): Sent<LeaseProto['Registration']> {
   const { id, address, port, weights } = service;
   return {
     ...{ service: service.service, id, address, port, weights, ttlMs, lease },
@@ -58,7 +58,7 @@ function checkFromWire(wire: Received<LeaseProto['Check']>): Local<CheckDefiniti
 }
 
 /** Only what a leased instance can have: the servers refuse the others anyway. */
-function checkToWire(check: CheckDefinition): Sent<LeaseProto['Check']> {
+function checkToWire(check: Local<CheckDefinition>): Sent<LeaseProto['Check']> {
   const kind = leasedCheckKind(check);
   if (!kind) throw invalidArgument('checks', 'must be HTTP, TCP, UDP, GRPC or H2PING checks');
   const { checkId, name, tlsSkipVerify, tlsServerName, status, successBeforePassing, failuresBeforeCritical } = check;

@@ -1,5 +1,5 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
-import type { CatalogApi, InDatacenter, KvApi, LeaseApi } from '@tribune/protocol';
+import type { CatalogApi, InDatacenter, KvApi, LeaseApi, LocalCalls } from '@tribune/protocol';
 
 /** What the pipeline needs to know of a gRPC method. */
 export interface Method<Args extends readonly unknown[] = never> {
@@ -20,7 +20,7 @@ const write = (given: Reach = {}) => ({ reach: reach(given), isRead: false });
 const read = (limitedAs: RequestCategory) => ({ reach: reach({ limitedAs }), isRead: true });
 const watch = () => ({ ...read('Subscribe'), isWatch: true });
 
-export const CATALOG_METHODS: Methods<CatalogApi> = {
+export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
   register: { ...write(), place: ({ node }) => node },
   deregister: { ...write(), place: (deregistration) => deregistration },
   listServices: { ...read('Catalog'), place: (options) => options },
@@ -34,7 +34,7 @@ export const CATALOG_METHODS: Methods<CatalogApi> = {
   watchNodes: { ...watch(), place: (options) => options },
 };
 
-export const KV_METHODS: Methods<KvApi> = {
+export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
   get: read('KV'),
   list: read('KV'),
   listKeys: read('KV'),
@@ -48,4 +48,8 @@ export const KV_METHODS: Methods<KvApi> = {
 /** A client agent's copy of the state does not have all leases. */
 const OF_LEASES = write({ answeredBy: 'servers' });
 
-export const LEASE_METHODS: Methods<LeaseApi> = { register: OF_LEASES, renew: OF_LEASES, release: OF_LEASES };
+export const LEASE_METHODS: Methods<LocalCalls<LeaseApi>> = {
+  register: OF_LEASES,
+  renew: OF_LEASES,
+  release: OF_LEASES,
+};

@@ -18,6 +18,7 @@ import {
   type JournalApi,
   type KvApi,
   type LeaseApi,
+  type LocalCalls,
   type MembershipApi,
   type PublicClient,
   type Sender,
@@ -124,7 +125,11 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const parts = { pipeline, access, tenancy: collaborators.tenancy ?? tenancyOf(view) };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
-  const catalogSources = (token: () => string, sender?: Sender, named?: Partial<Tenant>): Sources<CatalogApi> => ({
+  const catalogSources = (
+    token: () => string,
+    sender?: Sender,
+    named?: Partial<Tenant>,
+  ): Sources<LocalCalls<CatalogApi>> => ({
     here: (call) =>
       inTenant<CatalogApi>(
         call,
@@ -149,16 +154,18 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   };
   Object.assign(gauge, { collect });
   return {
-    catalogFor: (...client) => pipedApi(CATALOG_METHODS, catalogSources(...client), clientOf(...client), parts),
+    catalogFor: (...client: Parameters<typeof clientOf>) =>
+      pipedApi(CATALOG_METHODS, catalogSources(...client), clientOf(...client), parts),
     dnsCatalogFor(token) {
-      const replica: Sources<CatalogApi>['replica'] = permits && ((name, args) => replicatedWatch(view, name, args));
+      const replica: Sources<LocalCalls<CatalogApi>>['replica'] =
+        permits && ((name, args) => replicatedWatch(view, name, args));
       return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
     },
     kvFor(token, sender, named) {
       const ofAgent = sender?.valueBytesMax;
       const own = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);
       const limit = ofAgent === undefined ? own : valueLimitOf(ofAgent, own);
-      const sources: Sources<KvApi> = {
+      const sources: Sources<LocalCalls<KvApi>> = {
         here: (call) =>
           inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
         server: () => servers!.kvFor(token, sender && { ...sender, valueBytesMax: limit }, named),
@@ -166,7 +173,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
       return pipedApi(KV_METHODS, sources, clientOf(token, sender, named), parts);
     },
     leasesFor(...client) {
-      const sources: Sources<LeaseApi> = {
+      const sources: Sources<LocalCalls<LeaseApi>> = {
         here: (call) => inTenant(call, leasesInTenant, publicLeases(leases, call.caller)),
         server: () => servers!.leasesFor(...client),
       };
@@ -179,6 +186,9 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   };
 }
 
-/** Returns an API that takes the names of this call. */
-const inTenant = <Api>({ tenantOfCall }: GrpcCall, translate: (api: Api, tenant: CallTenant) => Api, api: Api): Api =>
-  tenantOfCall ? translate(api, tenantOfCall) : api;
+/** Returns an API that takes the names of this call. Without tenants, and for components, they are the stored ones. */
+const inTenant = <Api>(
+  { tenantOfCall }: GrpcCall,
+  translate: (api: Api, tenant: CallTenant) => LocalCalls<Api>,
+  api: Api,
+): LocalCalls<Api> => (tenantOfCall ? translate(api, tenantOfCall) : (api as LocalCalls<Api>));

@@ -10,7 +10,6 @@ import {
   type Callers,
   type CallSender,
   type GrpcServer,
-  type LocalCalls,
   type PublicClient,
   type RelayOptions,
   type Sender,
@@ -33,7 +32,10 @@ const UNNAMED: Partial<Tenant> = {};
 /** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
 export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: PublicGrpcOptions): void {
   const { discovery } = options;
-  const clientOf = (token: string, sender: CallSender | undefined): Parameters<PublicClient['kvFor']> => [
+  const clientOf = (
+    token: string,
+    sender: CallSender | undefined,
+  ): [() => string, Sender | undefined, Partial<Tenant>] => [
     () => token,
     sender && senderFor(sender, options),
     sender?.tenant ?? UNNAMED,
@@ -43,15 +45,15 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
       addRelay(server, name, { ...discovery, sender: (one) => relayedSender(one, name, options) });
   server.add(
     'tribune.catalog.v1.Catalog',
-    catalogService((...call) => ofApplication(api.catalogFor(...clientOf(...call))), options.tenancy),
+    catalogService((...call) => api.catalogFor(...clientOf(...call)), options.tenancy),
   );
   server.add(
     'tribune.kv.v1.KV',
-    kvService((...call) => ofApplication(api.kvFor(...clientOf(...call))), options.tenancy),
+    kvService((...call) => api.kvFor(...clientOf(...call)), options.tenancy),
   );
   server.add(
     'tribune.lease.v1.Leases',
-    leaseService((...call) => ofApplication(api.leasesFor(...clientOf(...call)))),
+    leaseService((...call) => api.leasesFor(...clientOf(...call))),
   );
 }
 
@@ -67,6 +69,3 @@ function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions):
   // An older agent does not send its limit.
   return given.relayed ? { valueBytesMax: KV_VALUE_BYTES_MAX, ...sender } : { ...sender, isComponent: true };
 }
-
-/** An API that was made with a tenant takes local names. */
-const ofApplication = <Api>(api: Api): LocalCalls<Api> => api as LocalCalls<Api>;

@@ -51,7 +51,7 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
   };
 }
 
-export function kvInTenant(kv: KvApi, tenantOfCall: CallTenant): KvApi {
+export function kvInTenant(kv: KvApi, tenantOfCall: CallTenant): LocalCalls<KvApi> {
   const storedKey = (key: string): StoredName => storedName(tenantOfCall(), 'key', key);
   const storedPrefix = (prefix: string): StoredName => qualify(tenantOfCall(), unmarked('prefix', prefix));
   return {
@@ -81,8 +81,8 @@ function operationIn(tenant: Tenant, operation: Local<KvTxnOp>, field: string): 
 }
 
 /** The results have local IDs, because a held lease is renewed with them. */
-export function leasesInTenant(leases: LeaseApi, tenantOfCall: CallTenant): LeaseApi {
-  const stored = (key: LeaseKey): LeaseKey => ({
+export function leasesInTenant(leases: LeaseApi, tenantOfCall: CallTenant): LocalCalls<LeaseApi> {
+  const stored = (key: Local<LeaseKey>): LeaseKey => ({
     ...key,
     instance: storedName(tenantOfCall(), 'id', key.instance),
   });
