@@ -1,3 +1,4 @@
+import { reaches } from '@tribune/http-api';
 import { Forward } from '@tribune/pipeline';
 import { httpCall, testPipeline } from '../../test/http-call';
 
@@ -26,6 +27,14 @@ test.each([
   // Without ACLs, a client agent reaches other datacenters through its own servers.
   const isAbroad = query === 'dc=dc2';
   expect(answers({ ...CLIENT, reaches: () => true }, operation, query)).toBe(isAbroad ? 'dc2' : client);
+});
+
+const WRITES = Object.keys(reaches).filter((name) => reaches[name].dc && !name.startsWith('GET '));
+
+test.each(['dc', 'datacenter'])('no write for an unknown %s reaches its handler', (parameter) => {
+  const { run } = testPipeline(SERVER);
+  for (const name of WRITES.filter((one) => reaches[one].shared !== 'configuration'))
+    expect(() => run(httpCall(name, `${parameter}=nowhere`, () => name))).toThrow('No path to datacenter');
 });
 
 test('a request is forwarded to at most one other datacenter', () => {

@@ -18,8 +18,8 @@ function destinationOf(operation: Operation, parts: Parts): Forward | undefined 
   if (operation.hops < (isOfPrimary ? DATACENTERS_MAX : 1) && parts.reaches?.(wanted))
     return new Forward('datacenter', wanted);
   if (parts.asksServers?.()) return new Forward('server', wanted);
-  if (shared) throw serverError('No path to datacenter');
-  // The handler refuses the datacenter, because Consul reports invalid arguments first.
+  if (shared || !operation.isRead) throw serverError('No path to datacenter');
+  // The handler refuses a read, because Consul's error has headers that depend on the query.
   return undefined;
 }
 

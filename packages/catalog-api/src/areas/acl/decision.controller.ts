@@ -18,7 +18,6 @@ import {
 import { authorizationRequests } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -51,7 +50,6 @@ export class DecisionController {
     if (requests.length > REQUESTS_MAX)
       throw badRequest(`Refusing to process more than ${REQUESTS_MAX} authorizations at once`);
     if (requests.length === 0) return json([]);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { authorizer } = await call.caller.grant();
     return json(
       requests.map((request) => {

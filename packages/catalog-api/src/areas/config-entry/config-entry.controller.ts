@@ -33,7 +33,6 @@ export class ConfigEntryController {
   async set(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeObject(body, 'Request decoding failed: ');
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if ((given as { readonly Kind?: unknown }).Kind === 'exported-services') this.checkExporter(call);
     return json(
       await this.entries.set(given, conditionOf(call), call.caller, call.hasTenants ? call.tenant : undefined),
@@ -60,7 +59,7 @@ export class ConfigEntryController {
     const [kind, name] = partsOf(call);
     if (asksForPast(call.query)) {
       if (name === undefined) throw badRequest('The past is known of one entry at a time: add its name');
-      checkDatacenter(call.query.get('dc'), this.options.datacenter);
+      checkDatacenter(call.datacenter, this.options.datacenter);
       return this.past.read(call, { kind, name });
     }
     if (name !== undefined)
@@ -85,7 +84,6 @@ export class ConfigEntryController {
   async restore(call: Call): Promise<Reply> {
     const [kind, name] = partsOf(call);
     if (!asksForRestore(call.query) || name === undefined) throw new HttpError(405, 'method PUT not allowed');
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return json(await this.past.restore(call, { kind, name }, conditionOf(call)));
   }
 
@@ -96,7 +94,6 @@ export class ConfigEntryController {
     const known = kindNamed(kind);
     if (!known) throw badRequest(`invalid config entry kind: ${kind}`);
     const condition = conditionOf(call);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const isDone = await this.entries.delete(known, name, condition, call.caller);
     return json(condition.cas === undefined ? {} : isDone);
   }

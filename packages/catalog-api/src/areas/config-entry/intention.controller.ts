@@ -27,7 +27,7 @@ import { RequestTokens } from '../../http/request-tokens';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';
+import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { connectDisabled } from '../connect/connect-disabled';
 import { isAllowedByDefault } from '../connect/default-intention';
 import { RowFilter } from '../../http/queries/filter/row-filter';
@@ -134,7 +134,6 @@ export class IntentionController {
   async putExact(call: Call): Promise<Reply> {
     const { source, destination } = writtenPair(call);
     const intention = await this.body(call, 'Request decode failed: ', badRequest);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.intentions.put({ ...intention, ID: '', SourceName: source, DestinationName: destination }, call.caller);
     return json(true);
   }
@@ -142,7 +141,6 @@ export class IntentionController {
   @Serves('DELETE /v1/connect/intentions/exact')
   async deleteExact(call: Call): Promise<Reply> {
     const { source, destination } = writtenPair(call);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await checkWrite(call, destination);
     await this.intentions.delete(source, destination, call.caller);
     return json(true);
@@ -165,7 +163,6 @@ export class IntentionController {
 
   @Serves('DELETE /v1/connect/intentions/{id}')
   async delete(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.intentions.deleteById(call.tail, call.caller);
     return json(true);
   }
@@ -174,7 +171,6 @@ export class IntentionController {
     const intention = await this.body(call, prefix, error);
     const problem = locationProblem(intention, call.hasTenants);
     if (problem !== undefined) throw badRequest(problem);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return withLegacyNames(call, intention);
   }
 

@@ -32,7 +32,7 @@ export class ConfigurationController {
 
   @Serves('GET /v1/connect/ca/configuration')
   async configuration(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const shown = await byAuthority(() => this.authority.configuration(call.caller.token));
     return json({
       Provider: shown.provider,
@@ -51,7 +51,6 @@ export class ConfigurationController {
       bytesMax: this.options.limits.bodyBytesMax,
       isStrict: true,
     });
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (Object.keys(given.State ?? {}).length > 0) await this.requireSameState(given.State, call.caller.token);
     const configuration = {
       provider: given.Provider,

@@ -1,7 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { intermediateRequest } from '@tribune/http-api';
 import type { AuthorityApi } from '@tribune/protocol';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -23,7 +22,6 @@ export class IntermediateController {
   async sign(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeBytes(call, body, intermediateRequest, true, 'Request decoding failed: ');
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const request = { datacenter: given.Datacenter, publicKey: given.PublicKey };
     const issued = await byAuthority(() => this.authority.signIntermediate(request, call.caller.token));
     return json({ ClusterID: issued.clusterId, Certificate: issued.certificate });

@@ -31,7 +31,7 @@ export class LeafController {
   @Serves('GET /v1/agent/connect/ca/leaf/{service}')
   async leaf(call: Call): Promise<Reply> {
     const options = readOptions(call, 0);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     if (call.tail === '') throw serverError('URI must be either service, agent, server, or kind');
     const service = storedTail(call, this.options);
     await call.caller.require(toWrite.service(service));

@@ -6,7 +6,6 @@ import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { MembershipApi, UserEvent } from '@tribune/protocol';
 import { visible, type Visible } from '../agent/local-access';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter } from '../../http/answers/reads';
 import { waitLimitMs } from '../../http/answers/wait-limit';
 import { searchTexts } from '../../http/queries/filter/client-pattern';
 import type { Call } from '../../http/call';
@@ -44,7 +43,6 @@ export class EventController {
   async fire(call: Call): Promise<Reply> {
     const name = call.requiredTail('Missing name');
     const { query } = call;
-    checkDatacenter(query.get('dc'), this.options.datacenter);
     const filters = { nodeFilter: query.get('node'), serviceFilter: query.get('service'), tagFilter: query.get('tag') };
     await this.validateFilters(filters);
     const payload = await call.body(PAYLOAD_BYTES_MAX, payloadTooLarge);

@@ -39,7 +39,7 @@ export class EventsController {
 
   @Serves('GET /v1/events')
   async list(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const { consistency, index, waitMs } = readOptions(call, 0);
     const given = queryIn(call, eventQuery(call.query, this.clock.wallMs()));
     if (consistency !== 'stale') await this.fence.pass();

@@ -51,13 +51,13 @@ export class KvController {
     const key = this.keyOf(call);
     if (call.hasTenants && spansNamespaces(key)) requireListing(query);
     if (asksForWatchers(query)) {
-      checkDatacenter(query.get('dc'), this.options.datacenter);
+      checkDatacenter(call.datacenter, this.options.datacenter);
       requireKey(key);
       return this.watchers.answer(call, key);
     }
     const read = this.readOf(call, key);
     if (asksForPast(query)) {
-      checkDatacenter(query.get('dc'), this.options.datacenter);
+      checkDatacenter(call.datacenter, this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
     return this.serve(call, key, read);
@@ -68,7 +68,6 @@ export class KvController {
     const key = this.keyOf(call);
     const { query } = call;
     if (asksForRestore(query)) {
-      checkDatacenter(query.get('dc'), this.options.datacenter);
       return this.restores.answer(call, { name: key, isPrefix: query.has('recurse') });
     }
     requireKey(key);
@@ -80,7 +79,6 @@ export class KvController {
       kvMaxValueSize,
       (size) => `Request body(${size} bytes) too large, max size: ${kvMaxValueSize} bytes. ${VALUE_HELP}`,
     );
-    checkDatacenter(query.get('dc'), this.options.datacenter);
     return json(await this.kv.write(withValue(value), call.caller));
   }
 
@@ -91,7 +89,6 @@ export class KvController {
     checkConflicts(query, ['recurse', 'cas']);
     if (!query.has('recurse')) requireKey(key);
     const operation = deletionOf(key, query);
-    checkDatacenter(query.get('dc'), this.options.datacenter);
     return json(await this.kv.write(operation, call.caller));
   }
 

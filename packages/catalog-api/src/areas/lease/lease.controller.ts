@@ -14,7 +14,7 @@ import type { StoredName } from '@tribune/tenancy';
 import { readDefinition } from '../agent/agent-request';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
-import { checkDatacenter, Reads } from '../../http/answers/reads';
+import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -35,7 +35,6 @@ export class LeaseController {
 
   @Serves('PUT /v1/lease/register')
   async register(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     const { definition, tenant = {} } = await readDefinition(call, this.options.limits.bodyBytesMax, (value) =>
       leaseRegistrationFromJson(value, call.hasTenants),
     );
@@ -46,14 +45,12 @@ export class LeaseController {
 
   @Serves('PUT /v1/lease/renew/{id}')
   async renew(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     const key = keyOf(call);
     return answered(async () => leasedInstanceJson(await this.leases.renew(key, call.caller)));
   }
 
   @Serves('PUT /v1/lease/release/{id}')
   async release(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     const key = keyOf(call);
     const drainMs = drainMsOf(call);
     return answered(async () => {
@@ -75,10 +72,6 @@ export class LeaseController {
       evaluate: (tables) =>
         leasesOf(service === '' ? allOf(tables, node) : ofService(tables, service), call.hasTenants),
     });
-  }
-
-  private checkLocal(call: Call): void {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
   }
 }
 

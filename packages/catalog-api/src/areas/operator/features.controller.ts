@@ -5,7 +5,7 @@ import { FEATURE_GATE_SETTING, FEATURE_GATES } from '@tribune/model';
 import { setting, type SettingRow } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';
-import { checkDatacenter, Reads } from '../../http/answers/reads';
+import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -59,7 +59,6 @@ export class FeaturesController {
       'error parsing feature gate setting: ',
     );
     const atIndex = givenIndex(call, 'error parsing cas value: ') ?? 0;
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await call.caller.require(toWrite.operator());
     return json(await this.gates.set(gateNamed(name), { enabled, atIndex }, call.caller));
   }

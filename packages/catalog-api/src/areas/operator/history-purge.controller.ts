@@ -2,12 +2,10 @@ import { Controller, Inject } from '@nestjs/common';
 import { HISTORY_PURGE } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { Fence, Writes } from '@tribune/replica';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import type { CatalogApiOptions } from '../../http/options';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import { CLOCK, OPTIONS } from '../../http/tokens';
+import { CLOCK } from '../../http/tokens';
 
 /** The servers remember this many purged prefixes, for those of them that were down. */
 const PURGES_MAX = 256;
@@ -20,12 +18,10 @@ export class HistoryPurgeController {
     private readonly fence: Fence,
     private readonly writes: Writes,
     @Inject(CLOCK) private readonly clock: Pick<Clock, 'wallMs'>,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('DELETE /v1/operator/history/{prefix}')
   async purge(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const name = call.qualify(call.requiredTail('Missing key prefix'));
     const value = JSON.stringify({ AtMs: this.clock.wallMs() });
     await this.writes.ask({ type: 'entry-set', kind: HISTORY_PURGE, name, value }, call.caller);

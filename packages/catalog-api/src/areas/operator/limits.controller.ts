@@ -21,8 +21,8 @@ export class LimitsController {
   ) {}
 
   @Serves('GET /v1/operator/limits')
-  async counts({ query, caller }: Call): Promise<Reply> {
-    checkDatacenter(query.get('dc'), this.options.datacenter);
+  async counts({ query, caller, datacenter }: Call): Promise<Reply> {
+    checkDatacenter(datacenter, this.options.datacenter);
     await caller.require(toRead.operator());
     const own = countsIn(await this.metrics.readOne(LIMITED_METRIC));
     const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/limits?local', caller);

@@ -65,7 +65,6 @@ export class OperatorController {
 
   @Serves('DELETE /v1/operator/raft/peer')
   async removePeer(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     await call.caller.require(toWrite.operator());
     const id = call.query.get('id');
     const address = call.query.get('address');
@@ -79,7 +78,6 @@ export class OperatorController {
 
   @Serves('POST /v1/operator/raft/transfer-leader')
   async transferLeader(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     await call.caller.require(toWrite.operator());
     await this.operator.transferLeadership(call.query.get('id') || undefined, call.caller.token);
     return json({ Success: true });
@@ -98,7 +96,6 @@ export class OperatorController {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const config = decodeBytes(call, body, autopilotRequest, true, 'Error parsing autopilot config: ');
     const cas = givenIndex(call, 'Error parsing cas value: ');
-    this.checkLocal(call);
     await call.caller.require(toWrite.operator());
     return json(await this.operator.setAutopilot(config, cas, call.caller));
   }
@@ -122,7 +119,7 @@ export class OperatorController {
   }
 
   private checkLocal(call: Call): void {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
   }
 }
 

@@ -21,7 +21,7 @@ export class SegmentController {
   @Serves('GET /v1/operator/segment')
   async list(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toRead.operator());
     const members = await this.membership.members('lan');
     const servers = members.filter(({ tags, status }) => tags.role === 'consul' && status === 'alive');

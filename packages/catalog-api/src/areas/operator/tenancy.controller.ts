@@ -24,7 +24,7 @@ export class TenancyController {
 
   @Serves('GET /v1/operator/tenancy')
   async read(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const { value } = await this.fence.read(TOPICS, false, hasTenants);
     return json({ Enabled: value });
   }
@@ -33,7 +33,6 @@ export class TenancyController {
   async set(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const { Enabled } = decodeBytes(call, body, tenancyRequest, true, 'error parsing tenancy setting: ');
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.writes.ask(
       Enabled ? { type: 'entry-set', ...TENANCY, value: '{}' } : { type: 'entry-delete', ...TENANCY },
       call.caller,

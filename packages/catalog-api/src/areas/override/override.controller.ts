@@ -9,7 +9,7 @@ import { entries, overridesOn, type OverrideCommand, type ReadTables } from '@tr
 import { isInTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED } from '../../http/answers/read-access';
-import { checkDatacenter, Reads } from '../../http/answers/reads';
+import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -74,7 +74,6 @@ export class OverrideController {
   }
 
   private async write(call: Call, command: OverrideCommand): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (await this.writes.ask(command, call.caller)) return json(true);
     const { node, serviceId } = command;
     const what =

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { parseGoBool, preparedQuery, quoteGo, type PreparedQuery } from '@tribune/http-api';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { FILTERED } from '../../http/answers/read-access';
-import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';
+import { Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -61,7 +61,6 @@ export class PreparedQueryController {
   @Serves('DELETE /v1/query/{id}')
   async delete(call: Call): Promise<Reply> {
     readOnly(call);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.queries.delete(call.tail, call.caller);
     return empty(200);
   }
@@ -79,7 +78,6 @@ export class PreparedQueryController {
       ModifyIndex: _modified,
       ...query
     } = body.length === 0 && call.method === 'PUT' ? preparedQuery.zero : decodeBytes(call, body, preparedQuery, true);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     return query;
   }
 

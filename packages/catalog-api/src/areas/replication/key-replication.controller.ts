@@ -31,7 +31,7 @@ export class KeyReplicationController {
   /** How far this datacenter is behind each source. */
   @Serves('GET /v1/internal/replication')
   async status(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toRead.operator());
     const { value: rows } = await this.fence.read(TOPICS, true, ({ entries }) => entries.ofKind(REPLICATION_STATUS));
     // A former configuration may have had others.
@@ -60,7 +60,6 @@ export class KeyReplicationController {
   async copy(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeBytes(call, body, keyRuleRequest, true, 'Request decoding failed: ');
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     if (!this.options.server) throw serverError('only servers replicate keys: this is a client agent');
     const isElsewhere =
       call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));

@@ -26,7 +26,7 @@ export class ReplicationController {
   @Serves('GET /v1/acl/replication')
   async ofAccessControl(call: Call): Promise<Reply> {
     this.acl.requireEnabled();
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const { isHere, name } = this.primary;
     const { value: status } = await this.fence.read(TOPICS, true, (tables) =>
       statusNamed<PrimaryStatus>(tables, FROM_PRIMARY),

@@ -4,7 +4,7 @@ import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import type { Permits } from '@tribune/replica';
 import { TO_SERVER } from '@tribune/pipeline';
 import { FILTERED } from '../../http/answers/read-access';
-import { checkDatacenter, Reads, type ReadSpec } from '../../http/answers/reads';
+import { Reads, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -34,21 +34,18 @@ export class SessionController {
       call.agentNode === this.options.nodeName ? this.request : newSession(call.agentNode, SERF_HEALTH_CHECK_ID);
     // Without a body all defaults apply. Unknown members are ignored, as in Consul.
     const request = body.length === 0 ? type.zero : decodeBytes(call, body, type, false);
-    this.checkLocal(call);
     return json({ ID: await this.sessions.create(request, call) });
   }
 
   @Serves('PUT /v1/session/destroy/{id}')
   async destroy(call: Call): Promise<Reply> {
     const id = call.requiredTail('Missing session');
-    this.checkLocal(call);
     return json(await this.sessions.destroy(id, call));
   }
 
   @Serves('PUT /v1/session/renew/{id}')
   async renew(call: Call): Promise<Answering> {
     const id = call.requiredTail('Missing session');
-    this.checkLocal(call);
     if (!this.permits) return json(await this.sessions.renew(id, call));
     const renewed = await this.sessions.renewInPlaceOfServers(id, call);
     return renewed ? json(renewed) : TO_SERVER;
@@ -73,9 +70,5 @@ export class SessionController {
 
   private read(call: Call, evaluate: ReadSpec['evaluate']): Answering | Promise<Answering> {
     return this.reads.serve(call, { topics: [{ kind: 'sessions' }], access: FILTERED, family: 'session', evaluate });
-  }
-
-  private checkLocal(call: Call): void {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
   }
 }

@@ -23,7 +23,7 @@ export class SnapshotController {
   @Serves('GET /v1/snapshot')
   async save(call: Call): Promise<Reply> {
     const isStale = readOptions(call, 0).consistency === 'stale';
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toWrite.acl());
     const { index, file } = await this.snapshots.save(isStale, call.signal, call.caller.token);
     const { leaderAddress, lastContactMs } = await this.state.status();
@@ -37,7 +37,6 @@ export class SnapshotController {
 
   @Serves('PUT /v1/snapshot/stored')
   async stored(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await call.caller.require(toWrite.acl());
     const size = call.query.get('size') || '0';
     if (!/^\d{1,15}$/.test(size)) throw badRequest('size must be a number of bytes');
@@ -48,7 +47,6 @@ export class SnapshotController {
   @Serves('PUT /v1/snapshot')
   async restore(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await call.caller.require(toWrite.acl());
     await this.snapshots.restore(call.upload(), call.query.has('partial'), call.caller);
     return empty(200);

@@ -21,14 +21,14 @@ export class StatusController {
    */
   @Serves('GET /v1/status/leader')
   async leader(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const { leaderAddress, awaitedAddress = '' } = await this.state.status();
     return json(leaderAddress || awaitedAddress);
   }
 
   @Serves('GET /v1/status/peers')
   async peers(call: Call): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     return json((await this.state.status()).peers);
   }
 }

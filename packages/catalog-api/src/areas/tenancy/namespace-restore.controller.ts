@@ -7,12 +7,10 @@ import { HttpError } from '@tribune/platform/http-error';
 import { Fence, succeeded, Writes, type AppliedOutcome } from '@tribune/replica';
 import { namespaceOf, type Command, type View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import type { CatalogApiOptions } from '../../http/options';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import { OPTIONS, VIEW } from '../../http/tokens';
+import { VIEW } from '../../http/tokens';
 import { JournalReads } from '../journal/journal-reads';
 import { DeletedNamespace } from './deleted-namespace';
 import { Restoration } from './restoration';
@@ -35,14 +33,12 @@ export class NamespaceRestoreController {
     private readonly tenants: TenantWrites,
     private readonly primary: PrimaryDatacenter,
     @Inject(VIEW) private readonly view: View,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('PUT /v1/namespace-restore/{name}')
   async restore(call: Call): Promise<Reply> {
     const { view } = this;
     const tenant = { partition: call.tenant.partition, namespace: requestedName(call, 'Namespace') };
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     await this.fence.pass();
     await call.caller.require(toWrite.operator());
     await this.tenants.awaitDeletion((tables) => namespaceOf(tables, tenant), DELETION_WAIT_MS);

@@ -7,7 +7,7 @@ import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-
 import { inDefaultTenant } from '@tribune/tenancy';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter, FRESH, queryMetaJson } from '../../http/answers/reads';
+import { FRESH, queryMetaJson } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { bytes, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -49,7 +49,6 @@ export class TxnController {
     // With tenants, the stored ID of a check depends on the catalog.
     const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
     if (needsRows && this.permits) return TO_SERVER;
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter, call.hasTenants);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))

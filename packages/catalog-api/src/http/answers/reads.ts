@@ -56,7 +56,7 @@ export class Reads {
     const spec = isOfPeer ? specOfPeer(call, given) : given;
     const requested = readOptions(call, this.options.discoveryMaxStaleMs);
     return withIndexInErrors(call, spec.family, () => {
-      if (!spec.ignoresDatacenter) checkDatacenter(call.query.get('dc'), this.options.datacenter);
+      if (!spec.ignoresDatacenter) checkDatacenter(call.datacenter, this.options.datacenter);
       const options = requested.cached || spec.alwaysCached ? this.asCached(call, spec, requested) : requested;
       return call.read(new HttpQuery(call, spec, options, this.parts), options);
     });
@@ -68,7 +68,7 @@ export class Reads {
    */
   once(call: Call, evaluate: (isStale: boolean) => Promise<Once>): Answering | Promise<Answering> {
     const options = readOptions(call, 0);
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const { consistency } = options;
     const isStale = consistency === 'stale';
     const query: DirectQuery<Reply> = {

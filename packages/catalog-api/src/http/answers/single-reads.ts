@@ -35,7 +35,7 @@ export class SingleReads {
   ) {}
 
   async answer(call: Call, topics: readonly Topic[], query: SingleQuery): Promise<Reply> {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     const isStale = readOptions(call, 0).consistency === 'stale';
     return answeredHere(
       call.read(

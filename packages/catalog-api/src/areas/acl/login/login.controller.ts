@@ -4,7 +4,6 @@ import { PrimaryDatacenter } from '@tribune/federation';
 import { callbackRequest, loginRequest, pageRequest, type Type } from '@tribune/http-api';
 import { HttpError } from '@tribune/platform/http-error';
 import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
-import { checkDatacenter } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
 import { chosenTenant, namedTenant } from '../../../http/request-tenant';
@@ -33,7 +32,6 @@ export class LoginController {
   @Serves('POST /v1/acl/logout')
   async logout(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     this.primary.requireTokensHere();
     if (call.caller.token === '') throw new HttpError(401, 'Supplied token does not exist');
     if (await this.logins.isElsewhere(call.caller)) return this.primary.answer(call);
@@ -58,7 +56,6 @@ export class LoginController {
     type: Type<T>,
   ): Promise<T & { readonly AuthMethod: StoredName }> {
     this.reads.requireEnabled();
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
     this.primary.requireTokensHere();
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeBytes(call, body, type, true, 'Failed to decode request body: ');

@@ -167,7 +167,7 @@ export class KeyChangesController {
   }
 
   private keyOf(call: Call): StoredName {
-    checkDatacenter(call.query.get('dc'), this.options.datacenter);
+    checkDatacenter(call.datacenter, this.options.datacenter);
     return call.qualify(kvKey(call.requiredTail('Missing key name'), !call.keyLimits.allowsAnyKey));
   }
 }
