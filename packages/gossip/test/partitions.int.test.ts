@@ -59,3 +59,11 @@ test('an agent is told that its partition has no pool, and a pool ends with its 
   expect((await events.next()).value).toMatchObject({ kind: 'reap', member: { name: 'n', tags: { ap: 'a' } } });
   expect(await nodesOf(server)).toEqual(['s1']);
 });
+
+test('an agent learns that tenancy is off only from a server that is certain of it', async () => {
+  const [server, client] = [await startServer('s1', []), await startClient('n', 'a')];
+  const refusal = async () => (await client.join('lan', [addressOf(server)])).errors.join();
+  expect(await refusal()).not.toContain('not enabled');
+  await server.servePartitions([], true);
+  expect(await refusal()).toContain('namespaces and admin partitions are not enabled');
+});

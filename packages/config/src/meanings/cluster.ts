@@ -25,7 +25,7 @@ export const clusterTopics: readonly Topic[] = [
         "Overrides the other agents' `reconnect_timeout` for this client agent, such as a short-lived machine.",
       serf_lan_allowed_cidrs: 'The networks from which agents may join. By default all may.',
       partition:
-        'The [admin partition](../guides/namespaces.md#partitions) of a client agent. It cannot be combined with `segment`.',
+        'The [admin partition](../guides/namespaces.md#partitions) of a client agent. It cannot be combined with `segment`, and has no effect while tenancy is off.',
       segment: 'The [network segment](../guides/datacenters.md#network-segments) of a client agent.',
       segments: "The servers' network segments, each with these fields:",
       'segments.name': "The segment's name.",

@@ -57,6 +57,8 @@ export interface GossipCollaborators {
   readonly metrics: Metrics;
   /** Called when another agent has this agent's name and keeps it; the pool has stopped. */
   readonly nameLost?: (pool: Pool) => void;
+  /** Called when this agent is in a partition, and the server at this address says that tenancy is disabled. */
+  readonly tenancyOff?: (server: string) => void;
   /** The way to members of the WAN pool that do not answer at their address. @default all do */
   readonly far?: FarMembers | undefined;
 }
@@ -172,7 +174,8 @@ export class Gossip implements MembershipApi, Startable {
     await Promise.all(this.everyPool.map(({ node }) => node.leave()));
   }
 
-  servePartitions(partitions: readonly string[]): Promise<void> {
+  servePartitions(partitions: readonly string[], isTenancyOff = false): Promise<void> {
+    this.own.node.transport.isTenancyOff = isTenancyOff;
     // The names become parts of file names.
     return this.partitions.set(partitions.filter((name) => !tenantNameProblem(name)));
   }

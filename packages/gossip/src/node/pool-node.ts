@@ -1,4 +1,4 @@
-import { CodedError, messageOf, type Logger, type Startable } from '@tribune/platform';
+import { CodedError, joinHostPort, messageOf, type Logger, type Startable } from '@tribune/platform';
 import type { Member } from '@tribune/model';
 import type { Coordinate } from '@tribune/protocol';
 import type { Endpoint } from '../core/messages';
@@ -337,6 +337,7 @@ export class PoolNode implements Startable {
         message: (message, from) => this.swim?.step(message, from, this.now()),
         packetEnd: () => this.pump(),
         exchange: async (remote) => this.exchanger.answer(remote),
+        tenancyOff: ({ host: ip, port: at }) => this.collaborators.tenancyOff?.(joinHostPort(ip, at)),
         malformed: (error, from) =>
           this.logger.debug('malformed input', { from: `${from.host}:${from.port}`, reason: messageOf(error) }),
       },

@@ -49,6 +49,8 @@ export interface TransportHandlers {
   /** A peer sent its state; resolves with this member's state from before the merge. */
   exchange(remote: StateExchange): Promise<StateExchange>;
   malformed(error: unknown, from: Endpoint): void;
+  /** This server has refused the pool of a partition, because the cluster has tenancy disabled. */
+  tenancyOff?: ((server: Endpoint) => void) | undefined;
 }
 
 type Traffic = Readonly<Record<'packets' | 'udpBytes' | 'tcpBytes', Count>>;
@@ -58,6 +60,8 @@ const BIND_ATTEMPTS = 10;
 
 /** Packets over UDP, state exchanges and fallback pings over TCP, on the same port. */
 export class PoolTransport {
+  /** Agents that ask for the pool of a partition are told so. */
+  isTenancyOff = false;
   private datagrams: DatagramSocket | undefined;
   private streams: StreamServer | undefined;
   private packets: PacketCodec;
@@ -157,7 +161,11 @@ export class PoolTransport {
   /** Sends `local` and returns the state of the other member. */
   async exchange(to: Endpoint, local: StateExchange): Promise<StateExchange> {
     const answer = await this.call(to, await inTurns(encodeExchange(local)), this.options.streamTimeoutMs);
-    if (answer[0] === MessageType.error) throw malformed(`remote error: ${decodeStreamError(answer)}`);
+    if (answer[0] === MessageType.error) {
+      const reason = decodeStreamError(answer);
+      if (reason === TENANCY_OFF && partitionOfPool(this.options.label) !== undefined) this.handlers.tenancyOff?.(to);
+      throw malformed(`remote error: ${reason}`);
+    }
     if (answer[0] !== MessageType.pushPull)
       throw malformed(`unexpected message type ${answer[0]} in the answer to a push/pull`);
     return this.readExchange(answer);
@@ -255,9 +263,11 @@ export class PoolTransport {
     this.metrics.malformed.inc({ pool: this.options.pool, transport: 'tcp' });
     this.handlers.malformed(error, from);
     const partition = label === this.options.label ? undefined : partitionOfPool(label);
+    if (partition === undefined)
+      return this.wrap(encodeStreamError(error instanceof Error ? error.message : 'malformed'));
+    const reason = this.isTenancyOff ? TENANCY_OFF : noPool(partition);
     // The agent can decrypt the reason only if it is sent with the agent's own label.
-    if (partition !== undefined) return encryptStream(encodeStreamError(noPool(partition)), { ...this.options, label });
-    return this.wrap(encodeStreamError(error instanceof Error ? error.message : 'malformed'));
+    return encryptStream(encodeStreamError(reason), { ...this.options, label });
   }
 
   private async call(to: Endpoint, body: Buffer, timeoutMs: number): Promise<Buffer> {
@@ -280,6 +290,9 @@ export class PoolTransport {
     return inTurns(decodeExchange(body, this.boundPort));
   }
 }
+
+/** Agents compare this text, so it must not change. */
+const TENANCY_OFF = 'no gossip pool for partitions here: namespaces and admin partitions are not enabled';
 
 const noPool = (partition: string): string =>
   `no gossip pool for partition ${JSON.stringify(partition)} here: join a server, and create the partition without DisableGossip`;

@@ -17,6 +17,7 @@ import { Agent } from './agent';
 import { watchedFiles } from './auto-reload';
 import { banner } from './banner';
 import { composeAgent } from './compose-agent';
+import { TenancyOffError } from '../composition/tenancy-off';
 import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
@@ -47,10 +48,24 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
-    return await new Run(flags, complete, received).untilStopped(startedUp);
+    const run = new Run(flags, complete, received);
+    const code = await run.untilStopped(startedUp);
+    if (run.serverWithoutTenancy === undefined) return code;
+    const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);
+    return await next.untilStopped(run.hasStarted ? () => undefined : startedUp);
   } catch (error) {
     return print(process.stderr, errorText(error), 1);
   }
+}
+
+/** The run of an agent whose partition has no effect, because tenancy is off. It joins the server that has said so. */
+function runInDefault(given: Flags, partition: string, server: string, received?: ReceivedConfig): Run {
+  const flags = { ...given, hcl: [...given.hcl, `partition = "default" retry_join = ${JSON.stringify([server])}`] };
+  const config = loadConfig(flags, undefined, received?.settings);
+  const warning =
+    `partition "${partition}" has no effect while namespaces and admin partitions are disabled: this agent joins "default". ` +
+    'Remove the setting, or the agent moves to that partition at its first start after they are enabled';
+  return new Run(flags, { ...config, warnings: [...config.warnings, warning] }, received);
 }
 
 /** A signal ends the process: nothing has started yet. */
@@ -80,10 +95,14 @@ function print(stream: NodeJS.WritableStream, text: string, code: number): numbe
 
 /** Runs an agent until it stops. */
 class Run {
+  hasStarted = false;
+  /** Defined if the run has ended because this server knows no partitions. */
+  serverWithoutTenancy: string | undefined;
   private readonly log: NodeJS.WritableStream;
   private readonly logger: LogSource;
   private readonly ended: Promise<number>;
   private watcher: ConfigWatcher | undefined;
+  private isSignalled = false;
   private latest: AgentConfig | undefined;
   private end!: (code: number) => void;
 
@@ -141,6 +160,7 @@ class Run {
       if (isLasting) await lastSeen.start();
       // A signal ends the start, too.
       if (await Promise.race([agent.start().then(() => true), this.ended.then(() => false)])) {
+        this.hasStarted = true;
         startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
         if (process.env.TRIBUNE_NOTIFY === 'started') notifySystemd(process.env.NOTIFY_SOCKET, logger);
         logger.info('Consul agent running!');
@@ -187,6 +207,8 @@ class Run {
     // Another process is the member of the cluster if gossip runs elsewhere.
     const leaves = pieces.here.includes('gossip') && (signal === 'SIGINT' ? !skipLeaveOnInterrupt : leaveOnTerminate);
     this.logger.info('caught signal', { signal, leaves });
+    this.isSignalled = true;
+    this.serverWithoutTenancy = undefined;
     if (!leaves) return this.end(0);
     within(LEAVE_TIMEOUT_MS, agent.leave()).then(
       (left) => this.end(left ? 0 : 1),
@@ -198,7 +220,8 @@ class Run {
   }
 
   private fail(reason: Error): void {
-    this.logger.error('the agent cannot continue', { reason: messageOf(reason) });
+    if (reason instanceof TenancyOffError && !this.isSignalled) this.serverWithoutTenancy = reason.detail.server;
+    else this.logger.error('the agent cannot continue', { reason: messageOf(reason) });
     this.end(1);
   }
 

@@ -1,6 +1,6 @@
 import { introTokens, type CheckIntroToken } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
-import { enrolmentService, type EnrolmentApi, type GrpcServer } from '@tribune/protocol';
+import { enrolmentService, type CertificateRequest, type EnrolmentApi, type GrpcServer } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { agentSettings, type SettingsCollaborators } from './agent-settings';
 import { CertificateIssuer, type IssuerCollaborators } from './certificate-issuer';
@@ -15,17 +15,21 @@ export interface Enrolment {
 
 export function enrolmentOf(
   config: AgentConfig,
-  collaborators: () => IssuerCollaborators & SettingsCollaborators,
+  collaborators: () => IssuerCollaborators & SettingsCollaborators & { readonly isTenancyOff: () => boolean },
 ): Enrolment {
   let made: { readonly known: EnrolmentApi; readonly strangers: EnrolmentApi } | undefined;
   const apis = () => {
     if (made || !issuesCertificates(config)) return made;
     const all = collaborators();
     const issuer = new CertificateIssuer(config, all);
-    const configure = configurer(config, issuer, all);
+    // While tenancy is off, an agent with a partition joins `default`, so it is enrolled there.
+    const placed = (request: CertificateRequest): CertificateRequest =>
+      all.isTenancyOff() ? { ...request, partition: '' } : request;
+    const configureAny = configurer(config, issuer, all);
+    const configure: EnrolmentApi['configure'] = (intro, request) => configureAny(intro, placed(request));
     return (made = {
-      known: { sign: (request, token) => issuer.sign(request, token), configure },
-      strangers: { sign: (request, token) => issuer.signFirst(request, token), configure },
+      known: { sign: (request, token) => issuer.sign(placed(request), token), configure },
+      strangers: { sign: (request, token) => issuer.signFirst(placed(request), token), configure },
     });
   };
   return {

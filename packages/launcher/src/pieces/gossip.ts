@@ -3,6 +3,7 @@ import { CodedError } from '@tribune/platform';
 import { FOR_SERVERS, MembershipService, refused, type MembershipApi } from '@tribune/protocol';
 import { gossipOptionsOf } from '../options/gossip-options';
 import type { CompositionInput } from '../composition/composition';
+import { TenancyOffError } from '../composition/tenancy-off';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
 import type { GossipPiece } from './piece';
@@ -24,6 +25,7 @@ export function gossipPiece({ config, identity, ports, onFatal }: CompositionInp
       (gossip = createGossip(program?.options.gossip ?? gossipOptionsOf(config, identity), {
         ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
         far,
+        tenancyOff: (server) => onFatal(new TenancyOffError(server)),
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
           const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);

@@ -39,6 +39,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...{ view: server.view, access: server.access, authority: server.authority },
     ...{ state: server.state, membership },
     whenCurrent: (token) => server.whenCurrent(token),
+    isTenancyOff: () => server.isTenancyOff,
   }));
   const { all, program } = config.pieces;
   let consul: ConsulAgents | undefined;

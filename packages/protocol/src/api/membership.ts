@@ -115,8 +115,11 @@ export interface MembershipApi {
   ): Promise<{ readonly joined: number; readonly errors: readonly string[] }>;
   /** Leaves all pools gracefully: broadcasts the intent and waits until it has spread. */
   leave(): Promise<void>;
-  /** On a server: joins the pools of these admin partitions, and stops those of others. Their members have the tag `ap`. */
-  servePartitions(partitions: readonly string[]): Promise<void>;
+  /**
+   * On a server: joins the pools of these admin partitions, and stops those of others. Their members have the tag `ap`. With
+   * `isTenancyOff`, agents that ask for a partition are told to join `default`.
+   */
+  servePartitions(partitions: readonly string[], isTenancyOff?: boolean): Promise<void>;
   /** Moves a failed member, given by the stored name of its node, to `left` (`prune`: erases it). `unknown` when no such member exists. */
   forceLeave(pool: Pool, name: string, prune: boolean): Promise<'done' | 'unknown'>;
   /** With an `id`, on behalf of another agent, which has given it to the event. */

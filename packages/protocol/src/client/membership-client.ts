@@ -52,8 +52,8 @@ export function connectMembership(settings: ChannelSettings): MembershipClient {
     async announceLeader(node) {
       await ask('announceLeader', { node });
     },
-    async servePartitions(partitions) {
-      await ask('servePartitions', { partitions: [...partitions] });
+    async servePartitions(partitions, isTenancyOff = false) {
+      await ask('servePartitions', { partitions: [...partitions], isTenancyOff });
     },
     async events() {
       return (await ask('events', {})).events.map(wire.userEventFromWire);

@@ -41,8 +41,8 @@ export class MembershipService {
         await api.announceLeader(node);
         return {};
       }),
-      servePartitions: checked(async ({ partitions }) => {
-        await api.servePartitions(partitions);
+      servePartitions: checked(async ({ partitions, isTenancyOff }) => {
+        await api.servePartitions(partitions, isTenancyOff);
         return {};
       }),
       events: checked(async () => ({ events: (await api.events()).map(wire.userEventToWire) })),

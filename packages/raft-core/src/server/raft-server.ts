@@ -18,7 +18,7 @@ import {
   type StateApi,
   type StateProto,
 } from '@tribune/protocol';
-import type { StateMachine, View } from '@tribune/state-store';
+import { hasTenants, type StateMachine, type View } from '@tribune/state-store';
 import type { NodeStatus } from '../node/outcomes';
 import { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import { hashesAnswer } from '../leader-duties/audit-state';
@@ -59,6 +59,8 @@ export interface RaftServer extends Startable {
   readonly access: LocalAccessControl;
   /** False from a start with data until the server has caught up with a leader. Meanwhile `access` resolves no token. */
   readonly canCheckTokens: boolean;
+  /** True only if current tables have no tenancy, and the configuration is not about to enable it. */
+  readonly isTenancyOff: boolean;
   /** The port of server RPC; 0 before `start`. */
   readonly rpcPort: number;
   /** Waits until `access` knows every acknowledged change of this token. That is for certificates, which outlive it by days. */
@@ -115,7 +117,11 @@ class Server implements RaftServer {
       options.valueBytesMax,
     );
     this.members = new LanMembers(options.datacenter, collaborators);
-    this.partitions = new ServedPartitions({ ...collaborators, view: this.view });
+    this.partitions = new ServedPartitions({
+      ...collaborators,
+      view: this.view,
+      isTenancyOff: () => this.isTenancyOff,
+    });
     this.metrics = serverMetrics(collaborators.metrics);
     handleDivergence(this.replicated.audit, { collaborators, metrics: this.metrics, dataDir: () => this.dataDir });
     this.access = serverAccess(options, { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens });
@@ -163,6 +169,10 @@ class Server implements RaftServer {
     const { core, follower } = this;
     if (follower) return follower.isCurrent || (core?.hasCaughtUp ?? false);
     return core !== undefined && (core.hasCaughtUp || (core.node.isStarted && core.node.status().lastIndex === 0));
+  }
+
+  get isTenancyOff(): boolean {
+    return !this.options.enablesTenancy && this.core?.hasCaughtUp === true && !hasTenants(this.view.tables);
   }
 
   get rpcPort(): number {

@@ -1,0 +1,26 @@
+import { eventually } from '@tribune/testkit';
+import { AgentProcess } from '../src/agent-process';
+import { ServerCluster } from '../src/server-cluster';
+
+let cluster: ServerCluster;
+let client: AgentProcess;
+
+afterAll(() => Promise.all([cluster.dispose(), client.dispose()]));
+
+test('a client agent with a partition joins default while tenancy is off, and its partition after that', async () => {
+  cluster = await ServerCluster.start(1);
+  const [{ http, ports }] = cluster.servers as [AgentProcess];
+  const join = { retry_join: [`127.0.0.1:${ports.serf_lan}`], retry_interval: '1s' };
+  client = (await AgentProcess.create('c', { ...join, partition: 'eu', service: { name: 'web' } })).start();
+  const hasService = async (query: string): Promise<boolean> =>
+    (await http.json<unknown[]>(`/v1/health/service/web?passing${query}`)).length === 1;
+  await eventually('the service in default', () => hasService(''));
+  expect(client.process.output).toMatch(/partition .*eu.* has no effect/);
+
+  await client.process.stop('SIGTERM');
+  await http.put('/v1/operator/tenancy', { Enabled: true });
+  await http.put('/v1/partition', { Name: 'eu' });
+  client.start();
+  await eventually('the service in the partition', () => hasService('&partition=eu'));
+  expect(client.process.output).not.toContain('has no effect');
+});
