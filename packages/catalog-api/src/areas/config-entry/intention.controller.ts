@@ -38,6 +38,7 @@ import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import type { QueryRun } from '../../http/queries/query-run';
 import { OPTIONS } from '../../http/tokens';
+import { readsIntention } from './intention-access';
 import { checkedPair, matchedName, withLegacyNames, writtenPair } from './intention-names';
 import { intentionJson, intentionRows } from './intention.json';
 import { IntentionService } from './intention.service';
@@ -213,7 +214,3 @@ async function checkWrite({ caller }: Call, destination: StoredName): Promise<vo
 }
 
 type Answered = Pick<Evaluated, 'content' | 'isFiltered'>;
-
-/** Either side is enough. */
-const readsIntention = ({ authorizer }: Grant, { SourceName, DestinationName }: Intention): boolean =>
-  [SourceName, DestinationName].some((name) => name !== '' && may(authorizer, toRead.intention(name)));

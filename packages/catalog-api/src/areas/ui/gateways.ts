@@ -1,3 +1,4 @@
+import type { Grant } from '@tribune/acl';
 import { listIntentions, nameKey, serviceIntentions, type GatewayService } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { joinHostPort } from '@tribune/platform';
@@ -6,6 +7,7 @@ import { wildcardsOf } from '@tribune/model';
 import { DEFAULT_NAME, localName, tenantOf } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 import { gatewayLinks } from '../config-entry/gateways';
+import { readsIntention } from '../config-entry/intention-access';
 import { intentionRows } from '../config-entry/intention.json';
 import { ServiceSummaries, summaryJson, type ServiceSummary } from './service-summary';
 import type { CatalogQuery } from './whole-catalog';
@@ -49,13 +51,14 @@ function addressesOf(
   return hosts.map((host) => joinHostPort(host.replace(/\.+$/, ''), Port));
 }
 
-/** The intentions for the services behind a gateway, the most exact ones first. */
+/** The intentions for the services behind a gateway that the token may read, the most exact ones first. */
 export const gatewayIntentionsQuery =
-  (gateway: string, hasTenants: boolean): CatalogQuery =>
+  (gateway: string, hasTenants: boolean, grant: Grant): CatalogQuery =>
   async (tables, run) => {
     const links = await gatewayLinks(tables, run, gateway);
     const names = new Set(links.flatMap(({ Service }) => [nameKey(Service.Name), ...wildcardsOf(Service.Name)]));
     const stored = names.size === 0 ? [] : new StoredEntries(tables).stored(serviceIntentions);
-    const rows = listIntentions(stored.filter(({ entry }) => names.has(nameKey(entry.Name))));
+    const all = listIntentions(stored.filter(({ entry }) => names.has(nameKey(entry.Name))));
+    const rows = all.filter((one) => readsIntention(grant, one));
     return { kind: 'list', rows, encode: intentionRows.encoder(hasTenants) };
   };

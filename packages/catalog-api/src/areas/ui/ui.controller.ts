@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { toRead } from '@tribune/acl';
+import { toRead, type Grant } from '@tribune/acl';
 import { nodeInfoRecord, quoteGo, serviceHealthRecord } from '@tribune/http-api';
 import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
@@ -91,7 +91,7 @@ export class UiController {
       datacenter: options.datacenter,
       isAllowedByDefault: isAllowedByDefault(options, tokens.access),
     };
-    return this.serveMesh(call, service, topologyQuery(request));
+    return this.serveMesh(call, service, () => topologyQuery(request));
   }
 
   @Serves('GET /v1/internal/ui/mesh-calls')
@@ -107,13 +107,13 @@ export class UiController {
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
   gatewayServices(call: Call): Answering | Promise<Answering> {
     const gateway = call.qualify(call.requiredTail('Missing gateway name'));
-    return this.serveMesh(call, gateway, gatewayServicesQuery(gateway, this.options, call.hasTenants));
+    return this.serveMesh(call, gateway, () => gatewayServicesQuery(gateway, this.options, call.hasTenants));
   }
 
   @Serves('GET /v1/internal/ui/gateway-intentions/{gateway}')
   gatewayIntentions(call: Call): Answering | Promise<Answering> {
     const gateway = call.qualify(call.requiredTail('Missing gateway name'));
-    return this.serveMesh(call, gateway, gatewayIntentionsQuery(gateway, call.hasTenants));
+    return this.serveMesh(call, gateway, (grant) => gatewayIntentionsQuery(gateway, call.hasTenants, grant));
   }
 
   @Serves('GET /v1/internal/ui/metrics-proxy/{path}')
@@ -122,9 +122,13 @@ export class UiController {
   }
 
   /** Of one service, which the token must be allowed to read. Its neighbours can be in other tenants. */
-  private serveMesh(call: Call, service: StoredName, query: CatalogQuery): Answering | Promise<Answering> {
+  private serveMesh(
+    call: Call,
+    service: StoredName,
+    query: (grant: Grant) => CatalogQuery,
+  ): Answering | Promise<Answering> {
     const access = { ...needs(toRead.service(service)), isFiltered: true };
-    return this.serve(call, (tables) => wholeMesh(tables, query), { access, crossesTenants: true });
+    return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), { access, crossesTenants: true });
   }
 
   private serve(call: Call, evaluate: ReadSpec['evaluate'], more?: Partial<ReadSpec>): Answering | Promise<Answering> {
