@@ -1,4 +1,4 @@
-import { entryKind } from '@tribune/model';
+import { entryKind, NAMESPACE, PARTITION } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
 import { qualify } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
@@ -9,7 +9,9 @@ import { canReadRow } from './row-access';
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
 function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean {
-  if (table === 'settings') return authorizer.allows('operator', 'read');
+  // A permission in a tenant says nothing about the earlier tenants of that name, whose entries are in the same history.
+  const isOfTenant = table === 'entries' && (row.kind === NAMESPACE || row.kind === PARTITION);
+  if (table === 'settings' || isOfTenant) return authorizer.allows('operator', 'read');
   if (table !== 'entries') return canReadRow(authorizer, table, row as never);
   const history = entryKind(row.kind)?.history;
   if (history === 'acl' || history === 'peering')
