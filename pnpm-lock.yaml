@@ -103,6 +103,12 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/consul-rpc':
+        specifier: workspace:*
+        version: link:../consul-rpc
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -115,9 +121,15 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
+      '@types/dns-packet':
+        specifier: 5.6.5
+        version: 5.6.5
       consul:
         specifier: 2.0.1
         version: 2.0.1
+      dns-packet:
+        specifier: 5.6.1
+        version: 5.6.1
 
   packages/acl:
     dependencies:

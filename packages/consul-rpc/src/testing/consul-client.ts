@@ -1,8 +1,10 @@
-import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import { MsgpackWriter, unpackFirst, type PackedValue } from '@tribune/platform/msgpack';
+import { PROTOCOL } from '../detour';
 import { MessageEnd } from '../transport/message-end';
 import { encodeHeader, FLAG, FrameReader, TYPE, type FrameHeader } from '../transport/yamux-frame';
+import { openConnection } from './open-connection';
 
 /** An answer, with texts in the place of bytes. */
 export interface Answer {
@@ -37,11 +39,8 @@ export class ConsulClient {
     });
   }
 
-  static async connect(port: number): Promise<ConsulClient> {
-    const socket = connect({ port, host: '127.0.0.1' });
-    await once(socket, 'connect');
-    socket.write(Buffer.from([0x04]));
-    return new ConsulClient(socket);
+  static async connect(port: number, tls?: ConnectionOptions): Promise<ConsulClient> {
+    return new ConsulClient(await openConnection(port, PROTOCOL.streams, tls));
   }
 
   call(method: string, request: unknown): Promise<Answer> {

@@ -1,5 +1,8 @@
 import { once } from 'node:events';
-import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
+import { PROTOCOL } from '../detour';
+import { openConnection } from './open-connection';
 
 export interface GrpcBridge {
   readonly address: string;
@@ -7,13 +10,17 @@ export interface GrpcBridge {
 }
 
 /** Lets an ordinary gRPC client reach a server's RPC port: it sends the byte that Consul's agents send first. */
-export async function grpcBridge(port: number): Promise<GrpcBridge> {
+export async function grpcBridge(port: number, tls?: ConnectionOptions): Promise<GrpcBridge> {
   const sockets = new Set<Socket>();
   const listener = createServer((near) => {
-    const far = connect(port, '127.0.0.1');
-    far.write(Buffer.from([0x08]));
-    near.pipe(far).pipe(near);
-    for (const one of [near, far]) sockets.add(one.on('error', () => undefined));
+    sockets.add(near.on('error', () => undefined));
+    openConnection(port, PROTOCOL.grpc, tls).then(
+      (far) => {
+        sockets.add(far.on('error', () => undefined));
+        near.pipe(far).pipe(near);
+      },
+      () => near.destroy(),
+    );
   }).listen(0, '127.0.0.1');
   await once(listener, 'listening');
   return {

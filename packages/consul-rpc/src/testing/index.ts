@@ -2,6 +2,7 @@
  * A client that speaks as Consul's agents do.
  * @packageDocumentation
  */
-export { ConsulClient, type Answer } from './consul-client';
-export { grpcBridge } from './grpc-bridge';
+export { ConsulClient, pack, type Answer } from './consul-client';
+export { METHOD_NAMES } from './method-names';
+export { grpcBridge, type GrpcBridge } from './grpc-bridge';
 export { Metadata } from '@grpc/grpc-js';

@@ -1,0 +1,83 @@
+import { blockingAt, checkBlockedPaths } from './checks/blocked-paths';
+import { checkCanaries, OWN_ADDRESS } from './checks/canaries';
+import { checkIndexes } from './checks/indexes';
+import { checkRequestRate } from './checks/request-rate';
+import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
+import { gapsIn } from './checks/coverage';
+import { checkDns } from './checks/dns';
+import { checkOtherReads } from './checks/other-reads';
+import { checkHttpReads } from './checks/reads';
+import { reporting } from './checks/report';
+import { checkWrites } from './checks/writes';
+import { DEFAULT, EUROPE, SHOP, type Tenant } from './fixture/tenants';
+import { World } from './fixture/world';
+
+const world = new World();
+let withoutTenants: Buffer;
+
+beforeAll(async () => {
+  await world.start({ ...blockingAt('servers'), ...VALUE_LIMIT }, blockingAt('client'));
+  withoutTenants = await world.cluster.save();
+});
+afterAll(() => world.stop());
+
+test('every route, gRPC method and RPC method is in the matrix', async () => {
+  expect(await gapsIn(world)).toEqual([]);
+});
+
+function testReads(tenant: Tenant): void {
+  test('reads over HTTP follow the permissions, and agree on all paths', () =>
+    reporting((report) => checkHttpReads(world, report, tenant)));
+
+  test("reads over gRPC, xDS and Consul's RPC follow the permissions, and agree with HTTP", () =>
+    reporting((report) => checkOtherReads(world, report, tenant)));
+
+  test('DNS follows the permissions, and agrees on all paths', () =>
+    reporting((report) => checkDns(world, report, world.callersIn(tenant), [world.of(tenant).web])));
+}
+
+function testWrites(tenant: Tenant): void {
+  test('writes succeed with the permission and change nothing without it, on all paths', () =>
+    reporting((report) => checkWrites(world, report, tenant)));
+}
+
+function testSettings(tenant: Tenant): void {
+  test('X-Consul-Index never decreases from one agent to the next', () =>
+    reporting((report) => checkIndexes(world, report, tenant)));
+
+  test('kv_max_value_size applies on all paths', () => reporting((report) => checkValueLimit(world, report, tenant)));
+
+  test('each client gets its own canary value on all paths', () =>
+    reporting((report) =>
+      checkCanaries(world, report, tenant, ['127.0.0.1', '127.0.0.2', OWN_ADDRESS ?? '127.0.0.3']),
+    ));
+}
+
+describe('without tenancy', () => {
+  testReads(DEFAULT);
+
+  test("block_endpoints applies to an agent's own clients on all paths", () =>
+    reporting((report) => checkBlockedPaths(world, report)));
+});
+
+describe('with tenancy', () => {
+  const tenants = [DEFAULT, SHOP, EUROPE];
+  beforeAll(async () => {
+    await world.switchTenancy(true);
+    await world.populate(SHOP, EUROPE);
+  });
+
+  describe.each(tenants)('in $partition/$namespace', (tenant) => testReads(tenant));
+  describe('in default/shop', () => {
+    test('the request rate applies on all paths', () => reporting((report) => checkRequestRate(world, report, SHOP)));
+    testSettings(SHOP);
+  });
+  // Writes come last, because the objects that they leave make every list longer.
+  describe.each(tenants)('in $partition/$namespace', (tenant) => testWrites(tenant));
+});
+
+describe('without tenancy again', () => {
+  beforeAll(() => world.restore(withoutTenants));
+  testSettings(DEFAULT);
+  testWrites(DEFAULT);
+});
