@@ -14,6 +14,8 @@ const MEASURED_GROWTH = 0.02;
 const OVERFULL = 1.1;
 /** Above this many times what counts as full, nothing large is made either. */
 const EXHAUSTED = 1.3;
+/** Below this part of what counts as full, nothing needs to ask for room. */
+const ROOMY = 0.3;
 /** Time between two measurements. Milliseconds. */
 const MEASURE_MS = 100;
 /** After a garbage collection the process runs for this many times as long before the next one. */
@@ -57,6 +59,12 @@ export class ProcessMemory {
   /** Nothing large may be made either. */
   get isExhausted(): boolean {
     return this.measure() > EXHAUSTED;
+  }
+
+  /** How much of the heap can be taken for a moment. It is `Infinity` while even several copies of everything would fit. */
+  get roomBytes(): number {
+    const used = this.measure();
+    return used < ROOMY ? Infinity : (EXHAUSTED - used) / (this.sources.shareOf?.(1) ?? 1);
   }
 
   /** Objects of about this size were made, and may stay. Large writes can fill a small heap between two measurements. */

@@ -4,6 +4,7 @@ import { processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
 import type { QueryRun } from '../queries/query-run';
+import { fitting, memoryUsedUp } from './room';
 
 /** The result of a query before it is encoded. */
 export type Content =
@@ -43,7 +44,7 @@ const TEXT_HEADERS: readonly string[] = ['Content-Type', 'text/plain; charset=ut
 export function encodeContent(content: Content, layout: JsonLayout, run: QueryRun): Encoded | Promise<Encoded> {
   switch (content.kind) {
     case 'json':
-      return { status: 200, headers: JSON_HEADERS, body: encodeJson(content.value, layout) };
+      return { status: 200, headers: JSON_HEADERS, body: encodeJson(fitting(content.value), layout) };
     case 'raw':
       return { status: 200, headers: content.headers, body: content.bytes };
     case 'notFound':
@@ -83,7 +84,7 @@ function encodeMembers(
   const isIndented = layout !== 'compact';
   const lineBreak = (depth: number): string => (isIndented ? `\n${'    '.repeat(depth)}` : '');
   const encode = (value: unknown, depth: number): string =>
-    isIndented ? writeIndented(value, lineBreak(depth)) : encodeJson(value);
+    isIndented ? writeIndented(fitting(value), lineBreak(depth)) : encodeJson(fitting(value));
   const parts = Object.entries(members).flatMap(([name, value], at): readonly (() => string)[] => {
     const before = `${at === 0 ? '' : ','}${lineBreak(1)}${encodeString(name)}:${isIndented ? ' ' : ''}`;
     const isMap = value instanceof Map;
@@ -162,8 +163,7 @@ class BodyText {
     this.text = '';
     this.pieces.push(piece);
     this.bytes += piece.length;
-    if (processMemory.isExhausted)
-      throw new HttpError(503, 'The memory of this agent is nearly used up. Ask for less, or again later.');
+    if (processMemory.isExhausted) throw memoryUsedUp();
     if (this.bytes <= this.bytesMax) return;
     throw new HttpError(413, `The answer has more than ${this.bytesMax} bytes. Ask for less, such as a longer prefix.`);
   }

@@ -1,5 +1,6 @@
 import { encodeJson, writeIndented } from '@tribune/http-api';
 import { processMemory } from '@tribune/platform';
+import { fitting } from './room';
 
 const TEXT_LENGTH_MAX = 32_768;
 
@@ -36,9 +37,8 @@ export class RowMemo<T> {
     const form = isIndented ? 'indented' : 'compact';
     const known = memo[form];
     if (known !== undefined) return known;
-    const text = isIndented
-      ? writeIndented(this.toJson(row, hasTenants), '\n    ')
-      : encodeJson(this.toJson(row, hasTenants));
+    const json = fitting(this.toJson(row, hasTenants));
+    const text = isIndented ? writeIndented(json, '\n    ') : encodeJson(json);
     // The text and the other parts stay as long as the first, so reads alone could use up the memory that the last write has left.
     if (text.length <= TEXT_LENGTH_MAX && !processMemory.isFull) memo[form] = text;
     else this.memos.delete(parts[0]);

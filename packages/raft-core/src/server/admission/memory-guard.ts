@@ -73,5 +73,6 @@ function parsedBytesOf(row: EntryRow | undefined): number {
   if (!row) return 0;
   let members = 0;
   for (let at = row.value.indexOf(','); at >= 0; at = row.value.indexOf(',', at + 1)) members++;
-  return row.value.length + members * PARSED_MEMBER_BYTES;
+  const isAscii = Buffer.byteLength(row.value) === row.value.length;
+  return (isAscii ? 1 : 2) * row.value.length + members * PARSED_MEMBER_BYTES;
 }
