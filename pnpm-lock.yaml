@@ -1092,6 +1092,9 @@ importers:
 
   packages/simulator:
     devDependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
@@ -1101,6 +1104,9 @@ importers:
       '@tribune/journal':
         specifier: workspace:*
         version: link:../journal
+      '@tribune/launcher':
+        specifier: workspace:*
+        version: link:../launcher
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -1122,6 +1128,12 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
+      '@types/dns-packet':
+        specifier: 5.6.5
+        version: 5.6.5
+      dns-packet:
+        specifier: 5.6.1
+        version: 5.6.1
 
   packages/state-store:
     dependencies:

@@ -145,6 +145,17 @@ export default {
       ['CallExpression[callee.property.name="next"][callee.object.callee.property.name=/^(keys|entries)$/]'],
       'Evict with BoundedMap of @tribune/platform. Finding the first key of a Map is slow after many deletions.',
     ),
+    'injected-time': reportOn(
+      [
+        'CallExpression[callee.name=/^set(Timeout|Interval)$/]',
+        'NewExpression[callee.name="Date"][arguments.length=0]',
+        'MemberExpression[object.name=/^(Date|performance)$/][property.name="now"]',
+        'MemberExpression[object.name="AbortSignal"][property.name="timeout"]',
+        'MemberExpression[object.name="Math"][property.name="random"]',
+        'ImportDeclaration[source.value=/^node:timers/]',
+      ],
+      'Take the Clock or the Random port, so that tests control the time.',
+    ),
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
     requirements,
     'stored-names': storedNames,

@@ -1,0 +1,85 @@
+import { History, type Reading, type Subscription, type Tenure } from '../history';
+import { TOKENS } from '../settings';
+import { check, CHECKERS } from '.';
+
+const reader = { subject: 'key', via: 'HTTP', agent: 'a', token: TOKENS.application } as const;
+const TEMPORARY = 'temporary';
+
+const reading = (outcome: Reading['outcome'], sentMs: number, rest: Partial<Reading> = {}): Reading => ({
+  ...{ ...reader, isLinearizable: true, sentMs, receivedMs: sentMs + 1, outcome, ...rest },
+});
+const stale = { isLinearizable: false };
+const subscription = (closedMs: number, failsWhenCutOff = true): Subscription => ({
+  ...{ ...reader, failsWhenCutOff, openedMs: 20, closedMs, readings: [reading(1, 20)] },
+});
+const tenure = (lockedMs: number, rest: Partial<Tenure> = {}): Tenure => ({
+  ...{ kind: 'session', holder: `${lockedMs}`, node: 'a', lockedMs, validUntilMs: lockedMs + 100, ...rest },
+});
+const index = (value: number, sentMs: number) => ({
+  path: '/kv/a',
+  agent: 'a',
+  sentMs,
+  receivedMs: sentMs + 5,
+  index: value,
+});
+const voters = (nodes: string[], sentMs: number) => ({
+  kind: 'voters' as const,
+  agent: 'a',
+  sentMs,
+  receivedMs: sentMs,
+  nodes,
+});
+const held = (timers: number) => ({ agent: 'a', before: { timers: 50, sockets: 5 }, after: { timers, sockets: 5 } });
+
+/** Version 1 is written at 10 ms and version 2 at 110 ms. A token is deleted at 60 ms. The faults are over at 100 s. */
+function findingsOf(add: (history: History) => unknown): string[] {
+  const history = Object.assign(new History(['a', 'b'], ['a', 'b']), { recoveredMs: 100_000 });
+  history.writes.push({ subject: 'key', version: 1, sentMs: 0, acknowledgedMs: 10 });
+  history.writes.push({ subject: 'key', version: 2, sentMs: 100, acknowledgedMs: 110 });
+  history.tokens.set(TEMPORARY, { createdMs: 20, deletionSentMs: 50, deletedMs: 60 });
+  add(history);
+  return check(history).map((finding) => finding.split(':')[0]!);
+}
+
+const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] = [
+  ['linearizableReads', 'an outdated default read', (h) => h.readings.push(reading(1, 111))],
+  ['linearizableReads', 'a value before its write', (h) => h.readings.push(reading(2, 20, stale))],
+  ['risingIndexes', 'an index that goes back', (h) => h.indexes.push(index(9, 0), index(8, 6))],
+  ['noFalseAnswers', 'an empty response', (h) => h.readings.push(reading('empty', 20, stale))],
+  [
+    'noFalseAnswers',
+    'a valid token that is denied',
+    (h) => h.readings.push(reading('denied', 30, { token: TEMPORARY })),
+  ],
+  ['revocation', 'a default read with a deleted token', (h) => h.readings.push(reading(1, 61, { token: TEMPORARY }))],
+  ['revocation', 'a later write for it', (h) => h.readings.push(reading(2, 120, { token: TEMPORARY, ...stale }))],
+  ['revocation', 'a read of another namespace', (h) => h.readings.push(reading(1, 20, { token: TOKENS.stranger }))],
+  ['noMissedChanges', 'a silent stream', (h) => h.subscriptions.push(subscription(31_000))],
+  ['noMissedChanges', 'a proxy that never catches up', (h) => h.subscriptions.push(subscription(103_000, false))],
+  ['oneLockHolder', 'two holders', (h) => h.tenures.push(tenure(0), tenure(99))],
+  ['noEarlyExpiry', 'a session that ends early', (h) => h.tenures.push(tenure(0, { endedMs: 99 }))],
+  ['noRemovals', 'a removed voter', (h) => h.censuses.push(voters(['a'], 20))],
+  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(100))],
+  ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],
+  ['convergence', 'a lagging read after it', (h) => h.readings.push(reading(1, 100_001, stale))],
+];
+
+test.each(BROKEN)('%s finds %s', (checker, _what, add) => expect(findingsOf(add)).toEqual([checker]));
+
+test('every checker has such a case', () => {
+  expect(new Set(BROKEN.map(([checker]) => checker))).toEqual(new Set(Object.keys(CHECKERS)));
+});
+
+test('what the manual allows is no finding', () => {
+  const findings = findingsOf((h) => {
+    h.readings.push(reading(1, 109), reading(1, 5_000, stale), reading('failed', 20));
+    h.readings.push(reading(1, 61, { token: TEMPORARY, ...stale }), reading('denied', 55, { token: TEMPORARY }));
+    h.indexes.push(index(9, 0), index(8, 4));
+    h.subscriptions.push(subscription(29_000), subscription(90_000, false));
+    h.tenures.push(tenure(0, { endedMs: 101 }), tenure(101, { unlockedMs: 110 }), tenure(111));
+    h.outages.push({ agent: 'b', kind: 'lost disk', fromMs: 10, toMs: 30 });
+    h.censuses.push(voters(['a'], 20), voters(['b', 'a'], 100_001));
+    h.resources.push(held(60));
+  });
+  expect(findings).toEqual([]);
+});

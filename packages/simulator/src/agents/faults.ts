@@ -1,0 +1,143 @@
+import type { SimAgent } from './agent';
+import type { Cluster } from './cluster';
+import type { History, Outage } from './history';
+import { registerLocalService } from './provision';
+
+const HOUR_MS = 3_600_000;
+
+/** One fault of one agent, from its start until its repair. */
+interface Strike {
+  readonly cluster: Cluster;
+  readonly victim: SimAgent;
+  readonly history: History;
+  readonly spanMs: number;
+}
+
+type Fault = (strike: Strike) => Promise<void>;
+
+/** The victim does not run during this fault. */
+const outage =
+  (kind: Outage['kind'], fault: Fault): Fault =>
+  async (strike) => {
+    const { timeline } = strike.cluster;
+    const recorded: Outage = { agent: strike.victim.name, kind, fromMs: timeline.nowMs, toMs: Infinity };
+    strike.history.outages.push(recorded);
+    await fault(strike);
+    recorded.toMs = timeline.nowMs;
+  };
+
+const restartAfter =
+  (end: (victim: SimAgent) => unknown): Fault =>
+  async ({ cluster, victim, spanMs }) => {
+    await end(victim);
+    await cluster.timeline.sleep(spanMs);
+    victim.start();
+  };
+
+/** `begin` returns what undoes it. */
+const lasting =
+  (begin: (strike: Strike) => readonly (() => void)[]): Fault =>
+  async (strike) => {
+    const repairs = begin(strike);
+    await strike.cluster.timeline.sleep(strike.spanMs);
+    for (const repair of repairs) repair();
+  };
+
+/** Cuts the links between the victim and some other agents, in the directions given. */
+const partition = (from: (strike: Strike) => readonly SimAgent[], directions: readonly ('in' | 'out')[]): Fault =>
+  lasting((strike) => {
+    const { cluster, victim } = strike;
+    const others = from(strike).filter((other) => other !== victim);
+    cluster.timeline.log('fault', `${victim.name} is cut from ${others.map(({ name }) => name).join()}`);
+    return others.flatMap(({ machine }) =>
+      directions.map((way) =>
+        way === 'in' ? cluster.network.cut(machine, victim.machine) : cluster.network.cut(victim.machine, machine),
+      ),
+    );
+  });
+
+const everyone = ({ cluster }: Strike): readonly SimAgent[] => cluster.agents;
+
+const FAULTS = {
+  crash: outage(
+    'down',
+    restartAfter((victim) => victim.process.kill()),
+  ),
+  'power-failure': outage(
+    'down',
+    restartAfter(({ machine }) => machine.losePower()),
+  ),
+  restart: outage(
+    'down',
+    restartAfter((victim) => victim.stop()),
+  ),
+  'lost-disk': outage('lost disk', async (strike) => {
+    await restartAfter(({ machine }) => machine.replaceDisk())(strike);
+    await registerLocalService(strike.cluster, strike.victim);
+  }),
+  pause: outage(
+    'down',
+    lasting(({ victim }) => {
+      victim.process.pause();
+      return [() => victim.process.resume()];
+    }),
+  ),
+  suspension: outage('down', ({ victim, spanMs }) => victim.machine.suspend(spanMs)),
+  isolation: partition(everyone, ['in', 'out']),
+  'deaf-agent': partition(everyone, ['in']),
+  'mute-agent': partition(everyone, ['out']),
+  'lost-servers': partition(({ cluster }) => cluster.servers, ['in', 'out']),
+  'broken-link': partition(
+    ({ cluster, victim }) => [cluster.timeline.pick(cluster.servers.filter((one) => one !== victim))],
+    ['in', 'out'],
+  ),
+  'packet-loss': lasting(({ cluster: { network, timeline } }) => {
+    network.loss = timeline.between(0.02, 0.2);
+    return [() => (network.loss = 0)];
+  }),
+  'slow-disk': lasting(({ cluster, victim: { machine } }) => {
+    machine.disk.slowness = cluster.timeline.between(20, 500);
+    return [() => (machine.disk.slowness = 1)];
+  }),
+  'clock-jump': lasting(({ cluster, victim: { machine } }) => {
+    machine.skewClock(cluster.timeline.between(-HOUR_MS, HOUR_MS));
+    return [() => machine.skewClock(0)];
+  }),
+} satisfies Record<string, Fault>;
+
+export type FaultName = keyof typeof FAULTS;
+export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
+
+/**
+ * Injects faults of these kinds until `endMs`, and returns when all are repaired. Up to three agents suffer at a time,
+ * so even the quorum can be lost. Only one disk is lost in a run, because two could hold the only copies of a write.
+ */
+export async function injectFaults(
+  cluster: Cluster,
+  history: History,
+  kinds: readonly FaultName[],
+  endMs: number,
+): Promise<void> {
+  const { timeline } = cluster;
+  const struck = new Set<SimAgent>();
+  const strikeAgain = async (): Promise<void> => {
+    for (;;) {
+      await timeline.sleep(timeline.between(0, 20_000));
+      const hasLostDisk = history.outages.some(({ kind }) => kind === 'lost disk');
+      const left = kinds.filter((kind) => kind !== 'lost-disk' || !hasLostDisk);
+      if (timeline.nowMs >= endMs || left.length === 0) return;
+      const victim = timeline.pick([...cluster.agents, ...cluster.servers].filter((agent) => !struck.has(agent)));
+      const name = timeline.pick(left);
+      const spanMs = Math.min(
+        timeline.between(10, timeline.pick([2_000, 15_000, 70_000])),
+        endMs - timeline.nowMs + 10,
+      );
+      struck.add(victim);
+      timeline.log('fault', `${name} of ${victim.name} for ${Math.round(spanMs)} ms`);
+      await FAULTS[name]({ cluster, victim, history, spanMs });
+      timeline.log('fault', `${name} of ${victim.name} is over`);
+      struck.delete(victim);
+    }
+  };
+  await Promise.all(Array.from({ length: 1 + timeline.random.integer(3) }, strikeAgain));
+}

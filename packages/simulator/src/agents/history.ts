@@ -1,0 +1,122 @@
+import type { KvOperation } from '../checkers/kv-history';
+
+/**
+ * Something that one writer keeps changing, each time to a higher version: a key's value, the address of an instance in
+ * the catalog, or a configuration entry.
+ */
+export type Subject = 'key' | 'service' | 'entry';
+
+export interface Write {
+  readonly subject: Subject;
+  readonly version: number;
+  readonly sentMs: number;
+  /** Infinity if the writer never learned the outcome. Such a write may take effect at any time. */
+  acknowledgedMs: number;
+}
+
+/** A version, a successful response without the subject, a refusal of the token, or any other failure. */
+export type Outcome = number | 'empty' | 'denied' | 'failed';
+
+export interface Reader {
+  readonly subject: Subject;
+  /** The interface and its mode, such as `GET /kv?stale`. */
+  readonly via: string;
+  readonly agent: string;
+  readonly token: string;
+}
+
+/** A response, or a message of a stream. */
+export interface Reading extends Reader {
+  readonly isLinearizable: boolean;
+  readonly sentMs: number;
+  readonly receivedMs: number;
+  readonly outcome: Outcome;
+  /** The error, if there was one. */
+  readonly text?: string;
+}
+
+/** A stream, or a series of blocking queries, until it fails or its client ends it. */
+export interface Subscription extends Reader {
+  /** Whether the manual says that it fails when its agent cannot learn of changes. */
+  readonly failsWhenCutOff: boolean;
+  readonly openedMs: number;
+  closedMs: number;
+  readonly readings: Reading[];
+}
+
+/** The `X-Consul-Index` of a default read. */
+export interface IndexReading {
+  readonly path: string;
+  readonly agent: string;
+  readonly sentMs: number;
+  readonly receivedMs: number;
+  readonly index: number;
+}
+
+/** A token that existed for a while. Times that have not come are Infinity. */
+export interface TokenLife {
+  readonly createdMs: number;
+  deletionSentMs: number;
+  deletedMs: number;
+}
+
+/** The time in which a client may rely on its session or lease: until one TTL after it sent its last successful renewal. */
+export interface Tenure {
+  readonly kind: 'session' | 'lease';
+  readonly holder: string;
+  /** The node of a session. */
+  readonly node?: string;
+  validUntilMs: number;
+  /** When a renewal said that it had ended. */
+  endedMs?: number;
+  /** When the session got the lock, and when its client began to give it up. */
+  lockedMs?: number;
+  unlockedMs?: number;
+}
+
+/** What an agent said about the cluster in a default read. */
+export interface Census {
+  readonly kind: 'voters' | 'members' | 'instances' | 'passing instances';
+  readonly agent: string;
+  readonly sentMs: number;
+  readonly receivedMs: number;
+  /** The names of the nodes; undefined if the request has failed. */
+  readonly nodes: readonly string[] | undefined;
+}
+
+/** The time from the start of a fault of one machine until its end. */
+export interface Outage {
+  readonly agent: string;
+  readonly kind: 'down' | 'lost disk';
+  readonly fromMs: number;
+  toMs: number;
+}
+
+/** What an idle agent holds. */
+export interface Resources {
+  readonly timers: number;
+  readonly sockets: number;
+}
+
+/** Everything that the applications of one run did and saw. The checkers know nothing else. */
+export class History {
+  readonly operations: KvOperation[] = [];
+  readonly writes: Write[] = [];
+  readonly readings: Reading[] = [];
+  readonly subscriptions: Subscription[] = [];
+  readonly indexes: IndexReading[] = [];
+  readonly tokens = new Map<string, TokenLife>();
+  readonly tenures: Tenure[] = [];
+  readonly censuses: Census[] = [];
+  readonly outages: Outage[] = [];
+  readonly resources: { readonly agent: string; readonly before: Resources; readonly after: Resources }[] = [];
+  /** From this time on, the cluster must have recovered from all faults. */
+  recoveredMs = Infinity;
+  /** The workloads were told to end at this time. */
+  endMs = Infinity;
+
+  constructor(
+    readonly servers: readonly string[],
+    readonly agents: readonly string[],
+  ) {}
+}

@@ -1,0 +1,54 @@
+import { parseArgs } from 'node:util';
+import { FAULT_NAMES, type FaultName } from './faults';
+import { simulateAgents, type AgentsRun } from './simulate-agents';
+
+const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its own mix of faults
+sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
+    --seconds 120                    how long faults are injected
+    --faults crash,pause             only these, of: ${FAULT_NAMES.join(', ')}
+`;
+
+const text = { type: 'string' } as const;
+const OPTIONS = {
+  seed: text,
+  seeds: text,
+  first: text,
+  seconds: text,
+  faults: text,
+  log: { type: 'boolean' },
+} as const;
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+async function main(): Promise<void> {
+  const { values } = parseArgs({ options: OPTIONS });
+  const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
+  if (count === undefined) return void process.stdout.write(USAGE);
+  const first = integer('seed', values.seed ?? values.first) ?? 1;
+  const faults = values.faults?.split(',').map(faultName);
+  const shared = { seconds: integer('seconds', values.seconds), faults, print: values.log ? say : undefined };
+  let bad = 0;
+  for (let seed = first; seed < first + count; seed++) if (!(await passes({ seed, ...shared }))) bad++;
+  say(JSON.stringify({ seeds: count, bad }));
+  process.exitCode = bad === 0 ? 0 : 1;
+}
+
+async function passes(run: AgentsRun): Promise<boolean> {
+  const { problems, trace } = await simulateAgents(run);
+  say(`seed ${run.seed} ${problems.length === 0 ? 'passed' : 'FAILED'}${trace ? `, trace ${trace}` : ''}`);
+  for (const problem of problems) say(`  ${problem}`);
+  return problems.length === 0;
+}
+
+function integer(what: string, given: string | undefined): number | undefined {
+  if (given !== undefined && !/^\d+$/.test(given)) throw new Error(`${what} ${given} must be a whole number`);
+  return given === undefined ? undefined : Number(given);
+}
+
+function faultName(given: string): FaultName {
+  const name = FAULT_NAMES.find((known) => known === given);
+  if (!name) throw new Error(`fault ${given} must be one of ${FAULT_NAMES.join(', ')}`);
+  return name;
+}
+
+void main();

@@ -1,0 +1,14 @@
+import { resolve } from 'node:path';
+import { runInThisContext } from 'node:vm';
+import type * as Agents from './index';
+
+const realProcess = runInThisContext('process') as NodeJS.Process;
+const realRequire = realProcess.getBuiltinModule('node:module').createRequire(__filename);
+
+/**
+ * The compiled simulator, for tests. Jest's sandbox has a process, promises and errors of its own, which would give a seed
+ * another history than `npm run sim` does.
+ */
+export const { withCluster, simulateAgents, NAMESPACE, TOKENS } = realRequire(
+  resolve(__dirname, '../../dist/agents'),
+) as typeof Agents;

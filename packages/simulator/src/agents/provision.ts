@@ -1,0 +1,51 @@
+import type { SimAgent } from './agent';
+import type { Cluster } from './cluster';
+import { agentTokenOf, APPLICATIONS_ADDRESS, LOCAL_SERVICE, NAMESPACE, PORTS, TOKENS } from './settings';
+
+const OTHER_NAMESPACE = 'other';
+
+const APPLICATION_RULES = `
+  key_prefix "" { policy = "write" }
+  service_prefix "" { policy = "write" }
+  session_prefix "" { policy = "write" }
+  node_prefix "" { policy = "read" }`;
+
+const DNS_RULES = `namespace "${NAMESPACE}" { service_prefix "" { policy = "read" } } node_prefix "" { policy = "read" }`;
+
+/** The body that creates a token like that of the applications. */
+export const applicationToken = (secret: string, Namespace = NAMESPACE): object => ({
+  ...{ SecretID: secret, AccessorID: accessorOf(secret), Namespace },
+  Policies: [{ Name: 'application' }],
+});
+
+export const accessorOf = (secret: string): string => `a${secret.slice(1)}`;
+
+/** Does what an operator does with a new cluster: it enables tenancy, and creates namespaces, tokens and services. */
+export async function provision(cluster: Cluster): Promise<void> {
+  const put = (path: string, body: object) =>
+    cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
+  const token = (secret: string, grants: object) =>
+    put('/acl/token', { SecretID: secret, AccessorID: accessorOf(secret), ...grants });
+  for (const [place, { name }] of cluster.agents.entries())
+    await token(agentTokenOf(place), { NodeIdentities: [{ NodeName: name, Datacenter: 'dc1' }] });
+  await put('/operator/tenancy', { Enabled: true });
+  for (const Namespace of [NAMESPACE, OTHER_NAMESPACE]) {
+    await put('/namespace', { Name: Namespace });
+    await put('/acl/policy', { Name: 'application', Namespace, Rules: APPLICATION_RULES });
+  }
+  await put('/acl/token', applicationToken(TOKENS.application));
+  await put('/acl/token', applicationToken(TOKENS.stranger, OTHER_NAMESPACE));
+  await put('/acl/policy', { Name: 'dns', Rules: DNS_RULES });
+  await token(TOKENS.dns, { Policies: [{ Name: 'dns' }] });
+  for (const agent of cluster.agents) await registerLocalService(cluster, agent);
+}
+
+export async function registerLocalService(cluster: Cluster, agent: SimAgent): Promise<void> {
+  const Upstreams = [{ DestinationName: 'web', LocalBindPort: 9000 }];
+  const body = {
+    ...{ Name: LOCAL_SERVICE, Namespace: NAMESPACE, Port: PORTS.application },
+    Check: { HTTP: `http://${APPLICATIONS_ADDRESS}:${PORTS.application}/`, Interval: '10s' },
+    Connect: { SidecarService: { Proxy: { Upstreams } } },
+  };
+  await cluster.insist({ method: 'PUT', path: '/agent/service/register', token: TOKENS.application, body }, agent);
+}

@@ -1,0 +1,79 @@
+import { setMaxListeners } from 'node:events';
+import type { Timeline } from '../../machine/timeline';
+import type { SimAgent } from '../agent';
+import type { Clients, Request, Response } from '../clients';
+import type { Cluster } from '../cluster';
+import type { History } from '../history';
+import { TOKENS } from '../settings';
+
+/** What the applications of one run share. */
+export class Workload {
+  readonly timeline: Timeline;
+  readonly clients: Clients;
+  /** The tokens that are deleted during the run, as long as applications still use them. */
+  readonly temporaryTokens: string[] = [];
+  private restsUntilMs = 0;
+  private readonly ending = new AbortController();
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly history: History,
+  ) {
+    ({ timeline: this.timeline, clients: this.clients } = cluster);
+    setMaxListeners(0, this.ending.signal);
+  }
+
+  get nowMs(): number {
+    return this.timeline.nowMs;
+  }
+
+  get ended(): AbortSignal {
+    return this.ending.signal;
+  }
+
+  end(): void {
+    this.history.endMs = this.nowMs;
+    this.ending.abort();
+  }
+
+  /** Begins no further steps for a while. Subscriptions that are open stay so. */
+  rest(spanMs: number): Promise<void> {
+    this.restsUntilMs = this.nowMs + spanMs;
+    return this.timeline.sleep(spanMs);
+  }
+
+  /** Repeats a step until the end, with random pauses of this mean. */
+  async repeat(pauseMs: number, step: () => Promise<unknown>): Promise<void> {
+    while (!this.ended.aborted) {
+      await step();
+      const restMs = Math.max(0, this.restsUntilMs - this.nowMs);
+      await this.timeline.sleep(restMs + this.timeline.between(0, 2 * pauseMs));
+    }
+  }
+
+  /** Most applications talk to a client agent. */
+  anyAgent(): SimAgent {
+    const { agents, clientAgents } = this.cluster;
+    return this.timeline.pick([...agents, ...clientAgents]);
+  }
+
+  /** Mostly the applications' token, but also one that will be or has been deleted, or one of another namespace. */
+  anyToken(): string {
+    const { application, stranger } = TOKENS;
+    return this.timeline.pick([application, application, application, stranger, ...this.temporaryTokens]);
+  }
+
+  /** Sends a request, by default with the applications' token, and records the index of a default read with that token. */
+  async http(agent: SimAgent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
+    const { method = 'GET', path, token = TOKENS.application } = request;
+    const sentMs = this.nowMs;
+    const response = await this.clients.http(agent, { ...request, token });
+    const { status, index, text } = response;
+    this.timeline.record(`${method} ${path} ${status} ${index} ${text}`);
+    if (method === 'GET' && index !== undefined && token === TOKENS.application && !/stale|cached/.test(path)) {
+      const plain = path.replace(/[?&]index=.*/, '');
+      this.history.indexes.push({ path: plain, agent: agent.name, sentMs, receivedMs: this.nowMs, index });
+    }
+    return response;
+  }
+}

@@ -1,0 +1,69 @@
+import { Disk } from './disk';
+import type { Network } from './network';
+import { SimProcess } from './process';
+import type { Timeline } from './timeline';
+
+/** The wall time at the start of every simulation. */
+const EPOCH_MS = Date.UTC(2030, 0, 1);
+
+/** A computer with one address, one disk and two clocks. */
+export class Machine {
+  disk: Disk;
+  isOn = true;
+  private wallOffsetMs = 0;
+  private suspendedMs = 0;
+  private readonly processes = new Set<SimProcess>();
+
+  constructor(
+    readonly name: string,
+    readonly address: string,
+    readonly timeline: Timeline,
+    readonly network: Network,
+  ) {
+    this.disk = new Disk(timeline);
+    network.attach(this);
+  }
+
+  get wallMs(): number {
+    return EPOCH_MS + this.wallOffsetMs + this.timeline.nowMs;
+  }
+
+  /** As on Linux, this clock stands still while the machine is suspended. */
+  get monotonicMs(): number {
+    return this.timeline.nowMs - this.suspendedMs;
+  }
+
+  spawn(): SimProcess {
+    this.isOn = true;
+    const spawned = new SimProcess(this);
+    this.processes.add(spawned);
+    spawned.atExit(() => this.processes.delete(spawned));
+    return spawned;
+  }
+
+  /** Sets the wall clock ahead of the true time, or behind it. */
+  skewClock(offsetMs: number): void {
+    this.wallOffsetMs = offsetMs;
+  }
+
+  /** Ends all processes without closing their connections. What was not synced to the disk is lost. */
+  losePower(): void {
+    this.isOn = false;
+    for (const running of this.processes) running.kill();
+    this.disk.losePower();
+  }
+
+  replaceDisk(): void {
+    this.losePower();
+    this.disk = new Disk(this.timeline);
+  }
+
+  async suspend(spanMs: number): Promise<void> {
+    this.isOn = false;
+    for (const running of this.processes) running.pause();
+    await this.timeline.sleep(spanMs);
+    this.suspendedMs += spanMs;
+    this.isOn = true;
+    for (const running of this.processes) running.resume();
+  }
+}

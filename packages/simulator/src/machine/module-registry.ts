@@ -1,0 +1,73 @@
+import { readFileSync } from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
+import { dirname } from 'node:path';
+import { runInThisContext } from 'node:vm';
+
+/** The globals through which a module could reach real time, randomness, the network or the real process. */
+const GLOBALS = [
+  ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
+  ...['Date', 'performance', 'AbortSignal', 'Math', 'crypto', 'process', 'fetch'],
+] as const;
+
+export interface NodeApi {
+  readonly globals: Record<(typeof GLOBALS)[number], unknown>;
+  /** Replaces one of Node's modules, or `level`. */
+  module(name: string): unknown;
+}
+
+interface Module {
+  exports: unknown;
+}
+
+type Body = (exports: unknown, require: unknown, module: Module, filename: string, dirname: string) => void;
+
+/** All processes share the compiled code of a file, but each runs it. */
+interface Source {
+  readonly bodyWith: (globals: NodeApi['globals']) => Body;
+  readonly require: NodeJS.Require;
+  readonly resolved: Map<string, string>;
+}
+
+const sources = new Map<string, Source>();
+
+/** Of the libraries, only grpc-js has timers and sockets. The others only compute, so one copy serves all processes. */
+const isShared = (path: string): boolean =>
+  !/\.c?js$/.test(path) || (path.includes('/node_modules/') && !path.includes('/node_modules/@grpc/grpc-js/'));
+
+/** The modules of one simulated process. */
+export class ModuleRegistry {
+  private readonly modules = new Map<string, Module>();
+
+  constructor(private readonly api: NodeApi) {}
+
+  load(path: string): unknown {
+    if (isBuiltin(path)) return this.api.module(path.replace(/^node:/, ''));
+    if (isShared(path)) return require(path);
+    return (this.modules.get(path) ?? this.evaluate(path)).exports;
+  }
+
+  private evaluate(path: string): Module {
+    const source = sourceOf(path);
+    const module: Module = { exports: {} };
+    this.modules.set(path, module);
+    const load = (name: string): unknown =>
+      name === 'level' ? this.api.module(name) : this.load(resolve(source, name));
+    const ownRequire = Object.assign(load, { resolve: source.require.resolve });
+    source.bodyWith(this.api.globals).call(module.exports, module.exports, ownRequire, module, path, dirname(path));
+    return module;
+  }
+}
+
+function resolve({ resolved, require }: Source, name: string): string {
+  if (!resolved.has(name)) resolved.set(name, require.resolve(name));
+  return resolved.get(name)!;
+}
+
+function sourceOf(path: string): Source {
+  if (!sources.has(path)) {
+    const head = `({ ${GLOBALS.join()} }) => function (exports, require, module, __filename, __dirname) {`;
+    const bodyWith = runInThisContext(`${head}${readFileSync(path, 'utf8')}\n}`, path) as Source['bodyWith'];
+    sources.set(path, { bodyWith, require: createRequire(path), resolved: new Map() });
+  }
+  return sources.get(path)!;
+}

@@ -1,0 +1,75 @@
+import { systemError } from './errors';
+import type { Machine } from './machine';
+import type { Timeline } from './timeline';
+
+/** A port of a machine. The address of a Unix socket is the machine's, and its port is the path. */
+export interface Endpoint {
+  readonly address: string;
+  readonly port: number | string;
+}
+
+const FIRST_EPHEMERAL_PORT = 32_768;
+
+/** What is bound to the ports of one protocol. */
+export class Ports<T> {
+  private readonly bound = new Map<string, T>();
+
+  at({ address, port }: Endpoint): T | undefined {
+    return this.bound.get(`${address}:${port}`);
+  }
+
+  /** Returns what frees the port. Of the listeners that share one, the first gets everything. */
+  bind({ address, port }: Endpoint, listener: T, isShared = false): () => void {
+    const key = `${address}:${port}`;
+    if (!this.bound.has(key)) this.bound.set(key, listener);
+    else if (!isShared) throw systemError('EADDRINUSE', 'listen', key);
+    return () => void (this.bound.get(key) === listener && this.bound.delete(key));
+  }
+}
+
+/** The links between machines. Each direction of a link can be cut separately. */
+export class Network {
+  /** The share of packets that are lost between different machines. */
+  loss = 0;
+  readonly tcp = new Ports<object>();
+  readonly udp = new Ports<object>();
+  private readonly machines = new Map<string, Machine>();
+  private readonly cuts = new Set<{ readonly from: Machine; readonly to: Machine }>();
+  private nextPort = FIRST_EPHEMERAL_PORT;
+
+  constructor(private readonly timeline: Timeline) {}
+
+  attach(machine: Machine): void {
+    this.machines.set(machine.address, machine);
+  }
+
+  /** The machine that `from` reaches at an address, if there is one. */
+  machineAt(address: string, from: Machine): Machine | undefined {
+    return /^(127\.|localhost$|0\.0\.0\.0$)/.test(address) ? from : this.machines.get(address);
+  }
+
+  /** Ports are never used twice, so a late packet cannot reach a new socket. */
+  freePort(): number {
+    return this.nextPort++;
+  }
+
+  /** Drops all packets in one direction. Returns what repairs the link. */
+  cut(from: Machine, to: Machine): () => void {
+    const cut = { from, to };
+    this.cuts.add(cut);
+    return () => void this.cuts.delete(cut);
+  }
+
+  /** Whether a packet that is sent now arrives. */
+  carries(from: Machine, to: Machine): boolean {
+    if (!from.isOn || !to.isOn) return false;
+    if (from === to) return true;
+    for (const cut of this.cuts) if (cut.from === from && cut.to === to) return false;
+    return this.loss === 0 || this.timeline.random.next() >= this.loss;
+  }
+
+  /** Most packets take a fraction of a millisecond, and a few much longer. */
+  latencyMs(): number {
+    return this.timeline.random.next() < 0.02 ? this.timeline.between(1, 20) : this.timeline.between(0.1, 0.6);
+  }
+}

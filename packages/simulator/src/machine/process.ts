@@ -1,0 +1,104 @@
+import { EventEmitter } from 'node:events';
+import type { Timer } from '@tribune/platform';
+import type { Machine } from './machine';
+import { ModuleRegistry } from './module-registry';
+import { nodeApiOf } from './node-api';
+import type { Actor, Timeline } from './timeline';
+
+/** A process of Node on a simulated machine. It has its own copy of every module, which sees only that machine. */
+export class SimProcess implements Actor {
+  readonly timeline: Timeline;
+  readonly signals = new EventEmitter();
+  /** The error that nothing caught, and that therefore ended the process. */
+  uncaught: { readonly error: unknown } | undefined;
+  isAlive = true;
+  timerCount = 0;
+  socketCount = 0;
+  /** The events that became due during a pause. */
+  private held: (() => void)[] | undefined;
+  private isPaused = false;
+  private readonly cleanups = new Set<() => void>();
+  private readonly modules: ModuleRegistry;
+
+  constructor(readonly machine: Machine) {
+    this.timeline = machine.timeline;
+    this.modules = new ModuleRegistry(nodeApiOf(this));
+  }
+
+  /** @param name the absolute path of a module, or the name of one of Node's */
+  require<T>(name: string): T {
+    return this.modules.load(name) as T;
+  }
+
+  /** Runs code of this process later, unless it has ended by then. */
+  after(delayMs: number, run: () => void): Timer {
+    return this.timeline.after(delayMs, () => this.enter(run));
+  }
+
+  /** Runs code of this process now, or after its pause. */
+  enter(run: () => void): void {
+    if (!this.isAlive) return;
+    if (this.held) return void this.held.push(run);
+    this.timeline.actor = this;
+    run();
+  }
+
+  /** The result of `work`, which the machine does after a delay. */
+  later<T>(delayMs: number, work: () => T): Promise<T> {
+    return new Promise((resolve, reject) =>
+      this.after(delayMs, () => {
+        try {
+          resolve(work());
+        } catch (error) {
+          reject(error);
+        }
+      }),
+    );
+  }
+
+  /** Returns what cancels the cleanup. */
+  atExit(cleanup: () => void): () => void {
+    if (this.isAlive) this.cleanups.add(cleanup);
+    return () => void this.cleanups.delete(cleanup);
+  }
+
+  signal(name: NodeJS.Signals): void {
+    this.after(0, () => this.signals.emit(name) || this.kill());
+  }
+
+  pause(): void {
+    this.isPaused = true;
+    this.held ??= [];
+  }
+
+  resume(): void {
+    this.isPaused = false;
+    this.timeline.after(0, () => this.catchUp());
+  }
+
+  kill(): void {
+    if (!this.isAlive) return;
+    this.isAlive = false;
+    this.held = undefined;
+    // Closing its sockets runs its listeners once more. They can reach nothing, and their errors mean nothing.
+    this.timeline.after(0, () => {
+      this.timeline.actor = this;
+      for (const cleanup of this.cleanups) cleanup();
+    });
+  }
+
+  fail(error: unknown): void {
+    if (!this.isAlive) return;
+    this.uncaught = { error };
+    this.kill();
+  }
+
+  private catchUp(): void {
+    if (this.isPaused) return;
+    const next = this.held?.shift();
+    if (!next) return void (this.held = undefined);
+    this.timeline.after(0, () => this.catchUp());
+    this.timeline.actor = this;
+    next();
+  }
+}

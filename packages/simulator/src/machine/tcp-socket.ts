@@ -1,0 +1,196 @@
+import type { AddressInfo } from 'node:net';
+import { Duplex } from 'node:stream';
+import { systemError } from './errors';
+import type { Machine } from './machine';
+import type { SimProcess } from './process';
+import { Timeout } from './timers';
+
+/** Linux's times for repeating what got no answer. The pause doubles with each attempt. */
+const RETRY = { synMs: 1_000, synLimitMs: 127_000, dataMs: 200, dataLimitMs: 924_000, pauseMsMax: 120_000 };
+
+type Segment = Buffer | 'fin' | 'reset';
+type Done = (error?: Error | null) => void;
+
+/** What listens on a port. */
+export interface Acceptor {
+  readonly owner: SimProcess;
+  readonly allowHalfOpen: boolean;
+  accept(socket: TcpSocket): void;
+}
+
+/** A socket of `node:net` on the simulated network. Its send buffer has no limit, so a write never waits for the peer. */
+export class TcpSocket extends Duplex {
+  connecting = false;
+  bytesRead = 0;
+  bytesWritten = 0;
+  localPort: number | undefined;
+  remotePort: number | undefined;
+  remoteAddress: string | undefined;
+  readonly remoteFamily = 'IPv4';
+  private peer: TcpSocket | undefined;
+  private readonly outbox: Segment[] = [];
+  private isSending = false;
+  private hasSentFin = false;
+  /** The machine lost power, and with it all knowledge of this connection. */
+  private isForgotten = false;
+  private idle: Timeout | undefined;
+  private readonly forget: () => void;
+
+  constructor(
+    private readonly owner: SimProcess,
+    allowHalfOpen = false,
+  ) {
+    super({ allowHalfOpen });
+    owner.socketCount++;
+    this.forget = owner.atExit(() => {
+      this.isForgotten = !owner.machine.isOn;
+      this.destroy();
+    });
+  }
+
+  get localAddress(): string {
+    return this.owner.machine.address;
+  }
+
+  address(): Partial<AddressInfo> {
+    return { address: this.localAddress, port: this.localPort, family: 'IPv4' };
+  }
+
+  /** @param port a number, or the path of a Unix socket */
+  connect(port: number | string, host: string): this {
+    const { machine } = this.owner;
+    const target = machine.network.machineAt(host, machine);
+    this.connecting = true;
+    const isAnswered = (): boolean =>
+      !!target && machine.network.carries(machine, target) && machine.network.carries(target, machine);
+    this.persist(RETRY.synMs, RETRY.synLimitMs, isAnswered, () => this.reach(target!, port));
+    return this;
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    this.idle?.close();
+    this.idle = ms > 0 && !this.destroyed ? new Timeout(this.owner, ms, () => this.emit('timeout')) : undefined;
+    if (listener) this[ms > 0 ? 'once' : 'off']('timeout', listener);
+    return this;
+  }
+
+  destroySoon(): void {
+    if (this.writableFinished) this.destroy();
+    else this.end().once('finish', () => this.destroy());
+  }
+
+  readonly setNoDelay = (): this => this;
+  readonly setKeepAlive = (): this => this;
+  readonly ref = (): this => this;
+  readonly unref = (): this => this;
+
+  override _read(): void {}
+
+  override _writev(chunks: { chunk: Buffer }[], done: Done): void {
+    const bytes = Buffer.concat(chunks.map(({ chunk }) => chunk));
+    this.bytesWritten += bytes.length;
+    this.idle?.refresh();
+    if (this.owner.isAlive && bytes.length > 0) this.send(bytes);
+    done();
+  }
+
+  override _final(done: Done): void {
+    this.finish();
+    done();
+  }
+
+  override _destroy(error: Error | null, done: Done): void {
+    this.owner.socketCount--;
+    this.idle?.close();
+    this.forget();
+    if (this.isForgotten) this.outbox.length = 0;
+    else this.finish();
+    done(error);
+  }
+
+  private finish(): void {
+    if (!this.hasSentFin) this.send('fin');
+    this.hasSentFin = true;
+  }
+
+  private reach(target: Machine, port: number | string): void {
+    if (this.destroyed || !this.owner.isAlive) return;
+    const acceptor = target.network.tcp.at({ address: target.address, port }) as Acceptor | undefined;
+    if (!acceptor?.owner.isAlive)
+      return this.break(systemError('ECONNREFUSED', 'connect', `${target.address}:${port}`));
+    const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen);
+    [this.peer, accepted.peer] = [accepted, this];
+    if (typeof port === 'number') {
+      this.localPort = accepted.remotePort = target.network.freePort();
+      this.remotePort = accepted.localPort = port;
+      [this.remoteAddress, accepted.remoteAddress] = [target.address, this.localAddress];
+    }
+    acceptor.owner.after(0, () => acceptor.accept(accepted));
+    this.owner.after(0, () => {
+      this.connecting = false;
+      if (!this.destroyed) this.emit('connect');
+    });
+    this.flush();
+  }
+
+  private send(segment: Segment): void {
+    const { timeline, machine } = this.owner;
+    timeline.record(
+      `tcp ${machine.name} ${this.remoteAddress} ${typeof segment === 'string' ? segment : segment.length}`,
+    );
+    this.outbox.push(segment);
+    this.flush();
+  }
+
+  /** Sends all that waits as one flight. Later segments wait for it, which keeps their order. */
+  private flush(): void {
+    const { peer } = this;
+    if (!peer || this.isSending || this.outbox.length === 0) return;
+    const { machine } = this.owner;
+    this.isSending = true;
+    const arrives = (): boolean => machine.network.carries(machine, peer.owner.machine);
+    this.persist(RETRY.dataMs, RETRY.dataLimitMs, arrives, () => {
+      this.isSending = false;
+      peer.receive(this.outbox.splice(0));
+    });
+  }
+
+  private receive(segments: readonly Segment[]): void {
+    const data = segments.filter((segment) => typeof segment !== 'string');
+    if (this.destroyed) return void (data.length > 0 && this.send('reset'));
+    this.owner.enter(() => {
+      if (this.destroyed) return;
+      if (data.length > 0) this.takeData(Buffer.concat(data));
+      if (segments.includes('fin')) this.takeEnd();
+      if (segments.includes('reset')) this.owner.after(0, () => this.destroy(systemError('ECONNRESET', 'read')));
+    });
+  }
+
+  private takeData(bytes: Buffer): void {
+    this.bytesRead += bytes.length;
+    this.idle?.refresh();
+    this.push(bytes);
+  }
+
+  private takeEnd(): void {
+    this.push(null);
+    // As in Node, a socket without unread data ends even if nobody reads it.
+    this.read(0);
+  }
+
+  /** Tries until the packet gets through, with growing pauses, or gives the connection up. */
+  private persist(firstMs: number, limitMs: number, getsThrough: () => boolean, arrived: () => void): void {
+    const { timeline, machine } = this.owner;
+    const endMs = timeline.nowMs + limitMs;
+    const attempt = (pauseMs: number): void => {
+      if (getsThrough()) timeline.after(machine.network.latencyMs(), arrived);
+      else if (timeline.nowMs >= endMs) this.break(systemError('ETIMEDOUT', this.connecting ? 'connect' : 'read'));
+      else timeline.after(pauseMs, () => attempt(Math.min(2 * pauseMs, RETRY.pauseMsMax)));
+    };
+    attempt(firstMs);
+  }
+
+  private break(error: Error): void {
+    this.owner.enter(() => this.destroy(error));
+  }
+}

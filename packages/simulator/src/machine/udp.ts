@@ -1,0 +1,74 @@
+import { EventEmitter } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import type { SimProcess } from './process';
+
+/** A socket of `node:dgram` on the simulated network. Packets can be lost and can overtake each other. */
+export class UdpSocket extends EventEmitter {
+  private port = 0;
+  private unbind: (() => void) | undefined;
+
+  constructor(
+    private readonly owner: SimProcess,
+    private readonly sharesPort = false,
+  ) {
+    super();
+  }
+
+  bind({ port }: { readonly port?: number } = {}): this {
+    try {
+      this.take(port);
+      process.nextTick(() => this.emit('listening'));
+    } catch (error) {
+      process.nextTick(() => this.emit('error', error));
+    }
+    return this;
+  }
+
+  address(): AddressInfo {
+    return { address: this.owner.machine.address, port: this.port, family: 'IPv4' };
+  }
+
+  send(packet: Uint8Array, port: number, host: string, sent?: (error: null) => void): void {
+    const { machine, timeline, isAlive } = this.owner;
+    const { network } = machine;
+    if (!isAlive) return;
+    if (this.port === 0) this.take();
+    if (sent) process.nextTick(sent, null);
+    timeline.record(`udp ${machine.name} ${host}:${port} ${packet.length}`);
+    const target = network.machineAt(host, machine);
+    if (!target || !network.carries(machine, target)) return;
+    const [copy, from] = [Buffer.from(packet), { ...this.address(), size: packet.length }];
+    timeline.after(network.latencyMs(), () => {
+      const receiver = network.udp.at({ address: target.address, port }) as UdpSocket | undefined;
+      receiver?.owner.enter(() => receiver.unbind && receiver.emit('message', copy, from));
+    });
+  }
+
+  close(closed?: () => void): void {
+    this.unbind?.();
+    this.unbind = undefined;
+    if (closed) this.once('close', closed);
+    process.nextTick(() => this.emit('close'));
+  }
+
+  setRecvBufferSize(): void {}
+
+  getSendQueueCount(): number {
+    return 0;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  private take(wanted = 0): void {
+    const { network, address } = this.owner.machine;
+    this.port = wanted || network.freePort();
+    const free = network.udp.bind({ address, port: this.port }, this, this.sharesPort);
+    const forget = this.owner.atExit(free);
+    this.unbind = () => {
+      forget();
+      free();
+    };
+  }
+}
