@@ -27,6 +27,7 @@ test('a cluster refuses writes before its smallest heap is used up, restarts, an
     await Promise.all(Array.from({ length: 16 }, fill));
     expect([isFull, stored.length > 20]).toEqual([true, true]);
     expect((await small!.http.send('GET', '/v1/internal/ui/nodes')).status).toBe(503);
+    expect((await large!.http.send('GET', '/v1/internal/ui/nodes')).status).toBe(200);
     expect((await small!.http.send('GET', '/v1/catalog/nodes')).status).toBe(200);
 
     await small!.kill();

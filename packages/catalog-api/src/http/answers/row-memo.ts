@@ -31,17 +31,19 @@ export class RowMemo<T> {
 
   encode(row: T, isIndented: boolean, hasTenants: boolean): string {
     const parts = this.partsOf(row);
-    let memo = this.memos.get(parts[0]);
-    if (memo?.hasTenants !== hasTenants || !sameParts(memo.parts, parts))
-      this.memos.set(parts[0], (memo = { parts, hasTenants }));
+    const earlier = this.memos.get(parts[0]);
+    const memo: Memo =
+      earlier?.hasTenants === hasTenants && sameParts(earlier.parts, parts) ? earlier : { parts, hasTenants };
     const form = isIndented ? 'indented' : 'compact';
     const known = memo[form];
     if (known !== undefined) return known;
+    this.memos.delete(parts[0]);
     const json = fitting(this.toJson(row, hasTenants));
     const text = isIndented ? writeIndented(json, '\n    ') : encodeJson(json);
     // The text and the other parts stay as long as the first, so reads alone could use up the memory that the last write has left.
-    if (text.length <= TEXT_LENGTH_MAX && !processMemory.isFull) memo[form] = text;
-    else this.memos.delete(parts[0]);
+    if (text.length > TEXT_LENGTH_MAX || processMemory.isFull) return text;
+    memo[form] = text;
+    this.memos.set(parts[0], memo);
     return text;
   }
 }
