@@ -7,7 +7,7 @@ import type { HttpClient } from './http';
 export const isFirstRelease = !existsSync(resolve(PREVIOUS, '../../../config-entry'));
 
 /** The third release has rules for keys. It differs from this build only in that it stores no cluster level. */
-const isThirdRelease = existsSync(resolve(PREVIOUS, '../../../config-entry/src/kinds/key-rules.ts'));
+export const hasKeyRules = existsSync(resolve(PREVIOUS, '../../../config-entry/src/kinds/key-rules.ts'));
 
 /** Builds that can follow Consul's leader already use all commands of this build, so their upgrade holds none back. */
 export const hasNewCommands = existsSync(resolve(PREVIOUS, '../../../consul-data/src/follower'));
@@ -20,7 +20,7 @@ let asked = 0;
  */
 export async function usesNewCommands(http: HttpClient): Promise<boolean> {
   const name = `new${++asked}`;
-  if (isThirdRelease) {
+  if (hasKeyRules) {
     const { text } = await http.send('GET', '/metrics');
     return Number(/^tribune_raft_core_cluster_level (\d+)$/m.exec(text)![1]) > 3;
   }

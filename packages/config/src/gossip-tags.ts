@@ -1,4 +1,4 @@
-import { LEVEL_TAGS, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
+import { levelTags, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
 import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
@@ -33,7 +33,7 @@ export function gossipTags(config: AgentConfig, nodeId: string): Readonly<Record
     port: String(config.serverRpc.port),
     ...(rpcHost !== config.advertiseHost && { rpc_addr: joinHostPort(rpcHost, config.serverRpc.port) }),
     raft_vsn: '3',
-    ...LEVEL_TAGS,
+    ...levelTags(config.keys.max_cluster_level),
     // For servers of Consul in other datacenters: this one has federation states, and intentions as configuration entries.
     ...{ ft_fs: '1', ft_si: '1' },
     ...grpcPortTags(config),

@@ -7,13 +7,16 @@
  *   3  case-insensitive names of configuration entries, feature gates, peering streams, rules for keys, rate limits
  *   4  the level as a number, withdrawn proposals, purges of the history
  *   5  namespaces, admin partitions and quotas
+ *   6  the level in the log and in snapshots, where older servers stop at it; restores that keep their indexes
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
 import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
 
 /** The level of this build. */
-export const LEVEL = 5;
+export const LEVEL = 6;
+/** From this level on, a server refuses the data of a cluster whose level is above its own. */
+export const ENFORCED_LEVEL = 6;
 /** Servers below this level stop at an entry or a stamp in the log. */
 export const ENTRIES_LEVEL = 2;
 
@@ -21,8 +24,12 @@ export const ENTRIES_LEVEL = 2;
 export const LEVEL_SETTING = 'cluster-level';
 const LEVEL_TAG = 'level';
 
-/** The gossip tags with which a server announces its level. */
-export const LEVEL_TAGS: Readonly<Record<string, string>> = { [LEVEL_TAG]: String(LEVEL), ...RELEASED_TAGS };
+/** The gossip tags with which a server announces its level. A server that announces less than it knows holds the cluster there. */
+export const levelTags = (levelMax: number): Readonly<Record<string, string>> => ({
+  [LEVEL_TAG]: String(Math.min(LEVEL, levelMax)),
+  ...RELEASED_TAGS,
+});
+export const LEVEL_TAGS = levelTags(LEVEL);
 
 /** The level that a server announces. */
 export function levelOf(tags: Readonly<Record<string, string>>): number {

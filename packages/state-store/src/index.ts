@@ -59,6 +59,7 @@ export { appliedResult, outcomeOf } from './encoding/applied-result';
 export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
 export { EncodingError } from './encoding/packer';
 export { decodeStamp, stampCommand, stampTimeMs } from './encoding/stamp';
+export { levelMarkOf } from './encoding/level-codec';
 export { encodeChunks } from './snapshot/chunks';
 
 export type { Change } from './journal/change';

@@ -1,11 +1,14 @@
+import { ENFORCED_LEVEL, LEVEL_SETTING } from '@tribune/model';
 import { assert } from '@tribune/platform';
+import { unscoped } from '@tribune/tenancy';
 import { applyCommand } from './commands/apply';
-import type { AuditCommand, RestoreCommand, TableCommand } from './commands/command';
+import type { AuditCommand, ClusterLevelCommand, RestoreCommand, TableCommand } from './commands/command';
 import { problemOf, isRestoreCommand } from './commands/command-shape';
 import { setEntryAlone } from './commands/kv-set';
 import type { Outcome } from './commands/outcome';
 import { decodeCommand } from './encoding/command-codec';
 import { readKvSet } from './encoding/kv-set-codec';
+import { NO_LEVEL_MARK, refuseLaterLevel } from './encoding/level-codec';
 import { stampLength, stampTimeMs } from './encoding/stamp';
 import { MassFailureProtection } from './protection/mass-failure';
 import { stateChunks } from './snapshot/chunks';
@@ -45,6 +48,8 @@ export interface Snapshot {
 }
 
 const DONE: Outcome = { kind: 'done', ok: true };
+/** A backup cannot raise the revision above this, so that it stays a safe integer. */
+const RESTORED_REVISION_MAX = 2 ** 51;
 
 /**
  * The replicated state machine. Its state depends only on the sequence of `apply` calls: the same commands at the same
@@ -55,10 +60,28 @@ export class StateMachine {
   private readonly live = new LiveView(this.tables);
   private readonly protection = new MassFailureProtection();
   private staging: Staging | undefined;
+  private mark = NO_LEVEL_MARK;
+  /** The log index at which the offset last rose, and the offset before that. */
+  private lastSkip = { logIndex: 0, offset: 0 };
 
   /** The index of the last applied command or restored snapshot. */
   get revision(): number {
     return this.live.revision;
+  }
+
+  /** The cluster level that older servers are refused for; 0 below `ENFORCED_LEVEL`. */
+  get enforcedLevel(): number {
+    return this.mark.level;
+  }
+
+  /** The index in the Raft log that {@link revision} stands for. They differ after a backup with higher indexes was restored. */
+  get logIndex(): number {
+    return this.live.revision - this.mark.offset;
+  }
+
+  /** The revision of an entry of the Raft log. For an unapplied one it is too low if a restore begins before or with it. */
+  revisionOf(logIndex: number): number {
+    return logIndex + (logIndex < this.lastSkip.logIndex ? this.lastSkip : this.mark).offset;
   }
 
   /** A view of the tables, for readers in this thread. */
@@ -67,7 +90,7 @@ export class StateMachine {
   }
 
   /**
-   * Applies one committed command. Indexes are ascending; gaps are Raft's own entries. Throws only for unknown
+   * Applies one committed command. Indexes are ascending revisions ({@link revisionOf}); gaps are Raft's own entries. Throws only for unknown
    * encodings and commands, which must stop the node: its state would differ from the others'.
    */
   apply(index: number, entry: Uint8Array): Applied {
@@ -96,16 +119,18 @@ export class StateMachine {
   snapshot(): Snapshot {
     const tables = this.tables.clone();
     const staging = this.staging?.clone();
-    return { revision: this.live.revision, tables, chunks: () => stateChunks(tables, staging) };
+    const { mark } = this;
+    return { revision: this.live.revision, tables, chunks: () => stateChunks(mark, tables, staging) };
   }
 
   /** The state is replaced when `finish` is called. All blocking queries are woken. */
-  restore(revision: number): RestoreBuilder {
+  restore(logIndex: number): RestoreBuilder {
     return new RestoreBuilder(
       () => this.tables,
-      (tables, staging) => {
+      (tables, staging, mark) => {
         this.staging = staging;
-        this.replace(tables, revision);
+        this.mark = mark;
+        this.replace(tables, logIndex + mark.offset);
       },
     );
   }
@@ -129,7 +154,8 @@ export class StateMachine {
     // The most frequent command; this decoder accepts only valid ones.
     const set = readKvSet(command);
     if (set) return this.applyAlone(index, setEntryAlone(this.tables, set, index));
-    const decoded = decodeCommand(command);
+    let decoded = decodeCommand(command);
+    if (decoded?.type === 'cluster-level') decoded = this.enforceLevel(decoded);
     if (decoded?.type === 'audit') return this.applyAudit(index, decoded);
     if (isRestoreCommand(decoded)) return this.applyRestore(index, decoded);
     this.protection.prepare(this.tables);
@@ -138,6 +164,24 @@ export class StateMachine {
     this.protection.follow(transaction, stamp && stampTimeMs(stamp));
     this.live.advance(index, transaction.deltas);
     return { outcome, deltas: transaction.deltas };
+  }
+
+  /** Returns the command that stores the level in the tables, too. */
+  private enforceLevel(command: ClusterLevelCommand): TableCommand {
+    const { level } = command;
+    refuseLaterLevel(level);
+    this.mark = { ...this.mark, level: Math.max(level, this.mark.level) };
+    return { type: 'setting', name: unscoped(LEVEL_SETTING), value: String(this.mark.level) };
+  }
+
+  /** Returns the revision of a step. A server below the enforced level would ignore the backup's index, so all do until then. */
+  private revisionOfStep(revision: number, command: RestoreCommand): number {
+    const { level, offset } = this.mark;
+    const wanted = command.type === 'restore-begin' && level >= ENFORCED_LEVEL ? (command.index ?? 0) : 0;
+    if (wanted <= revision || wanted > RESTORED_REVISION_MAX) return revision;
+    this.lastSkip = { logIndex: revision - offset, offset };
+    this.mark = { level, offset: offset + wanted - revision };
+    return wanted;
   }
 
   private applyAlone(index: number, deltas: readonly Delta[]): Applied {
@@ -151,10 +195,11 @@ export class StateMachine {
       this.live.advance(index, []);
       return { outcome: { kind: 'error', message: `Malformed command: ${problem}` }, deltas: [] };
     }
-    const { outcome, staging, replacement } = restoreStep(index, command, this.staging);
+    const revision = this.revisionOfStep(index, command);
+    const { outcome, staging, replacement } = restoreStep(revision, command, this.staging);
     this.staging = staging;
-    if (replacement) this.replace(replacement, index);
-    else this.live.advance(index, []);
+    if (replacement) this.replace(replacement, revision);
+    else this.live.advance(revision, []);
     return { outcome, deltas: [], replaced: replacement !== undefined };
   }
 

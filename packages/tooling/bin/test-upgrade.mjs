@@ -16,6 +16,8 @@ const RELEASES = [
   '1780752c1e54cbc6907db7414f4783213e6e5a54',
   // From here on, names can have tenants, and sessions, ACL objects and entries the members for them.
   '363621b7a3ed4867151d072892d36696e84c67cd',
+  // This is the last release of level 5. Later ones store the level in a form at which older servers stop.
+  'aaa7f7a89d39b982876314d2a020f30df672be96',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });

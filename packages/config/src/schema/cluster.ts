@@ -1,3 +1,4 @@
+import { LEVEL, RELEASED_LEVEL } from '@tribune/model';
 import { bool, duration, int, objects, opaque, optionalBool, secret, size, text, texts } from './kinds';
 import { group, ignored, inert, retired } from './field';
 
@@ -23,6 +24,7 @@ export const clusterFields = {
   leave_on_terminate: optionalBool(),
   skip_leave_on_interrupt: optionalBool(),
   server_rejoin_age_max: duration('168h', '6h'),
+  max_cluster_level: int(LEVEL, { min: RELEASED_LEVEL }),
   reconnect_timeout: duration('72h'),
   reconnect_timeout_wan: duration('72h'),
 

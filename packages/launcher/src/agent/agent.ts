@@ -1,4 +1,5 @@
 import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
+import { levelOf, levelTags } from '@tribune/model';
 import {
   hostMetrics,
   messageOf,
@@ -229,6 +230,7 @@ export class Agent {
       const problems = (await this.composition.reloadProcesses?.(running)) ?? [];
       if (problems.length > 0) throw new Error(problems.join('\n'));
       await this.watches.replace(next.watches);
+      await this.announceLevel(next.keys.max_cluster_level);
       this.telemetry.reload(telemetryOptionsOf(next));
       const keys = keysForRestart(running, next);
       if (keys.length > 0) logger.warn('some changed settings need a restart of the agent', { keys: keys.join(', ') });
@@ -239,6 +241,15 @@ export class Agent {
       logger.error('reload failed, keeping the previous configuration', { problems });
       return problems;
     }
+  }
+
+  private async announceLevel(levelMax: number): Promise<void> {
+    const { mode, pieces } = this.config;
+    if (mode !== 'server' || !pieces.here.includes('gossip') || this.hooks.owner) return;
+    const { membership } = this.composition;
+    const { tags } = await membership.localMember();
+    const next = { ...tags, ...levelTags(levelMax) };
+    if (levelOf(next) !== levelOf(tags)) await membership.setTags(next);
   }
 
   /** Changes one of the agent's own access tokens in this process. */

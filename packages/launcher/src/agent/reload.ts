@@ -17,6 +17,7 @@ const RELOADED = [
   'limits.rpc_max_conns_per_client',
   'limits.rpc_rate',
   'log_level',
+  'max_cluster_level',
   'node_meta',
   'raft_snapshot_threshold',
   'raft_trailing_logs',

@@ -1,4 +1,5 @@
-import { LEVEL, LEVEL_MARKS, LEVEL_TAGS, type Member } from '@tribune/model';
+import { LEVEL, LEVEL_MARKS, LEVEL_SETTING, LEVEL_TAGS, levelTags, type Member } from '@tribune/model';
+import { unscoped } from '@tribune/tenancy';
 import { ClusterLevel, storedLevel } from '../server/cluster-level';
 import { DutyWorld } from '../testing/duty-world';
 import { member } from '../testing/fake-membership';
@@ -9,6 +10,7 @@ const TAGS: Record<number, Member['tags']> = {
   1: { build: '1.8.7:tribune' },
   2: { build: '1.22.7:tribune' },
   3: { build: '2.1.0:tribune', ft_case: '1', ft_gates: '1', ft_peers: '1', ft_rules: '1' },
+  5: { build: '2.1.0:tribune', ...levelTags(5) },
   [LEVEL]: { build: '2.1.0:tribune', ...LEVEL_TAGS },
 };
 const server = (id: string, level: number) =>
@@ -17,7 +19,7 @@ const server = (id: string, level: number) =>
 function cluster() {
   const world = new DutyWorld();
   const level = new ClusterLevel(world.machine.view, world.members, () => ['a', 'b']);
-  const duty = new RaiseLevel(level, world.collaborators);
+  const duty = new RaiseLevel(level, world.machine, world.collaborators);
   return { world, level, duty, stored: () => storedLevel(world.machine.view.tables) };
 }
 
@@ -29,7 +31,7 @@ it('the stored level follows the oldest server, and has the marks that released 
     await world.settle(2_000);
     expect([level.current, stored()]).toEqual([oldest, oldest]);
   }
-  const names = world.proposed.map((command) => ('name' in command ? command.name : ''));
+  const names = world.proposed.map((command) => ('name' in command ? command.name : command.type));
   expect(names).toEqual(['commands', 'any-case', 'consul', 'key-rules', 'cluster-level']);
 });
 
@@ -78,7 +80,10 @@ it('repeats a failed proposal, but not after the leadership has ended', async ()
 it('a new leader confirms an upgrade that has not raised the level', async () => {
   const { world, level } = cluster();
   const info = jest.fn();
-  const duty = new RaiseLevel(level, { ...world.collaborators, logger: { ...world.collaborators.logger, info } });
+  const duty = new RaiseLevel(level, world.machine, {
+    ...world.collaborators,
+    logger: { ...world.collaborators.logger, info },
+  });
   await world.join(server('a', LEVEL), server('b', LEVEL));
   for (let term = 0; term < 2; term++) {
     duty.begin();
@@ -86,4 +91,18 @@ it('a new leader confirms an upgrade that has not raised the level', async () =>
     duty.end();
   }
   expect(info.mock.calls.filter(([line]) => line.startsWith('all servers support'))).toHaveLength(2);
+});
+
+it('one server holds the level, also against a backup of a higher one, until it announces more', async () => {
+  const { world, duty, stored } = cluster();
+  await world.join(server('a', LEVEL), server('b', 5));
+  duty.begin();
+  await world.settle(2_000);
+  expect([stored(), world.machine.enforcedLevel]).toEqual([5, 0]);
+  world.apply({ type: 'setting', name: unscoped(LEVEL_SETTING), value: String(LEVEL) });
+  await world.settle(2_000);
+  expect(world.machine.enforcedLevel).toBe(0);
+  await world.join(server('b', LEVEL));
+  await world.settle(2_000);
+  expect([stored(), world.machine.enforcedLevel]).toEqual([LEVEL, LEVEL]);
 });

@@ -381,6 +381,7 @@ class Server implements RaftServer {
       awaitedAddress: () => this.awaited?.address ?? this.follower?.leaderAddress,
       followedContactMs: () => this.follower?.contactMs ?? Infinity,
       healthOf: (id) => core().health.of(id),
+      revisionOf: (logIndex) => this.stateMachine.revisionOf(logIndex),
       datacenters: () => this.countDatacenters(),
     };
   }

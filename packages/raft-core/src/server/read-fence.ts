@@ -1,5 +1,6 @@
 import type { Clock, Count } from '@tribune/platform';
 import { Coalesced, type FenceResult, type StateApi } from '@tribune/protocol';
+import type { StateMachine } from '@tribune/state-store';
 import type { ReadIndexOutcome } from '../node/outcomes';
 import type { LeaderRouter } from './leader-router';
 import type { ServerMetrics } from './metrics';
@@ -11,18 +12,24 @@ export interface FenceSource {
 }
 
 const NO_LEADER: FenceResult = { kind: 'noLeader' };
+/** A follower that needs longer to apply the log up to a read index asks the leader for the revision. */
+const BEHIND_MS = 250;
 
-/** Linearizable read indexes: immediate on a single server, otherwise one round for all waiting reads. */
+/**
+ * Linearizable read indexes: immediate on a single server, otherwise one round for all waiting reads. The revision of an index is
+ * known only once it is applied, because a restore before it can make the revisions skip ahead.
+ */
 export class ReadFence {
   /** The revision of the first fence that was confirmed. It includes every write from before the start of this server. */
   firstRevision = Infinity;
   /** For the time without a leader, and for leaders of earlier versions. */
   private readonly routed = new Coalesced(() => this.route());
   private readonly confirmed: Count;
-  private last: { readonly outcome: Promise<ReadIndexOutcome>; readonly fence: Promise<FenceResult> } | undefined;
+  private last: { readonly key: Promise<ReadIndexOutcome> | number; readonly fence: Promise<FenceResult> } | undefined;
 
   constructor(
     private readonly node: FenceSource,
+    private readonly machine: Pick<StateMachine, 'logIndex' | 'revisionOf' | 'view'>,
     private readonly router: LeaderRouter,
     private readonly clock: Clock,
     private readonly metrics: ServerMetrics,
@@ -33,8 +40,12 @@ export class ReadFence {
   /** Asks the leader when this server is not. */
   get(): FenceResult | Promise<FenceResult> {
     const outcome = this.node.readIndexOfLeader();
-    if (!(outcome instanceof Promise)) return this.noted(fenceOf(outcome)) ?? this.routed.get();
-    if (this.last?.outcome !== outcome) this.last = { outcome, fence: this.fenceAfter(outcome) };
+    if (!(outcome instanceof Promise)) {
+      if (outcome.kind !== 'confirmed') return this.routed.get();
+      if (outcome.index <= this.machine.logIndex) return this.noted(this.fenceAt(outcome.index));
+    }
+    const key = outcome instanceof Promise ? outcome : outcome.index;
+    if (this.last?.key !== key) this.last = { key, fence: this.fenceAfter(outcome) };
     return this.last.fence;
   }
 
@@ -43,10 +54,29 @@ export class ReadFence {
     return (await this.here()) ?? NO_LEADER;
   }
 
-  private async fenceAfter(outcome: Promise<ReadIndexOutcome>): Promise<FenceResult> {
+  private async fenceAfter(asked: ReadIndexOutcome | Promise<ReadIndexOutcome>): Promise<FenceResult> {
     const startedMs = this.clock.monotonicMs();
-    const fence = fenceOf(await outcome);
-    return fence ? this.counted(fence, startedMs) : this.routed.get();
+    const outcome = await asked;
+    if (outcome.kind !== 'confirmed') return this.routed.get();
+    const { index } = outcome;
+    if (index > this.machine.logIndex) await this.appliedSoon(index);
+    return index > this.machine.logIndex ? this.routed.get() : this.counted(this.fenceAt(index), startedMs);
+  }
+
+  private appliedSoon(index: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.clock.setTimer(BEHIND_MS, resolve);
+      void this.applied(index).then(() => resolve(timer.cancel()));
+    });
+  }
+
+  private async applied(index: number): Promise<void> {
+    const { machine } = this;
+    while (index > machine.logIndex) await machine.view.atLeast(machine.revisionOf(index));
+  }
+
+  private fenceAt(index: number): FenceResult {
+    return { kind: 'confirmed', revision: this.machine.revisionOf(index) };
   }
 
   private async route(): Promise<FenceResult> {
@@ -59,13 +89,16 @@ export class ReadFence {
     return this.counted(fence ?? NO_LEADER, startedMs);
   }
 
-  private noted<Fence extends FenceResult | undefined>(fence: Fence): Fence {
-    if (fence?.kind === 'confirmed' && fence.revision < this.firstRevision) this.firstRevision = fence.revision;
+  private noted(fence: FenceResult): FenceResult {
+    if (fence.kind === 'confirmed' && fence.revision < this.firstRevision) this.firstRevision = fence.revision;
     return fence;
   }
 
   private async here(): Promise<FenceResult | undefined> {
-    return fenceOf(await this.node.readIndex());
+    const outcome = await this.node.readIndex();
+    if (outcome.kind !== 'confirmed') return undefined;
+    if (outcome.index > this.machine.logIndex) await this.applied(outcome.index);
+    return this.fenceAt(outcome.index);
   }
 
   private counted(fence: FenceResult, startedMs: number): FenceResult {
@@ -75,8 +108,5 @@ export class ReadFence {
     return this.noted(fence);
   }
 }
-
-const fenceOf = (outcome: ReadIndexOutcome): FenceResult | undefined =>
-  outcome.kind === 'confirmed' ? { kind: 'confirmed', revision: outcome.index } : undefined;
 
 const confirmed = (result: FenceResult): FenceResult | undefined => (result.kind === 'confirmed' ? result : undefined);

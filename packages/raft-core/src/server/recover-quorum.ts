@@ -102,7 +102,7 @@ async function allOf({ id, logStore, snapshotStore, logger }: RecoveryParts) {
   for (let from = (snapshot?.index ?? 0) + 1; from <= lastIndex;) {
     const entries = await logStore.read(from, lastIndex, PAGE_BYTES);
     for (const entry of entries) {
-      if (entry.kind === 'command') machine.apply(entry.index, entry.data);
+      if (entry.kind === 'command') machine.apply(machine.revisionOf(entry.index), entry.data);
       term = validTerm(entry.term, term);
     }
     from = entries.at(-1)!.index + 1;

@@ -37,12 +37,14 @@ export class ReplicatedState implements RaftStateMachine {
     return this.newestMs;
   }
 
-  apply(index: number, command: Uint8Array): Outcome {
+  apply(logIndex: number, command: Uint8Array): Outcome {
     this.appliedBytes += command.length;
-    const { tables } = this.machine.view;
-    const { outcome, deltas, replaced, audit, stamp } = this.machine.apply(index, command);
+    const { machine } = this;
+    const { tables } = machine.view;
+    const { outcome, deltas, replaced, audit, stamp } = machine.apply(machine.revisionOf(logIndex), command);
+    const index = machine.revision;
     if (stamp) this.newestMs = stampTimeMs(stamp);
-    this.logTimes.record(index, stamp ? this.newestMs : this.clock.wallMs());
+    this.logTimes.record(logIndex, stamp ? this.newestMs : this.clock.wallMs());
     if (audit?.report) this.audit.received(audit.report);
     else if (audit) this.audit.mark(index);
     if (replaced) this.replaced(index);
@@ -57,27 +59,28 @@ export class ReplicatedState implements RaftStateMachine {
     return outcome;
   }
 
-  appliedBatch(index: number): void {
+  appliedBatch(logIndex: number): void {
+    const index = this.machine.revisionOf(logIndex);
     this.machine.skipTo(index);
     this.feed.commit(index);
     this.journal?.reached(index);
   }
 
   snapshot(): { index: number; chunks: AsyncIterable<Uint8Array> } {
-    const { revision, chunks } = this.machine.snapshot();
+    const { chunks } = this.machine.snapshot();
     const before = this.appliedBytes;
     // The log up to here is not applied again once there is a snapshot.
     const recorded = this.journal?.synced();
     const encoded = inBackground(chunks(), this.clock, () => this.appliedBytes - before);
-    return { index: revision, chunks: recorded ? followedBy(encoded, recorded) : encoded };
+    return { index: this.machine.logIndex, chunks: recorded ? followedBy(encoded, recorded) : encoded };
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>, index: number): Promise<void> {
     const builder = this.machine.restore(index);
     for await (const chunk of inTurns(chunks)) builder.push(chunk);
     builder.finish();
-    this.journal?.skipTo(index);
-    this.replaced(index);
+    this.journal?.skipTo(this.machine.revision);
+    this.replaced(this.machine.revision);
   }
 
   private replaced(index: number): void {

@@ -100,6 +100,29 @@ describe('a backup restored on three servers', () => {
     expect(absent.running.view.tables.kv.size).toBe(2_000);
   });
 
+  it('keeps the indexes of a cluster with a longer log, also after restarts and on later servers', async () => {
+    const savedAt = 3_000_000_000;
+    const saved = new StateMachine();
+    saved.apply(savedAt, encodeCommand(setKey('kept', '1')));
+    await until(() => servers.every(({ running }) => running.stateMachine.enforcedLevel > 0));
+    await step({ type: 'restore-begin', id: 'r', index: savedAt });
+    await add([...saved.snapshot().chunks()], 0);
+    await commit(1);
+    for (let i = 0; i < 120; i++) await write(client, setKey('noise', String(i)));
+    const restarted = follower();
+    await restarted.stop();
+    const { revision } = (await proposeKey(leader()!.state, 'later', '1')) as { revision: number };
+    await restarted.start();
+    servers.push(await (await TestServer.create('four', pool, {})).start());
+    await agree();
+    expect(revision).toBeGreaterThan(savedAt);
+    for (const { state, running } of servers) {
+      expect(((await state.readFence()) as { revision: number }).revision).toBeGreaterThanOrEqual(revision);
+      const indexes = ['kept', 'later'].map((key) => running.view.tables.kv.get(key)?.modifyIndex);
+      expect(indexes).toEqual([savedAt, revision]);
+    }
+  });
+
   it('restarts the TTL of restored sessions', async () => {
     const machine = new StateMachine();
     const node = { id: '', node: 'gone', address: '10.0.0.9', datacenter: 'dc1', taggedAddresses: null, meta: null };

@@ -66,7 +66,7 @@ export class ServerCore {
     const peers = (): readonly string[] => (node.isStarted ? node.status().peers.map(({ id }) => id) : []);
     const level = new ClusterLevel(replicated.machine.view, members, peers);
     this.proposer = new Proposer(this.admissionAt(level), router, clock, metrics);
-    this.fence = new ReadFence(node, router, clock, metrics);
+    this.fence = new ReadFence(node, replicated.machine, router, clock, metrics);
     const control = {
       status: () => node.status(),
       changeMembership: (changes: readonly MembershipChange[]) => node.changeMembership(changes),
@@ -154,6 +154,7 @@ export class ServerCore {
     return new Admission({
       node: this.node,
       view: replicated.machine.view,
+      revisionOf: (logIndex) => replicated.machine.revisionOf(logIndex),
       limits,
       access,
       level,

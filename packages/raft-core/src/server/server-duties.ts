@@ -94,7 +94,7 @@ export function serverDuties(
   ];
   const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, allApplyEntries);
   const duties = [
-    new RaiseLevel(level, duty),
+    new RaiseLevel(level, replicated.machine, duty),
     ...(options.enablesTenancy && !isSecondary
       ? [
           new SeedEntries(

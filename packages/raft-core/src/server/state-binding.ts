@@ -65,6 +65,7 @@ export interface StateBindingParts extends RenewalParts {
   readonly followedContactMs: () => number;
   /** Health of a server; known to the leader only. */
   readonly healthOf: (id: string) => RaftServerInfo['health'];
+  readonly revisionOf: (logIndex: number) => number;
   /** How many are known. */
   readonly datacenters: () => Promise<number>;
 }
@@ -131,7 +132,8 @@ export class StateBinding implements StateApi {
       isLeader: role === 'leader',
       term,
       commitIndex,
-      appliedIndex,
+      // Other servers compare it with the revisions in their journals.
+      appliedIndex: this.parts.revisionOf(appliedIndex),
       lastContactMs: Math.min(lastContactMs, this.parts.followedContactMs()),
       peers: peers.filter(({ suffrage }) => suffrage === 'voter').map(({ address }) => address),
     };

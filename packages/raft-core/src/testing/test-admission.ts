@@ -32,6 +32,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
   const admission = new Admission({
     access,
     limits: { refusalOfWrite: () => undefined },
+    revisionOf: (logIndex) => logIndex,
     level: { current: LEVEL, isCertain: true },
     leader: new LeaderGate(node),
     keyRules: new KeyRulesCheck(view, access, schemas),

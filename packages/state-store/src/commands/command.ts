@@ -6,7 +6,7 @@ import type { StoredName } from '@tribune/tenancy';
  * configuration. Identifiers (session ids) are created by the proposer. Expiry (TTL, lock delay, tombstones) is
  * proposed by the leader.
  */
-export type Command = TableCommand | RestoreCommand | AuditCommand;
+export type Command = TableCommand | RestoreCommand | AuditCommand | ClusterLevelCommand;
 
 /** Commands that write rows. */
 export type TableCommand =
@@ -222,7 +222,12 @@ export interface EntryDeleteCommand extends EntryCondition {
  * step, or the begin of another restore, aborts it. The id is created by the client.
  */
 export type RestoreCommand =
-  | { readonly type: 'restore-begin'; readonly id: string }
+  | {
+      readonly type: 'restore-begin';
+      readonly id: string;
+      /** The revision of the backup. From `ENFORCED_LEVEL` on, revisions continue above it, so that rows keep their indexes. */
+      readonly index?: number;
+    }
   | {
       readonly type: 'restore-chunk';
       readonly id: string;
@@ -233,6 +238,12 @@ export type RestoreCommand =
     }
   | { readonly type: 'restore-commit'; readonly id: string; readonly chunks: number }
   | { readonly type: 'restore-abort'; readonly id: string };
+
+/** Stores a cluster level from `ENFORCED_LEVEL` on. A server of a lower level stops at it. */
+export interface ClusterLevelCommand {
+  readonly type: 'cluster-level';
+  readonly level: number;
+}
 
 /** Changes nothing. Requests that every server hashes its tables at this command's index and reports the result. */
 export interface AuditCommand {

@@ -75,6 +75,7 @@ class Forecast {
       case 'coordinate-update':
       case 'setting':
       case 'audit':
+      case 'cluster-level':
       case 'restore-begin':
       case 'restore-chunk':
       case 'restore-commit':

@@ -1,5 +1,6 @@
 import { TABLE_NAMES, type Tables } from '../tables/tables';
 import { encodeDelta } from '../encoding/delta-codec';
+import { encodeLevelMark, type LevelMark } from '../encoding/level-codec';
 import { encodeStagingMark } from '../encoding/staging-codec';
 import { joinVersioned } from '../encoding/packer';
 import type { Delta } from '../view/delta';
@@ -36,8 +37,9 @@ export function* encodeChunks(deltas: Iterable<Delta>): Generator<Uint8Array> {
   if (parts.length > 0) yield joinVersioned(parts);
 }
 
-/** The complete state of a server: the tables, and an unfinished restore. */
-export function* stateChunks(tables: Tables, staging: Staging | undefined): Generator<Uint8Array> {
+/** The complete state of a server: its level, the tables, and an unfinished restore. */
+export function* stateChunks(mark: LevelMark, tables: Tables, staging: Staging | undefined): Generator<Uint8Array> {
+  if (mark.level > 0) yield encodeLevelMark(mark);
   yield* encodeChunks(allRows(tables));
   if (!staging) return;
   yield encodeStagingMark(staging);

@@ -1,6 +1,7 @@
 import type { KvEntry } from '@tribune/model';
 import { sameRow } from '../commands/same-row';
 import { decodeDeltas } from '../encoding/delta-codec';
+import { levelMarkOf, NO_LEVEL_MARK, type LevelMark } from '../encoding/level-codec';
 import { stagingMarkOf } from '../encoding/staging-codec';
 import { Tables } from '../tables/tables';
 import type { Delta } from '../view/delta';
@@ -10,14 +11,17 @@ import { Staging } from './staging';
 export class RestoreBuilder {
   private readonly tables = new Tables();
   private staging: Staging | undefined;
+  private levelMark = NO_LEVEL_MARK;
 
   /** @param current returns the tables that are replaced */
   constructor(
     private readonly current: () => Tables,
-    private readonly onFinish: (tables: Tables, staging: Staging | undefined) => void,
+    private readonly onFinish: (tables: Tables, staging: Staging | undefined, mark: LevelMark) => void,
   ) {}
 
   push(chunk: Uint8Array): void {
+    const levelMark = levelMarkOf(chunk);
+    if (levelMark) return void (this.levelMark = levelMark);
     const mark = stagingMarkOf(chunk);
     if (mark) {
       this.staging = new Staging(mark.id, mark.indexMax, mark.next);
@@ -41,7 +45,7 @@ export class RestoreBuilder {
   }
 
   finish(): void {
-    this.onFinish(this.tables, this.staging);
+    this.onFinish(this.tables, this.staging, this.levelMark);
   }
 }
 

@@ -81,8 +81,8 @@ const INDEX_FIELDS = ['createIndex', 'modifyIndex', 'index'] as const;
 type Indexes = { [F in (typeof INDEX_FIELDS)[number]]?: number };
 
 /**
- * The row with all indexes limited to `max`. A state saved in a datacenter with a longer log has indexes that this one
- * has not reached: unchanged, the index of an answer would decrease with the next write.
+ * The row with all indexes limited to `max`. Unless the revisions have skipped ahead, a state from another cluster has indexes that
+ * this one has not reached: unchanged, the index of an answer would decrease with the next write.
  */
 function withIndexesUpTo<Row extends object>(max: number, row: Row): Row {
   const given = row as Indexes;

@@ -34,8 +34,9 @@ export class RestoreSession {
     private readonly clock: Clock,
   ) {}
 
-  async begin(): Promise<void> {
-    this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id }));
+  /** `index` is the revision at which the backup was saved. */
+  async begin(index = 0): Promise<void> {
+    this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id, index }));
   }
 
   async add(rows: Uint8Array): Promise<void> {

@@ -143,7 +143,7 @@ export class SnapshotService {
     const session = new RestoreSession(randomUUID(), propose, view, clock);
     logger.warn('restoring snapshot', { snapshot: meta.ID, index: meta.Index });
     try {
-      await session.begin();
+      await session.begin(meta.Index);
       await readRows((rows) => session.add(rows));
     } catch (error) {
       await session.abort();

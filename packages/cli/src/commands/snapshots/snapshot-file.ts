@@ -34,8 +34,15 @@ async function readByKind(
 ): Promise<SnapshotSummary> {
   const start = await firstBytes(path, Math.max(4, data.CONSUL_STATE_START.length));
   if (start.toString('latin1', 0, 4) === 'TRSN') {
-    const { meta, bytes } = await (require('@tribune/launcher') as typeof LauncherModule).readServerSnapshot(path, use);
-    return { ID: `${meta.term}-${meta.index}`, Size: bytes, Index: meta.index, Term: meta.term, Version: 1 };
+    const { readServerSnapshot } = require('@tribune/launcher') as typeof LauncherModule;
+    const { levelMarkOf } = require('@tribune/state-store') as typeof import('@tribune/state-store');
+    let offset = 0;
+    const { meta, bytes } = await readServerSnapshot(path, (chunk) => {
+      const mark = levelMarkOf(chunk);
+      if (mark) offset = mark.offset;
+      else use(chunk);
+    });
+    return { ID: `${meta.term}-${meta.index}`, Size: bytes, Index: meta.index + offset, Term: meta.term, Version: 1 };
   }
   if (start.subarray(0, data.CONSUL_STATE_START.length).equals(data.CONSUL_STATE_START)) {
     const meta = JSON.parse(await readFile(join(dirname(path), 'meta.json'), 'utf8')) as SnapshotSummary;

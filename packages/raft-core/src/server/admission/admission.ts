@@ -10,6 +10,7 @@ import { WriteOrder } from './write-order';
 export interface AdmissionParts extends Omit<CheckParts, 'order'> {
   readonly node: Pick<RaftNode, 'proposeWithCallback'>;
   readonly stamps: Pick<Stamps, 'add'>;
+  readonly revisionOf: (logIndex: number) => number;
   /** Whether this server is handing its leadership over. The next leader then accepts what this one refuses. */
   readonly isHandingOver: () => boolean;
 }
@@ -71,10 +72,10 @@ export class Admission {
   }
 
   private verdictOf(outcome: ProposeOutcome, { by }: Write): Verdict {
-    const { access, isHandingOver } = this.parts;
+    const { access, isHandingOver, revisionOf } = this.parts;
     switch (outcome.kind) {
       case 'applied':
-        return appliedResult(outcome.index, access.visible(by.token ?? '', outcome.result as Outcome));
+        return appliedResult(revisionOf(outcome.index), access.visible(by.token ?? '', outcome.result as Outcome));
       case 'notLeader':
         return 'forward';
       case 'refused':

@@ -37,6 +37,7 @@ const FROM_CLIENTS: Readonly<Record<Command['type'], boolean>> = {
   'entry-set': true,
   'entry-delete': true,
   audit: false,
+  'cluster-level': false,
 };
 
 type Sender = 'client' | 'server';

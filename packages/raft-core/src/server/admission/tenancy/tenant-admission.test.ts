@@ -404,6 +404,7 @@ describe('every stored byte counts for a tenant', () => {
     'coordinate-update',
     'setting',
     'audit',
+    'cluster-level',
     ...COMMAND_TYPES.filter((type) => type.startsWith('restore-')),
   ];
 
