@@ -31,7 +31,7 @@ test('-partial imports the rest and says what it was', async () => {
   const { code, stdout, stderr } = await agent.run('import', '-partial', UNSUPPORTED);
   expect([code, stderr]).toEqual([0, '']);
   expect(stdout).toMatch(
-    /^Imported the state of Consul at index \d+: .*keys: 8.*prepared queries: 3.*\nLeft out: .*\nThe log of this cluster is shorter/,
+    /^Imported the state of Consul at index \d+: .*keys: 8.*prepared queries: 3.*\nLeft out: .*\n$/,
   );
   expect((await agent.run('kv', 'get', 'app/setting')).stdout).toBe('precious\n');
 });

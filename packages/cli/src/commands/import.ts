@@ -65,7 +65,7 @@ const INFERRED =
   'These tenants were inferred from the objects in them. Set their descriptions, metadata and ACL defaults again';
 
 const LOWERED =
-  'Not all servers support keeping indexes, so CreateIndex and ModifyIndex of all newer objects were\n' +
+  'The log of this cluster is shorter than that of Consul, so CreateIndex and ModifyIndex of all newer objects were\n' +
   'lowered. Clients that stored one for a check-and-set must read it again';
 
 async function keepsIndexes(client: HttpClient): Promise<boolean> {
