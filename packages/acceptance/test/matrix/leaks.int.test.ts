@@ -4,7 +4,7 @@ import { checkStreams } from './checks/streams';
 import { Sweep } from './checks/sweep';
 import { deleted, management, type Caller } from './fixture/callers';
 import { BANK, LifeCycle } from './fixture/life-cycle';
-import { describe as described, mayRead } from './fixture/secrets';
+import { mayRead, placeOf } from './fixture/secrets';
 import { DEFAULT, EUROPE, SHOP, type Tenant } from './fixture/tenants';
 import { World } from './fixture/world';
 
@@ -29,7 +29,7 @@ const sweepWithControl = (callers: readonly Caller[], tenants: readonly Tenant[]
     for (const secret of world.secrets.all.filter(({ tenant }) => isAllSelected && tenants.includes(tenant))) {
       const reader = callers.find((caller) => mayRead(caller, secret)) ?? management;
       if (!witnesses.get(secret)?.has(reader))
-        report.add(described(secret), 'no read shows it to an entitled caller', reader.name);
+        report.add(placeOf(secret), 'no read shows it to an entitled caller', reader.name);
     }
   });
 

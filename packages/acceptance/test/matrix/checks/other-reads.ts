@@ -7,7 +7,7 @@ import type { Response } from '../transports/messages';
 import { inClients } from './clients';
 import { waysToName } from './http-paths';
 import { checkPermissions, who, type Cell } from './permissions';
-import { differenceBetween, sendRead, tenantFor } from './reads';
+import { differenceBetween, isOutdated, sendRead, tenantFor } from './reads';
 import { isSelected, type Report } from './report';
 
 /** Interfaces print different fields, so they are compared by the objects whose markers they show. */
@@ -19,7 +19,13 @@ function objectsIn({ secrets }: World, response: Response): string {
 }
 
 /** Sends a read twice to each agent that has it, and returns the first response. */
-async function compareAgents(world: World, report: Report, read: OtherRead, cell: Cell): Promise<Response> {
+async function compareAgents(
+  world: World,
+  report: Report,
+  read: OtherRead,
+  cell: Cell,
+  revision: string,
+): Promise<Response> {
   const { caller, subject } = cell;
   const ways = waysToName(subject.naming, caller, subject.tenant);
   const agents = world.cluster.agents.filter(({ isServer }) => isServer || !read.isConsulRpc);
@@ -30,7 +36,7 @@ async function compareAgents(world: World, report: Report, read: OtherRead, cell
     for (const namedBy of at === 0 ? [ways.at(-1)] : [ways[0], ways.at(-1)]) {
       const response = await send(at, namedBy);
       const difference = differenceBetween(world, read.name, reference, response);
-      if (difference && !differenceBetween(world, read.name, reference, await send(0, ways[0])))
+      if (difference && !(await isOutdated(world, revision, read.name, reference, () => send(0, ways[0]))))
         report.add(read.name, `the ${difference} depends on the path`, who(cell), reference, response);
     }
   return reference;
@@ -61,6 +67,7 @@ export async function checkOtherReads(world: World, report: Report, tenant: Tena
   const reads = OTHER_READS.filter(({ name, isConsulRpc }) => isSelected(name) && (!isConsulRpc || tenant === DEFAULT));
   await inClients(reads, async (read, http) => {
     const subject = world.of(read.like ? tenantFor(read.like.route, tenant) : tenant).web;
+    const revision = await world.revision();
     let whole: Response | undefined;
     for (const caller of world.callersIn(tenant)) {
       const cell = {
@@ -69,7 +76,7 @@ export async function checkOtherReads(world: World, report: Report, tenant: Tena
         subject,
         caller: isKnownTo(read, caller) ? caller : { ...caller, grants: [] },
       };
-      const response = await compareAgents(world, report, read, cell);
+      const response = await compareAgents(world, report, read, cell, revision);
       whole ??= response;
       if (caller === management && response.status !== 200)
         report.add(read.name, 'it fails for the management token', who(cell), response);

@@ -1,6 +1,6 @@
 import type { Need } from '@tribune/http-api';
 import { allows, type Caller } from '../fixture/callers';
-import { describe, mayRead, type Secret, type Secrets } from '../fixture/secrets';
+import { mayRead, placeOf, type Secret, type Secrets } from '../fixture/secrets';
 import type { Subject } from '../fixture/subject';
 import type { Response } from '../transports/messages';
 import type { Report } from './report';
@@ -33,7 +33,7 @@ export function checkNoLeak(
   const leaked = [...found].filter((secret) => !mayRead(cell.caller, secret));
   if (leaked.length === 0) return found;
   const excerpt = response.body.slice(Math.max(0, response.body.indexOf(leaked[0]!.text) - 150));
-  const what = `${who(cell)} sees ${leaked.map(describe).join(', ')}`;
+  const what = `${who(cell)} sees ${leaked.map(placeOf).join(', ')}`;
   report.add(cell.operation, 'it shows what the token may not read', what, { ...response, body: excerpt });
   return found;
 }
@@ -65,7 +65,7 @@ export function checkPermissions(
     report.add(
       operation,
       'it hides what the token may read',
-      `${who(cell)} lacks ${missing.map(describe).join(', ')}`,
+      `${who(cell)} lacks ${missing.map(placeOf).join(', ')}`,
       response,
     );
 }

@@ -26,7 +26,7 @@ export function exists({ name, reach }: Route, { hasTenants }: World, tenant: Te
   return hasTenants || !reach.needsTenants;
 }
 
-export function sendRead(
+export async function sendRead(
   http: HttpConnections,
   agent: Agent,
   { route, sample }: HttpRead,
@@ -35,7 +35,8 @@ export function sendRead(
   path: HttpPath = {},
 ): Promise<Response> {
   const request = onPath(requestOf(route, sample, subject), caller, acceptedBy(route, subject.naming), path);
-  return http.send(agent, request, path.framing);
+  const response = await http.send(agent, request, path.framing);
+  return response.status === sample.whenBusy ? { ...response, status: 200 } : response;
 }
 
 /** Returns the first thing in which two responses differ. */
@@ -54,6 +55,18 @@ export function differenceBetween(world: World, operation: string, a: Response, 
   return COMPARED_HEADERS.find((name) => a.headers[name] !== b.headers[name] && !mayLack(b, name));
 }
 
+/** Whether background work, such as an update of coordinates, has changed the result since a response at this revision. */
+export async function isOutdated(
+  world: World,
+  revision: string,
+  operation: string,
+  response: Response,
+  sendAgain: () => Promise<Response>,
+): Promise<boolean> {
+  const isSame = differenceBetween(world, operation, response, await sendAgain()) === undefined;
+  return !isSame && (await world.revision()) !== revision;
+}
+
 /** Sends one read of one caller on all its paths, and compares the responses. */
 class ReadComparison {
   constructor(
@@ -62,6 +75,7 @@ class ReadComparison {
     private readonly http: HttpConnections,
     private readonly read: HttpRead,
     private readonly cell: Cell,
+    private readonly revision: string,
   ) {}
 
   /** Returns the response of the first agent, with which the others are compared. */
@@ -88,8 +102,7 @@ class ReadComparison {
     for (const response of await Promise.all(copies)) {
       const difference = differenceBetween(world, cell.operation, reference, response);
       if (difference === undefined) continue;
-      // Background work, such as an update of coordinates, may have changed the state since the first response.
-      if (differenceBetween(world, cell.operation, reference, await this.send(first, {})) !== undefined) return;
+      if (await isOutdated(world, this.revision, cell.operation, reference, () => this.send(first, {}))) return;
       report.add(
         cell.operation,
         `the ${difference} depends on the path`,
@@ -117,6 +130,7 @@ export async function checkHttpReads(world: World, report: Report, tenant: Tenan
   await inClients(reads, async (read, http) => {
     const { name: operation, route, needs, sample } = read;
     const subject = world.of(tenantFor(route, tenant)).web;
+    const revision = await world.revision();
     const isLocal = route.reach.answeredBy === 'agent';
     for (const group of isLocal ? agents.map((agent) => [agent]) : [agents]) {
       let whole: Response | undefined;
@@ -126,7 +140,11 @@ export async function checkHttpReads(world: World, report: Report, tenant: Tenan
         // objects of the cluster get all paths in the run for `default`.
         const isThorough =
           subject.tenant === tenant && isEntitled(cell) && (needs.length > 0 || turn < 2) && !isCostly(operation);
-        const response = await new ReadComparison(world, report, http, read, cell).at(group, turn + round, isThorough);
+        const response = await new ReadComparison(world, report, http, read, cell, revision).at(
+          group,
+          turn + round,
+          isThorough,
+        );
         whole ??= response;
         if (caller === management && response.status !== (sample.status ?? 200))
           report.add(

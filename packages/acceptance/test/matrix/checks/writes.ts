@@ -43,7 +43,7 @@ class WriteComparison {
     const { world, route, sample, tenant } = this;
     const callers = world.callersIn(tenant);
     // Writes to the objects of the cluster succeed in the run for `default`.
-    const isOnlyDenied = sample.isOnlyDenied !== undefined || tenantFor(route, tenant) !== tenant;
+    const isOnlyDenied = sample.whyOnlyDenied !== undefined || tenantFor(route, tenant) !== tenant;
     let subject: Subject | undefined;
     for (const [turn, path] of writePaths(world, this.http, route, sample, tenant).entries()) {
       // A write that changes nothing leaves its objects for the next path.

@@ -11,7 +11,7 @@ type Difference = 'content' | RegExp;
  * `answeredBy: 'agent'` describes its agent, and is compared only among the paths to that one.
  */
 const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: string])[] = [
-  [/agent\/(host|metrics|monitor|self)|GET \/metrics/, 'content', 'It reports measurements of this moment.'],
+  [/agent\/(host|metrics|monitor|self)|GET \/(metrics|readyz)/, 'content', 'It reports measurements of this moment.'],
   [
     /autopilot\/(health|state)|raft\/servers|Operator\.(AutopilotState|ServerHealth)/,
     'content',

@@ -80,6 +80,8 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/partitions': [{ needs: [] }],
   'GET /v1/partition/{name}': [{ parts: { name: 'default' }, needs: [] }],
   'GET /v1/operator/feature/{name}': [{ parts: { name: 'localized-dns' } }],
+  'GET /v1/operator/autopilot/health': [{ whenBusy: 429 }],
+  'GET /readyz': [{ whenBusy: 503 }],
   'GET /v1/operator/utilization': [{ status: 404 }],
   'GET /v1/internal/federation-state/{datacenter}': [{ parts: { datacenter: 'dc1' } }],
   'GET /v1/internal/federation-states/mesh-gateways': [{ needs: INSTANCE }],

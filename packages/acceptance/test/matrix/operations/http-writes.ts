@@ -22,7 +22,7 @@ export interface WriteSample extends Sample {
   /** The token that is entitled, if it is not a caller's. */
   readonly token?: (subject: Subject) => string;
   /** Why no entitled caller sends it. */
-  readonly isOnlyDenied?: string;
+  readonly whyOnlyDenied?: string;
 }
 
 type Samples = Partial<Record<OperationName, WriteSample>>;
@@ -56,7 +56,7 @@ const keys: Samples = {
   'PUT /v1/internal/replication/kv': {
     body: constant({ Source: 'dc2', Prefix: 'none/', DryRun: true }),
     needs: ['key:write'],
-    isOnlyDenied: 'It needs a second datacenter.',
+    whyOnlyDenied: 'It needs a second datacenter.',
   },
   'PUT /v1/session/create': {
     ...session,
@@ -127,7 +127,7 @@ const agent: Samples = {
   'PUT /v1/agent/reload': {},
   'PUT /v1/agent/join/{address}': { parts: { address: ({ cluster }) => `127.0.0.1:${cluster.leader.ports.serf_lan}` } },
   'PUT /v1/agent/force-leave/{node}': { status: 500 },
-  'PUT /v1/agent/leave': { isOnlyDenied: 'It ends the agent.' },
+  'PUT /v1/agent/leave': { whyOnlyDenied: 'It ends the agent.' },
 };
 
 const defaults = {
@@ -163,7 +163,7 @@ const mesh: Samples = {
   'POST /v1/peering/establish': {
     given: ['peering'],
     body: ({ name, ids }) => ({ PeerName: `${name}-other`, PeeringToken: ids.peeringToken }),
-    isOnlyDenied: 'It needs a second cluster.',
+    whyOnlyDenied: 'It needs a second cluster.',
   },
   'POST /v1/internal/peering/introduce': { body: constant({}), status: 403 },
   'POST /v1/internal/peering/terminate': {},

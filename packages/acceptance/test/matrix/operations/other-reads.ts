@@ -4,6 +4,7 @@ import type { Subject } from '../fixture/subject';
 import { asHeaders, type Naming } from '../fixture/tenants';
 import type { World } from '../fixture/world';
 import type { Agent, Response } from '../transports/messages';
+import { withinTimeLimits } from '../transports/time-limits';
 import { proxyResources, serviceResources, type XdsNode } from '../transports/xds';
 import { GRPC_METHODS } from './grpc-methods';
 import { HTTP_READS, type HttpRead } from './http-reads';
@@ -35,7 +36,7 @@ export const sendGrpc = (
 ): Promise<Response> => world.grpc.send(agent, method, { ...headersOf(caller), ...asHeaders(naming) }, request);
 
 export const sendRpc = (method: string, request: object, { world, agent, caller }: Sending): Promise<Response> =>
-  world.rpc.send(agent, method, caller.token, request);
+  withinTimeLimits(() => world.rpc.send(agent, method, caller.token, request));
 
 function described(name: string, twin: ReadTwin): Pick<OtherRead, 'name' | 'like' | 'needs'> {
   const like = HTTP_READS.find((read) => read.name === twin.like);

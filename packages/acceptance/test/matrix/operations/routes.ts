@@ -19,6 +19,8 @@ export interface Sample {
   readonly needs?: readonly Need[];
   /** The status that an entitled caller gets. @default 200 */
   readonly status?: number;
+  /** This status also means success. It reports something that a busy machine can cause at any time. */
+  readonly whenBusy?: number;
   /** The response is a stream, which is read until it matches. */
   readonly until?: RegExp;
 }

@@ -3,6 +3,7 @@ import { connect, type ClientHttp2Session } from 'node:http2';
 import type { Readable } from 'node:stream';
 import { WAIT_MAX_MS } from '@tribune/testkit';
 import { headerOptions, type Agent, type Request, type Response } from './messages';
+import { withinTimeLimits } from './time-limits';
 
 export type Framing = 'HTTP/1.1' | 'chunked' | 'HTTP/2';
 
@@ -25,8 +26,8 @@ export class HttpConnections {
     this.pool = new Pool({ keepAlive: true, localAddress: source });
   }
 
-  async send(agent: Agent, request: Request, framing: Framing = 'HTTP/1.1'): Promise<Response> {
-    return (await this.open(agent, request, framing))();
+  send(agent: Agent, request: Request, framing: Framing = 'HTTP/1.1'): Promise<Response> {
+    return withinTimeLimits(async () => (await this.open(agent, request, framing))());
   }
 
   async open(agent: Agent, request: Request, framing: Framing = 'HTTP/1.1'): Promise<OpenResponse> {

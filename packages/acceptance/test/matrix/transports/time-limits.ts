@@ -1,0 +1,16 @@
+import type { Response } from './messages';
+
+/** A search returns a short page when its time is up, and a keyring operation stops waiting for the members. */
+const CUT_SHORT = /"(Next|Cursor)":("[^"]|\d)|nodes reported success/;
+const SHORTEST_LIMIT_MS = 200;
+const ATTEMPTS = 10;
+
+/** Sends a request again only if the program says that a time limit has cut it short, which happens on a busy machine. */
+export async function withinTimeLimits(send: () => Promise<Response>): Promise<Response> {
+  for (let attempt = 1; ; attempt++) {
+    const startMs = performance.now();
+    const response = await send();
+    const isCutShort = performance.now() - startMs >= SHORTEST_LIMIT_MS && CUT_SHORT.test(response.body);
+    if (!isCutShort || attempt === ATTEMPTS) return response;
+  }
+}
