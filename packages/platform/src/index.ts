@@ -24,6 +24,7 @@ export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './
 export { BoundedMap } from './limits/bounded-map';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
+export { listenDualStack, unmappedAddress } from './network/dual-stack';
 export { CAN_SHARE_PORTS } from './network/shared-ports';
 export { takesReservedDescriptor } from './network/spare-descriptors';
 export { IpAddress } from './network/ip-address';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { AccessError } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
-import type { Clock, Random } from '@tribune/platform';
+import { unmappedAddress, type Clock, type Random } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
 
 /** Gets one line of JSON for each event. */
@@ -76,7 +76,7 @@ export function auditedRequest(request: IncomingMessage, path: string, query: Qu
     type: 'HTTPEvent',
     operation: method,
     endpoint: path,
-    remote_addr: `${socket.remoteAddress}:${socket.remotePort}`,
+    remote_addr: unmappedAddress(`${socket.remoteAddress}:${socket.remotePort}`),
     user_agent: headers['user-agent'] ?? '',
     host: headers.host ?? '',
     query_params: auditedParameters(query),

@@ -1,10 +1,11 @@
+import { once } from 'node:events';
 import { unlink } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerOptions } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { Server as NetServer, type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { takesReservedDescriptor, type Logger, type Security, type Startable } from '@tribune/platform';
+import { listenDualStack, takesReservedDescriptor, type Logger, type Security, type Startable } from '@tribune/platform';
 import type { HttpAddress, HttpLimits } from './options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';
@@ -224,13 +225,9 @@ export class HttpServer implements Startable {
     if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
     server.on('connection', (socket) => this.keepReserve(socket));
     if ('path' in address && !isShared) await unlink(address.path).catch(() => undefined);
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject);
-      server.listen({ ...address, backlog: BACKLOG }, () => {
-        server.removeListener('error', reject);
-        resolve();
-      });
-    });
+    const bind = (target: typeof address): Promise<unknown> =>
+      once(server.listen({ ...target, backlog: BACKLOG }), 'listening');
+    await ('path' in address ? bind(address) : listenDualStack(address.host, (host) => bind({ ...address, host })));
     server.on('error', (error) => this.logger.error('http server failed', { error }));
     return server;
   }

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { formatGoDuration, type JsonLayout } from '@tribune/http-api';
-import { messageOf, type Logger } from '@tribune/platform';
+import { messageOf, unmappedAddress, type Logger } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { dropUnreadBody } from './drain';
@@ -86,7 +86,7 @@ export class Responder {
 
   private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {
     const latency = formatGoDuration(Math.round(elapsedMs * 1e6));
-    const from = `${socket.remoteAddress}:${socket.remotePort}`;
+    const from = unmappedAddress(`${socket.remoteAddress}:${socket.remotePort}`);
     const shown = url?.replace(/([?&]token=)[^&]*/g, '$1<hidden>');
     this.logger.debug('Request finished', { method, url: shown, from, latency });
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
-import { joinHostPort, listenErrorText, messageOf, type Logger } from '@tribune/platform';
+import { joinHostPort, listenDualStack, listenErrorText, messageOf, type Logger } from '@tribune/platform';
 import type { HostPort } from '../network/address';
 import type { AgentApi } from './agent-api';
 import type { Identity } from './identity';
@@ -49,7 +49,7 @@ export class Listener {
     const { host, port } = listen;
     logger.info('starting listener', { listener: name, bind_addr: joinHostPort(host, port) });
     try {
-      await once(server.listen({ host: host || undefined, port }), 'listening');
+      await listenDualStack(host, (bound) => once(server.listen({ host: bound || undefined, port }), 'listening'));
     } catch (error) {
       return logger.error('listener stopped with error', { listener: name, error: listenErrorText(error) });
     }

@@ -68,17 +68,23 @@ export class AddressReader {
       // Consul resolves no names here, not even `localhost`.
       const host = withoutBrackets(word);
       if (isIP(host) === 0) this.report(key, `invalid IP address ${JSON.stringify(host)}`);
-      return port < 0 ? [] : [{ host, port }];
+      // The wildcard has the port at the IPv6 addresses, too.
+      const isCovered = isIP(host) === 6 && words.includes('0.0.0.0');
+      return port < 0 || isCovered ? [] : [{ host, port }];
     });
   }
 
-  /** The address to advertise when none is given: bind_addr itself, or the machine's only private (IPv6: public) address. */
-  advertised(bindHost: string): string {
+  /**
+   * The address to advertise when none is given: bind_addr itself, or the machine's only private (IPv6: public) address. A tagged
+   * address counts only where the machine has none or several.
+   */
+  advertised(bindHost: string, tagged: string | undefined): string {
     if (!isAny(bindHost)) return bindHost;
     const isV4 = isIP(bindHost) === 4;
     const wanted = isV4 ? 'private IPv4' : 'public IPv6';
     const found = (isV4 ? privateV4(this.interfaces()) : publicV6(this.interfaces())).map(({ ip }) => ip.address);
     if (found.length === 1) return found[0]!;
+    if (tagged !== undefined) return tagged;
     const many = `Multiple ${wanted} addresses found (${found.join(', ')})`;
     const what = found.length === 0 ? `No ${wanted} address found` : many;
     this.report('advertise_addr', `${what}. Please configure one with 'bind_addr' and/or 'advertise_addr'.`);

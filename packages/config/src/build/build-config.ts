@@ -122,10 +122,10 @@ function buildIdentity(given: DecodedAgent, machine: Machine, report: Report) {
 function buildAddresses(given: DecodedAgent, reader: AddressReader) {
   const { ports } = given;
   const bindHost = reader.bind(given.bind_addr);
-  const advertised = (...keys: (keyof DecodedAgent)[]): string =>
-    keys.map((key) => reader.dialable(key, given[key] as string)).find(Boolean) ?? '';
+  const tagged = familyAddresses(given, reader);
   const advertiseHost =
-    advertised('advertise_addr', 'advertise_addr_ipv4', 'advertise_addr_ipv6') || reader.advertised(bindHost);
+    reader.dialable('advertise_addr', given.advertise_addr) ||
+    reader.advertised(bindHost, tagged.lan_ipv4 ?? tagged.lan_ipv6);
   const clientHosts = reader.words('client_addr', given.client_addr);
   const listen = (key: 'http' | 'grpc' | 'dns'): readonly ListenAddress[] =>
     listenersOf(given, reader, key, ports[key]);
@@ -136,10 +136,9 @@ function buildAddresses(given: DecodedAgent, reader: AddressReader) {
   return {
     bindHost,
     advertiseHost,
-    advertiseWanHost:
-      advertised('advertise_addr_wan', 'advertise_addr_wan_ipv4', 'advertise_addr_wan_ipv6') || advertiseHost,
+    advertiseWanHost: reader.dialable('advertise_addr_wan', given.advertise_addr_wan) || advertiseHost,
     clientHosts,
-    taggedAddresses: { ...given.tagged_addresses, ...familyAddresses(given, reader) },
+    taggedAddresses: { ...given.tagged_addresses, ...tagged },
     http: listen('http'),
     grpc: listen('grpc'),
     dns: listen('dns') as readonly HostPort[],

@@ -6,7 +6,7 @@ export const networkTopics: readonly Topic[] = [
     meanings: {
       bind_addr:
         'The address on which the agent listens for other agents. Every address can be a template, such as `{{ GetInterfaceIP "eth0" }}`.',
-      client_addr: 'The addresses on which HTTP, gRPC and DNS listen, separated by spaces.',
+      client_addr: 'The addresses on which HTTP, gRPC and DNS listen, separated by spaces. Here and in `bind_addr`, `0.0.0.0` includes the IPv6 addresses of the machine.',
       'addresses.dns': 'Overrides `client_addr` for DNS.',
       'addresses.http': 'Overrides `client_addr` for HTTP. `unix:///path` is a Unix socket.',
       'addresses.https': 'The same for HTTPS.',
@@ -15,7 +15,7 @@ export const networkTopics: readonly Topic[] = [
       advertise_addr:
         "The address at which other agents reach this one, for example behind NAT. The default is `bind_addr`, or the machine's private address.",
       advertise_addr_ipv4:
-        "The node's IPv4 address on a dual-stack network, published as the tagged address `lan_ipv4`.",
+        "The node's IPv4 address on a dual-stack network, published as the tagged address `lan_ipv4`. It replaces `advertise_addr` only if the agent cannot choose an address itself.",
       advertise_addr_ipv6: 'The same for IPv6, as `lan_ipv6`.',
       advertise_addr_wan: 'The address at which other datacenters reach this node. The default is `advertise_addr`.',
       advertise_addr_wan_ipv4: 'The same for IPv4 on a dual-stack network, as `wan_ipv4`.',

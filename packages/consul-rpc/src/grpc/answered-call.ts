@@ -1,6 +1,6 @@
 import { Metadata, status, type handleUnaryCall, type ServerUnaryCall } from '@grpc/grpc-js';
 import { parseGoDuration } from '@tribune/http-api';
-import { messageOf } from '@tribune/platform';
+import { messageOf, unmappedAddress } from '@tribune/platform';
 import { RefusedCall } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
 
@@ -18,7 +18,7 @@ export const answeredCall =
   (call, done) => {
     const aborter = new AbortController();
     call.on('cancelled', () => aborter.abort());
-    answerTo(call.request)(optionsOf(call), aborter.signal, call.getPeer()).then(
+    answerTo(call.request)(optionsOf(call), aborter.signal, unmappedAddress(call.getPeer())).then(
       ([answer, meta]) => {
         if (meta) call.sendMetadata(metadataOf(meta));
         done(null, answer);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
 import { AccessError, type Grant } from '@tribune/acl';
-import { messageOf } from '@tribune/platform';
+import { messageOf, unmappedAddress } from '@tribune/platform';
 import type { Received, SubscribeProto } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import { isQualified } from '@tribune/tenancy';
@@ -85,7 +85,7 @@ export class Subscriptions {
   private sightings(subject: Subject, grant: Grant, call: SubscribeCall, signal: AbortSignal): AsyncIterable<Sighting> {
     const { api, state } = this.parts;
     if (subject.datacenter === '' && subject.peer === '') return localHealth(state, subject, grant, signal);
-    const agent = { node: '', address: call.getPeer() };
+    const agent = { node: '', address: unmappedAddress(call.getPeer()) };
     return farHealth(api, subject, { agent, token: call.request.Token, signal });
   }
 

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Startable } from '@tribune/platform';
+import { listenDualStack, type Clock, type Logger, type Startable } from '@tribune/platform';
 import type { DnsGatewayOptions } from '../options';
 import { isWildcard } from './local-addresses';
 import type { Answering } from './answering';
@@ -39,7 +39,7 @@ export class Listeners implements Startable {
     let { port } = this.options;
     try {
       for (const host of this.options.addresses) {
-        port = await this.listen(host, port);
+        port = await listenDualStack(host, (bound) => this.listen(bound, port));
       }
     } catch (thrown) {
       await this.stop();

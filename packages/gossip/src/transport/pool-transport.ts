@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { partitionOfPool } from '@tribune/model';
-import type { Count } from '@tribune/platform';
+import { listenDualStack, type Count } from '@tribune/platform';
 import type { Endpoint, Message, Ping, StateExchange } from '../core/messages';
 import type { StreamPingOutcome } from '../core/prober';
 import type { Packet } from '../core/ready';
@@ -197,19 +197,29 @@ export class PoolTransport {
         refused: () => this.metrics.ignored.inc({ pool, reason: 'connectionLimit' }),
       },
     );
-    const datagrams = new DatagramSocket(
-      address,
-      (packet, from) => this.packetReceived(packet, from),
-      () => this.metrics.ignored.inc({ pool, reason: 'unreachable' }),
-    );
     const port = await streams.open(this.options.port);
     try {
-      await datagrams.open(port);
+      const datagrams = await listenDualStack(address, (host) => this.openDatagrams(host, port));
+      Object.assign(this, { streams, datagrams, boundPort: port, packets: this.packetCodec(port) });
     } catch (error) {
-      await Promise.all([streams.close(), datagrams.close()]);
+      await streams.close();
       throw error;
     }
-    Object.assign(this, { streams, datagrams, boundPort: port, packets: this.packetCodec(port) });
+  }
+
+  private async openDatagrams(host: string, port: number): Promise<DatagramSocket> {
+    const datagrams = new DatagramSocket(
+      host,
+      (packet, from) => this.packetReceived(packet, from),
+      () => this.metrics.ignored.inc({ pool: this.options.pool, reason: 'unreachable' }),
+    );
+    try {
+      await datagrams.open(port);
+      return datagrams;
+    } catch (error) {
+      await datagrams.close();
+      throw error;
+    }
   }
 
   private packetCodec(defaultPort: number): PacketCodec {

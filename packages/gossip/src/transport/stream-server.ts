@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { listenDualStack, unmappedAddress } from '@tribune/platform';
 import type { Endpoint } from '../core/messages';
 import { stallAwareTimeout } from './stall-aware-timeout';
 import { StreamInbox } from './stream-inbox';
@@ -37,8 +38,7 @@ export class StreamServer {
 
   /** Returns the bound port. */
   async open(port: number): Promise<number> {
-    this.server.listen({ port, host: this.options.address });
-    await once(this.server, 'listening');
+    await listenDualStack(this.options.address, (host) => once(this.server.listen({ port, host }), 'listening'));
     return (this.server.address() as AddressInfo).port;
   }
 
@@ -64,7 +64,7 @@ export class StreamServer {
   }
 
   private read(socket: Socket): void {
-    const from = { host: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 };
+    const from = { host: unmappedAddress(socket.remoteAddress ?? ''), port: socket.remotePort ?? 0 };
     const inbox = new StreamInbox(this.options.label, this.options.isGuest);
     const fail = (error: unknown): void => void socket.end(this.handlers.failed(error, from, inbox.label) ?? '');
     const onData = (chunk: Buffer): void => {

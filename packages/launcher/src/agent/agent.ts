@@ -2,6 +2,7 @@ import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentCon
 import { levelOf, levelTags } from '@tribune/model';
 import {
   hostMetrics,
+  joinHostPort,
   messageOf,
   processMetrics,
   sleep,
@@ -339,7 +340,7 @@ export class Agent {
   private async awaitRemoval(): Promise<void> {
     const { clock } = this.ports;
     const deadlineMs = clock.monotonicMs() + Math.max(REMOVAL_WAIT_MS, this.config.keys.performance.leave_drain_time);
-    const own = `${advertisedRpcHost(this.config)}:${this.config.serverRpc.port}`;
+    const own = joinHostPort(advertisedRpcHost(this.config), this.config.serverRpc.port);
     while (clock.monotonicMs() < deadlineMs) {
       const { peers } = await this.composition.state.status();
       if (!peers.includes(own)) return;

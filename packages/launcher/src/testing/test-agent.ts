@@ -10,9 +10,9 @@ import { openDataFolder } from '../host/data-folder';
 
 const PORTS = 'ports { serf_wan = -1 }\n';
 
-/** The configuration with ports of the system's choice, except for an HTTP or gRPC port that was given. */
+/** The configuration with ports of the system's choice, except for an HTTP or gRPC port that was given. A wildcard `client_addr` counts for all. */
 function withAnyPorts(config: AgentConfig): AgentConfig {
-  const any = { host: '127.0.0.1', port: 0 };
+  const any = { host: config.clientHosts[0] === '0.0.0.0' ? '0.0.0.0' : '127.0.0.1', port: 0 };
   const isDefault = config.http.some((address) => 'port' in address && address.port === 8500);
   return {
     ...config,

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import type { Readiness, Startable } from '../lifecycle/startable';
 import type { Metrics } from '../metrics/metrics';
+import { listenDualStack } from '../network/dual-stack';
 
 /** A TCP port (0 lets the system choose; see {@link AdminServer.port}) or a Unix socket. */
 export type AdminServerOptions = { readonly host: string; readonly port: number } | { readonly path: string };
@@ -30,10 +31,11 @@ export class AdminServer implements Startable {
 
   async start(): Promise<void> {
     if (this.server.listening) return;
+    const { options } = this;
+    const listen = (address: AdminServerOptions): Promise<unknown> => once(this.server.listen(address), 'listening');
     // A process that was killed leaves its socket behind.
-    if ('path' in this.options) rmSync(this.options.path, { force: true });
-    this.server.listen(this.options);
-    await once(this.server, 'listening');
+    if ('path' in options) rmSync(options.path, { force: true });
+    await ('path' in options ? listen(options) : listenDualStack(options.host, (host) => listen({ ...options, host })));
   }
 
   async stop(): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { systemClock, type Logger } from '@tribune/platform';
+import { systemClock, unmappedAddress, type Logger } from '@tribune/platform';
 
 /** Time between two log lines about refused connections. */
 const REPORT_INTERVAL_MS = 10_000;
@@ -11,7 +11,7 @@ export class RefusalLog {
   constructor(private readonly logger: Logger) {}
 
   refuse(socket: Socket, reason: string): void {
-    const client = socket.remoteAddress;
+    const client = socket.remoteAddress && unmappedAddress(socket.remoteAddress);
     socket.destroy();
     const nowMs = systemClock.monotonicMs();
     if (nowMs < this.nextReportMs) return;

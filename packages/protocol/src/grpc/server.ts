@@ -12,18 +12,7 @@ import type { EventEmitter } from 'node:events';
 import type { Server as NetServer, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import {
-  ClientConnections,
-  CodedError,
-  joinHostPort,
-  messageOf,
-  type Logger,
-  type OtherConnections,
-  type Security,
-  type Startable,
-  type FastCounter,
-  type TransportSecurity,
-} from '@tribune/platform';
+import { ClientConnections, CodedError, joinHostPort, listenDualStack, messageOf, splitHostPort, type FastCounter, type Logger, type OtherConnections, type Security, type Startable, type TransportSecurity } from '@tribune/platform';
 import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';
@@ -177,7 +166,7 @@ export class GrpcServer implements Startable {
   async start(): Promise<void> {
     if (this.bound) return;
     const { address, furtherHosts = [], security } = this.options;
-    const open = this.opener();
+    const open = dualStack(this.opener());
     this.bound = await open(address);
     for (const host of furtherHosts) await open(joinHostPort(host, this.bound));
     const addresses = [address, ...furtherHosts].join(', ');
@@ -311,6 +300,14 @@ export class GrpcServer implements Startable {
     this.bound = 0;
   }
 }
+
+const dualStack =
+  (open: (address: string) => Promise<number>) =>
+  (address: string): Promise<number> => {
+    const target = splitHostPort(address);
+    if (target?.host !== '0.0.0.0') return open(address);
+    return listenDualStack(target.host, (host) => open(joinHostPort(host, target.port)));
+  };
 
 function bind(server: Server, address: string): Promise<number> {
   return new Promise((resolve, reject) =>

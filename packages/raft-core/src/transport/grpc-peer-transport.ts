@@ -1,5 +1,5 @@
 import { Metadata, status, type Client, type ClientWritableStream, type requestCallback } from '@grpc/grpc-js';
-import { messageOf, type Clock, type Logger, type Security } from '@tribune/platform';
+import { messageOf, unmappedAddress, type Clock, type Logger, type Security } from '@tribune/platform';
 import {
   openClient,
   serveDirectly,
@@ -231,7 +231,7 @@ export class GrpcPeerTransport implements PeerTransport {
     this.nextReportMs = nowMs + REPORT_INTERVAL_MS;
     this.collaborators.logger.warn('rejected a connection: it does not come from the server that it names', {
       server,
-      remote: stream.getPeer(),
+      remote: unmappedAddress(stream.getPeer()),
     });
   }
 

@@ -2,6 +2,7 @@ import { ServerInterceptingCall, status, type ServerInterceptor } from '@grpc/gr
 import type { AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
 import { ownChange, tokenOf } from '@tribune/protocol';
+import { unmappedAddress } from '@tribune/platform';
 import type { AuditLog } from '../../http/audit-log';
 
 /** The log names the address itself. */
@@ -19,7 +20,7 @@ export function auditInterceptor(log: AuditLog, access: AccessControl): ServerIn
               type: 'GRPCEvent',
               operation: path.slice(path.lastIndexOf('/') + 1),
               endpoint: path,
-              remote_addr: call.getPeer(),
+              remote_addr: unmappedAddress(call.getPeer()),
               user_agent: String(metadata.get('user-agent')[0] ?? ''),
               host: String(metadata.get(':authority')[0] ?? ''),
             } as const;

@@ -1,0 +1,41 @@
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { joinHostPort } from '@tribune/platform';
+import { TestAgent, until } from '../src/testing/test-agent';
+
+const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
+const HOSTS = hasIpv6 ? ['127.0.0.1', '::1'] : ['127.0.0.1'];
+
+let own: TestAgent;
+beforeAll(async () => {
+  own = new TestAgent('node_name = "both" client_addr = "0.0.0.0"', '-dev');
+  await own.agent.start();
+  await until(
+    () => own.get<unknown[]>('/v1/catalog/nodes'),
+    (nodes) => Array.isArray(nodes) && nodes.length > 0,
+  );
+});
+afterAll(() => own.stop());
+
+describe.each(HOSTS)('an agent at 0.0.0.0, asked at %s,', (host) => {
+  it.each(['http', 'grpc', 'dns', 'serverRpc', 'serfLan'] as const)('accepts TCP connections for %s', async (name) => {
+    const socket = connect(own.agent.listening()[name]!, host);
+    await once(socket, 'connect');
+    socket.destroy();
+  });
+
+  it('answers DNS queries over UDP', async () => {
+    const resolver = new Resolver();
+    resolver.setServers([joinHostPort(host, own.agent.listening().dns)]);
+    expect(await resolver.resolve4('both.node.consul')).toEqual(['127.0.0.1']);
+  });
+
+  it('has the UDP port of gossip', async () => {
+    const socket = createSocket(host === '::1' ? 'udp6' : 'udp4');
+    const bound = once(socket.bind(own.agent.listening().serfLan, host), 'listening');
+    await expect(bound.finally(() => socket.close())).rejects.toMatchObject({ code: 'EADDRINUSE' });
+  });
+});
