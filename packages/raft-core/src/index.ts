@@ -6,6 +6,7 @@ export { createRaftServer, type RaftServer } from './server/raft-server';
 export { validateServerOptions, type RaftServerOptions } from './server/options';
 export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
 export { serverId } from './storage/server-id';
+export { wasSoleVoter } from './storage/head-file';
 export { RaftNode } from './node/raft-node';
 export type { ReadIndexOutcome } from './node/outcomes';
 export type { StateMachine } from './node/state-machine';

@@ -23,4 +23,6 @@ test('a server that was off for too long does not start again', async () => {
   server().check(HOUR_MS);
   clock.advance(2_000);
   expect(() => server().check(HOUR_MS)).toThrow(/offline for more than .* server_rejoin_age_max \(1h0m0s\)/);
+  expect(() => server().check(HOUR_MS)).toThrow('keep the data and raise');
+  expect(() => server().check(HOUR_MS, () => true)).not.toThrow();
 });

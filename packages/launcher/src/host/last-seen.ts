@@ -2,6 +2,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatGoDuration } from '@tribune/http-api';
 import { CodedError, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
+import type * as RaftModule from '@tribune/raft-core';
 
 class ServerTooOldError extends CodedError<{ code: 'SERVER_OFFLINE_TOO_LONG' }> {}
 
@@ -16,20 +17,21 @@ export class LastSeen implements Startable {
   private timer: { cancel(): void } | undefined;
 
   constructor(
-    dataPath: string,
+    private readonly dataPath: string,
     private readonly ports: { readonly clock: Clock; readonly logger: Logger },
   ) {
     this.path = join(dataPath, 'server_metadata.json');
   }
 
-  /** Throws when the server was off for longer than `ageMaxMs`. */
-  check(ageMaxMs: number): void {
+  /** Throws when the server was off for longer than `ageMaxMs`, unless it was the only voter: then nobody has gone on without it. */
+  check(ageMaxMs: number, wasSoleVoter = (): boolean => this.wasSoleVoter()): void {
     const atS = this.read();
-    if (atS === undefined || this.ports.clock.wallMs() - atS * 1000 <= ageMaxMs) return;
+    if (atS === undefined || this.ports.clock.wallMs() - atS * 1000 <= ageMaxMs || wasSoleVoter()) return;
     throw new ServerTooOldError(
       { code: 'SERVER_OFFLINE_TOO_LONG' },
       'refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max ' +
-        `(${formatGoDuration(ageMaxMs * 1e6)}) - consider wiping your data dir`,
+        `(${formatGoDuration(ageMaxMs * 1e6)}) - if other servers have kept the cluster running, replace this one; ` +
+        'if they were off, too, keep the data and raise server_rejoin_age_max',
     );
   }
 
@@ -43,6 +45,10 @@ export class LastSeen implements Startable {
     this.timer.cancel();
     this.timer = undefined;
     this.write();
+  }
+
+  private wasSoleVoter(): boolean {
+    return (require('@tribune/raft-core') as typeof RaftModule).wasSoleVoter(this.dataPath);
   }
 
   private read(): number | undefined {

@@ -1,7 +1,7 @@
 import type { MembershipChange } from '../core/membership';
 import type { PeerStatus } from '../node/outcomes';
 import type { GossipServer } from '../server/lan-members';
-import { DutyWorld } from '../testing/duty-world';
+import { DutyWorld, nodeCommand, sessionCommand } from '../testing/duty-world';
 import { serverMember } from '../testing/fake-membership';
 import { autopilotDefaults, type AutopilotSettings } from './autopilot-settings';
 import { CleanUpDeadServers, deadServers } from './clean-up-dead-servers';
@@ -113,5 +113,34 @@ test('marks failed servers as left in gossip within ten seconds, only on the lea
   duty.end();
   await world.settle(60_000);
   expect([left, removed]).toEqual([['d'], ['d-id']]);
+  await world.members.stop();
+});
+
+test('a dead server with a session loses its vote at once, and its node when the session has ended', async () => {
+  const world = new DutyWorld();
+  const left: string[] = [];
+  let configured = peers(4);
+  const control = {
+    status: () => ({ id: 'a-id', peers: configured }) as never,
+    changeMembership: async ([change]: readonly MembershipChange[]) => {
+      configured = configured.filter(({ id }) => id !== (change as { id: string }).id);
+      return { kind: 'changed', index: 1 } as const;
+    },
+  };
+  const duty = new CleanUpDeadServers(control, world.members, () => autopilotDefaults, {
+    ...world.collaborators,
+    forceLeave: async (name) => void left.push(name),
+  });
+  await world.join(...NAMES.slice(0, 4).map((name, i) => serverMember({ name, id: `${name}-id`, rpcPort: i + 1 })));
+  world.apply(nodeCommand('d'));
+  world.apply(sessionCommand('lock', { node: 'd', ttl: '120s' }));
+  duty.begin();
+  world.pool.setStatus('d', 'failed');
+  await world.settle(60_500);
+  expect([configured, left]).toEqual([peers(3), []]);
+  world.apply({ type: 'session-destroy', id: 'lock' });
+  await world.settle(10_000);
+  expect(left).toEqual(['d']);
+  duty.end();
   await world.members.stop();
 });

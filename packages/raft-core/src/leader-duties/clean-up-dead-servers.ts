@@ -1,20 +1,20 @@
 import { messageOf, type Timer } from '@tribune/platform';
+import type { StoredName } from '@tribune/tenancy';
 import { majorityOf } from '../core/quorum';
 import type { NodeStatus, PeerStatus } from '../node/outcomes';
 import type { GossipServer, LanMembers } from '../server/lan-members';
 import type { AutopilotSettings } from './autopilot-settings';
 import type { Duty, DutyCollaborators } from './duty';
 import type { PeerControl } from './maintain-peers';
+import { isSilent } from './server-health';
 
 /** Consul's autopilot interval. */
 const INTERVAL_MS = 10_000;
-/** A peer that has answered the leader within this time is not dead, whatever gossip says: it notices a return later. */
-const SILENT_MS = 5_000;
 
 /** A failed peer. Without a name gossip does not know it: its successor uses the name, or all servers were restarted. */
 export interface DeadServer {
   readonly id: string;
-  readonly name: string | undefined;
+  readonly name: StoredName | undefined;
 }
 
 /**
@@ -28,7 +28,7 @@ export function deadServers(
 ): readonly DeadServer[] {
   if (!cleanupDeadServers) return [];
   const isDead = (peer: PeerStatus): boolean => peer.id !== own && isGone(peer, servers);
-  const nameOf = (id: string): string | undefined => servers.find((server) => server.id === id)?.name;
+  const nameOf = (id: string): StoredName | undefined => servers.find((server) => server.id === id)?.name;
   const voters = peers.filter(({ suffrage }) => suffrage === 'voter');
   const deadVoters = voters.filter(isDead);
   const remaining = voters.length - deadVoters.length;
@@ -38,15 +38,16 @@ export function deadServers(
 }
 
 /** It does not answer the leader, and gossip has noticed. */
-export function isGone({ id, lastContactMs = Infinity }: PeerStatus, servers: readonly GossipServer[]): boolean {
-  return lastContactMs >= SILENT_MS && servers.every((server) => server.id !== id || server.status === 'failed');
+export function isGone(peer: PeerStatus, servers: readonly GossipServer[]): boolean {
+  return isSilent(peer) && servers.every((server) => server.id !== peer.id || server.status === 'failed');
 }
 
 const isLearner = ({ suffrage }: PeerStatus): boolean => suffrage === 'learner';
 
 /**
  * Removes failed servers, so that they do not count for the quorum after they were replaced. Those that gossip knows are only
- * marked as left there; other duties then update Raft and the catalog.
+ * marked as left there; other duties then update Raft and the catalog. That ends the sessions of the node, so a server with sessions
+ * that outlast its failure first leaves only Raft.
  */
 export class CleanUpDeadServers implements Duty {
   readonly name = 'clean-up-dead-servers';
@@ -56,7 +57,7 @@ export class CleanUpDeadServers implements Duty {
     private readonly control: PeerControl,
     private readonly members: LanMembers,
     private readonly settings: () => AutopilotSettings,
-    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'logger'> & {
+    private readonly collaborators: Pick<DutyCollaborators, 'clock' | 'logger' | 'view'> & {
       readonly forceLeave: (name: string) => Promise<unknown>;
     },
   ) {}
@@ -73,17 +74,35 @@ export class CleanUpDeadServers implements Duty {
   }
 
   private async work(): Promise<void> {
-    const { logger } = this.collaborators;
     if (!this.members.isComplete) return;
-    for (const { name, id } of deadServers(this.control.status(), this.members.servers(), this.settings())) {
+    for (const server of deadServers(this.control.status(), this.members.servers(), this.settings())) {
       // A removal takes seconds: the next server may have returned meanwhile.
-      if (!this.isStillGone(id)) continue;
-      logger.warn('removing a dead server', { node: name, id });
-      // The next round tries again.
-      await this.remove({ name, id }).catch((error: unknown) =>
-        logger.warn('a dead server could not be removed', { node: name, id, reason: messageOf(error) }),
-      );
+      if (this.isStillGone(server.id)) await this.tryToRemove(server);
     }
+    for (const { name } of this.members.servers()) {
+      const member = this.members.get(name);
+      const server = member && this.members.server(member);
+      if (server && this.isLeftOver(server)) await this.tryToRemove(server);
+    }
+  }
+
+  /** It has failed, and neither Raft nor a session needs it. */
+  private isLeftOver({ id, name, status }: GossipServer): boolean {
+    if (status !== 'failed' || !this.settings().cleanupDeadServers || this.hasSessions(name)) return false;
+    return this.control.status().peers.every((peer) => peer.id !== id);
+  }
+
+  private hasSessions(node: StoredName): boolean {
+    return this.collaborators.view.tables.sessions.onNode(node).length > 0;
+  }
+
+  /** After a failure, the next round tries again. */
+  private async tryToRemove({ name, id }: DeadServer): Promise<void> {
+    const { logger } = this.collaborators;
+    logger.warn('removing a dead server', { node: name, id });
+    await this.remove({ name, id }).catch((error: unknown) =>
+      logger.warn('a dead server could not be removed', { node: name, id, reason: messageOf(error) }),
+    );
   }
 
   private isStillGone(id: string): boolean {
@@ -92,7 +111,7 @@ export class CleanUpDeadServers implements Duty {
   }
 
   private async remove({ name, id }: DeadServer): Promise<void> {
-    if (name !== undefined) return void (await this.collaborators.forceLeave(name));
+    if (name !== undefined && !this.hasSessions(name)) return void (await this.collaborators.forceLeave(name));
     const outcome = await this.control.changeMembership([{ kind: 'remove', id }]);
     if (outcome.kind !== 'changed') throw new Error('reason' in outcome ? outcome.reason : outcome.kind);
   }

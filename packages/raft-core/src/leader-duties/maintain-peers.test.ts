@@ -229,7 +229,7 @@ describe('Raft peers', () => {
   });
 
   it('are replaced in one step when a server returns to its address without its data', async () => {
-    group.peers.push(voter('old-id', 2));
+    group.peers.push({ ...voter('old-id', 2), lastContactMs: 5_000 });
     await world.join(server('a', 1), server('b', 2));
     duty.begin();
     await world.settle();
@@ -237,6 +237,15 @@ describe('Raft peers', () => {
       { kind: 'remove', id: 'old-id' },
       { kind: 'addLearner', server: { id: 'b-id', address: '127.0.0.1:2' } },
     ]);
+  });
+
+  it('stay while they answer, though old gossip names an earlier server at their address', async () => {
+    group.peers.push(voter('b-id', 2), voter('c-id', 3));
+    await world.join(server('a', 1), server('b', 2), server('c', 3));
+    duty.begin();
+    world.pool.set(serverMember({ name: 'b', id: 'earlier-id', rpcPort: 2 }));
+    await world.settle(60_000);
+    expect(group.changes).toEqual([]);
   });
 
   it('keep the vote of one whose address another server has now', async () => {

@@ -5,7 +5,7 @@ import type { Server } from '../core/message';
 import type { MembershipOutcome, NodeStatus, PeerStatus, TransferOutcome } from '../node/outcomes';
 import type { GossipServer, LanMembers } from '../server/lan-members';
 import type { Duty, DutyCollaborators } from './duty';
-import type { ServerHealthRecord } from './server-health';
+import { isSilent, type ServerHealthRecord } from './server-health';
 import type { ServerVotes } from './server-votes';
 
 /** What this duty needs from consensus. */
@@ -150,9 +150,12 @@ export function nextStep(
   for (const { id, rpcAddress: address } of alive) {
     const peer = peers.find((candidate) => candidate.id === id);
     const server = { id, address };
-    if (!peer) return change(...replacedBy(server, servers, peers), { kind: 'addLearner', server });
-    if (peer.address !== address)
-      return change({ kind: peer.suffrage === 'voter' ? 'addVoter' : 'addLearner', server });
+    if (peer?.address === address) continue;
+    if (peer) return change({ kind: peer.suffrage === 'voter' ? 'addVoter' : 'addLearner', server });
+    const replaced = replacedBy(server, servers, peers);
+    // While a peer answers at the address, the other id is old gossip about an earlier server.
+    if (!replaced.every(isSilent)) continue;
+    return change(...replaced.map(({ id }) => ({ kind: 'remove', id }) as const), { kind: 'addLearner', server });
   }
   const isLeft = ({ id }: PeerStatus): boolean => id !== status.id && !isAlive(id) && hasLeft(id, servers, gone);
   const left = peers.find(isLeft);
@@ -175,10 +178,9 @@ function replacedBy(
   { address }: Server,
   servers: readonly GossipServer[],
   peers: readonly PeerStatus[],
-): readonly MembershipChange[] {
+): readonly PeerStatus[] {
   const isKnown = (id: string): boolean => servers.some((server) => server.id === id);
-  const replaced = peers.filter((peer) => peer.address === address && !isKnown(peer.id));
-  return replaced.map(({ id }) => ({ kind: 'remove', id }));
+  return peers.filter((peer) => peer.address === address && !isKnown(peer.id));
 }
 
 /** It uses the id of another server that is alive at its configured address: its data directory is a copy. */

@@ -55,6 +55,16 @@ describe('members in the catalog', () => {
     expect(tables().nodes.get('leader')).toMatchObject({ taggedAddresses: { lan: '127.0.0.1' }, meta: { rack: '1' } });
   });
 
+  it('lose the service consul when a server returns as a client agent', async () => {
+    await world.join(serverMember({ name: 'former', id: 'former-id', rpcPort: 8300 }));
+    duty.begin();
+    await world.settle();
+    expect(tables().services.onNode('former')).toHaveLength(1);
+    world.pool.set(client('former'));
+    await world.settle();
+    expect([tables().services.onNode('former'), health('former')]).toEqual([[], 'passing: Agent alive and reachable']);
+  });
+
   it('are written 64 at a time, but never two with the same id together', async () => {
     const renamed = member('renamed', { tags: client('c99').tags });
     await world.join(...Array.from({ length: 100 }, (_, i) => client(`c${i}`)), renamed);

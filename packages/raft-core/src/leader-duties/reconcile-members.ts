@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
-import { SERF_HEALTH_CHECK_ID, type Node } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, servingTags, type Node } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
 import { displayName, readable, type StoredName } from '@tribune/tenancy';
 import type { LanMembers, MemberChange, NodeMember } from '../server/lan-members';
@@ -95,8 +95,22 @@ export class ReconcileMembers implements Duty {
 
   private async reconcile(change: MemberChange): Promise<void> {
     for (const node of this.formerHolders(change)) await this.releaseId(node);
+    if (this.isFormerServer(change)) await this.removeServerService(change.member.name);
     const command = this.commandFor(change);
     if (command) await this.write(command, change.member.name);
+  }
+
+  /** It runs as a client agent now. Agents never remove the service that a leader has registered for a server. */
+  private isFormerServer({ member }: MemberChange): boolean {
+    if (member.status !== 'alive' || servingTags(member.tags).role !== 'node') return false;
+    return this.collaborators.view.tables.services.get(member.name, CONSUL_SERVICE_NAME)?.meta?.raft_version !== undefined;
+  }
+
+  private async removeServerService(node: StoredName): Promise<void> {
+    const { logger, propose } = this.collaborators;
+    logger.info('a server has become a client agent', { node: displayName(node) });
+    // If it fails, the next full round tries again.
+    await propose({ type: 'deregister', node, serviceId: CONSUL_SERVICE_NAME }, 'node is no longer a server');
   }
 
   /**

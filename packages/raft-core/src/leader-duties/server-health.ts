@@ -13,6 +13,11 @@ export interface ServerHealth {
   readonly stableSinceMs: number;
 }
 
+/** A peer that has answered the leader within this time is not dead, whatever gossip says: its account can be old. */
+const SILENT_MS = 5_000;
+
+export const isSilent = ({ lastContactMs = Infinity }: PeerStatus): boolean => lastContactMs >= SILENT_MS;
+
 interface Observed {
   readonly health: ServerHealth;
   /** The same time as `stableSinceMs`, on the monotonic clock. */

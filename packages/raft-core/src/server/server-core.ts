@@ -10,6 +10,7 @@ import type { NodeEvent } from '../node/outcomes';
 import { RaftNode } from '../node/raft-node';
 import { BallastFile } from '../storage/ballast';
 import { FileSnapshotStore } from '../storage/file-snapshot-store';
+import { headFileIn } from '../storage/head-file';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
 import { Admission } from './admission/admission';
@@ -211,7 +212,7 @@ export function storesOf({ options, dataDir, collaborators: { logger } }: Server
     logStore: new LevelLogStore({
       directory: join(dataDir, 'log'),
       serverId: options.id,
-      headFile: join(options.identityDir ?? dataDir, 'raft-head'),
+      headFile: headFileIn(options.identityDir ?? dataDir),
     }),
     snapshotStore: new FileSnapshotStore(join(dataDir, 'snapshots'), logger.child('snapshot')),
   };

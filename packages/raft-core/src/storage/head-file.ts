@@ -10,6 +10,7 @@
  * Two slots are written in turn, so that an incomplete write damages only one.
  */
 import { closeSync, existsSync, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
 import { decodeHead, type LogHead } from './log-head';
 import { isUnknownFormat } from './storage-error';
 
@@ -25,6 +26,11 @@ export function readHeadFile(path: string): LogHead | undefined {
     file.close();
   }
 }
+
+export const headFileIn = (directory: string): string => join(directory, 'raft-head');
+
+/** Whether the stopped server with this `identityDir` was the only voter of its cluster. */
+export const wasSoleVoter = (directory: string): boolean => readHeadFile(headFileIn(directory))?.isSoleVoter === true;
 
 export function newerOf(a: LogHead | undefined, b: LogHead | undefined): LogHead | undefined {
   return a && b ? (a.sequence >= b.sequence ? a : b) : (a ?? b);
