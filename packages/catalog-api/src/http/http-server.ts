@@ -5,7 +5,13 @@ import { createServer as createSecureServer } from 'node:https';
 import { Server as NetServer, type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { listenDualStack, takesReservedDescriptor, type Logger, type Security, type Startable } from '@tribune/platform';
+import {
+  listenDualStack,
+  takesReservedDescriptor,
+  type Logger,
+  type Security,
+  type Startable,
+} from '@tribune/platform';
 import type { HttpAddress, HttpLimits } from './options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';

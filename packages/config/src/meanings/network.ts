@@ -6,7 +6,8 @@ export const networkTopics: readonly Topic[] = [
     meanings: {
       bind_addr:
         'The address on which the agent listens for other agents. Every address can be a template, such as `{{ GetInterfaceIP "eth0" }}`.',
-      client_addr: 'The addresses on which HTTP, gRPC and DNS listen, separated by spaces. Here and in `bind_addr`, `0.0.0.0` includes the IPv6 addresses of the machine.',
+      client_addr:
+        'The addresses on which HTTP, gRPC and DNS listen, separated by spaces. Here and in `bind_addr`, `0.0.0.0` includes the IPv6 addresses of the machine.',
       'addresses.dns': 'Overrides `client_addr` for DNS.',
       'addresses.http': 'Overrides `client_addr` for HTTP. `unix:///path` is a Unix socket.',
       'addresses.https': 'The same for HTTPS.',

@@ -12,7 +12,20 @@ import type { EventEmitter } from 'node:events';
 import type { Server as NetServer, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { ClientConnections, CodedError, joinHostPort, listenDualStack, messageOf, splitHostPort, type FastCounter, type Logger, type OtherConnections, type Security, type Startable, type TransportSecurity } from '@tribune/platform';
+import {
+  ClientConnections,
+  CodedError,
+  joinHostPort,
+  listenDualStack,
+  messageOf,
+  splitHostPort,
+  type FastCounter,
+  type Logger,
+  type OtherConnections,
+  type Security,
+  type Startable,
+  type TransportSecurity,
+} from '@tribune/platform';
 import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';

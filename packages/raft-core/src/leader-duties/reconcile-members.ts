@@ -103,7 +103,9 @@ export class ReconcileMembers implements Duty {
   /** It runs as a client agent now. Agents never remove the service that a leader has registered for a server. */
   private isFormerServer({ member }: MemberChange): boolean {
     if (member.status !== 'alive' || servingTags(member.tags).role !== 'node') return false;
-    return this.collaborators.view.tables.services.get(member.name, CONSUL_SERVICE_NAME)?.meta?.raft_version !== undefined;
+    return (
+      this.collaborators.view.tables.services.get(member.name, CONSUL_SERVICE_NAME)?.meta?.raft_version !== undefined
+    );
   }
 
   private async removeServerService(node: StoredName): Promise<void> {
