@@ -35,6 +35,7 @@ export { readLimited } from './network/read-limited';
 export { useHostResolver } from './names/process-lookup';
 export { libc, type Libc } from './child/libc';
 export { makeFolder } from './files/make-folder';
+export { replacePrivateFile } from './files/replace-file';
 export { scratchDirectory } from './files/scratch-directory';
 export { endProcess } from './lifecycle/process';
 export { runService, type OnShutdown } from './lifecycle/service-main';

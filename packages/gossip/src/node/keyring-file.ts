@@ -1,7 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { CodedError } from '@tribune/platform';
+import { CodedError, replacePrivateFile } from '@tribune/platform';
 import type { KeyStore } from '../serf/key-operations';
 import { Keyring, keyProblem } from '../transport/keyring/keyring';
 
@@ -43,8 +42,7 @@ function writeKeys(path: string, keyring: Keyring): void {
     undefined,
     2,
   );
-  writeFileSync(`${path}.tmp`, text, { mode: 0o600 });
-  renameSync(`${path}.tmp`, path);
+  replacePrivateFile(path, text);
 }
 
 /** The keyring for cluster-wide operations. */

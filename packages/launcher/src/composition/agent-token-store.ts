@@ -1,6 +1,6 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf, type Logger } from '@tribune/platform';
+import { messageOf, replacePrivateFile, type Logger } from '@tribune/platform';
 import { AGENT_TOKENS, type AgentTokenName, type AgentTokens, type AgentTokenSecrets } from '@tribune/protocol';
 
 export interface AgentTokenOptions {
@@ -83,8 +83,7 @@ export class AgentTokenStore implements AgentTokens {
 
   private save(path: string): void {
     const stored = Object.fromEntries(Object.entries(this.changed).filter(([, secret]) => secret !== ''));
-    writeFileSync(`${path}.tmp`, JSON.stringify(stored), { mode: 0o600 });
-    renameSync(`${path}.tmp`, path);
+    replacePrivateFile(path, JSON.stringify(stored));
   }
 }
 

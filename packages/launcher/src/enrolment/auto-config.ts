@@ -1,7 +1,14 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseHostPort, type AgentConfig } from '@tribune/config';
-import { fileErrorText, joinHostPort, type IssuedCertificate, type Logger, makeFolder } from '@tribune/platform';
+import {
+  fileErrorText,
+  joinHostPort,
+  type IssuedCertificate,
+  type Logger,
+  makeFolder,
+  replacePrivateFile,
+} from '@tribune/platform';
 import { discoverAddresses } from '../host/discovery';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
 
@@ -74,6 +81,5 @@ function readKept(path: string): ReceivedConfig | undefined {
 
 function keep(path: string, received: ReceivedConfig): void {
   makeFolder(dirname(path), 0o755);
-  writeFileSync(`${path}.tmp`, JSON.stringify(received), { mode: 0o600 });
-  renameSync(`${path}.tmp`, path);
+  replacePrivateFile(path, JSON.stringify(received));
 }
