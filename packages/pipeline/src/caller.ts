@@ -53,10 +53,11 @@ export class Caller implements Requester {
     }
   }
 
-  /** Resolves the token for {@link tenant}. Never throws, because a request that names its tenant may need no token. */
-  findTenant(): void | Promise<void> {
+  /** Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token. */
+  findTenant(fence?: Promise<void>): void | Promise<void> {
     const found = (grant: Grant): void => void (this.found = grant);
     const failed = (error: unknown): void => void (this.found = { error });
+    if (fence) return fence.then(() => this.findTenant(), failed);
     try {
       const grant = this.grant();
       return grant instanceof Promise ? grant.then(found, failed) : found(grant);

@@ -11,8 +11,20 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
   };
 };
 
-/** Finds the tenant of the token, which is that of a request that names none. */
-export const tokenTenant: Stage<Operation> = (_parts, next) => (operation) => {
-  const found = operation.hasTenants ? operation.caller.findTenant() : undefined;
-  return found ? found.then(() => next(operation)) : next(operation);
-};
+/**
+ * Finds the tenant of the token, which is that of a request that names none. The handler needs it before the read's fence, so
+ * a token that is unknown here takes a fence of its own: it may just have been created.
+ */
+export const tokenTenant: Stage<Operation> =
+  ({ fence }, next) =>
+  (operation) => {
+    if (!operation.hasTenants) return next(operation);
+    const { caller, reach } = operation;
+    const mayBeNew = !worksWithoutLeader(reach) && caller.isUnknown();
+    const found = caller.findTenant(mayBeNew ? fence.pass() : undefined);
+    return found ? found.then(() => next(operation)) : next(operation);
+  };
+
+/** The agent's own routes, and those for status and operators, need no tenant from the state and must not wait in an outage. */
+const worksWithoutLeader = ({ answeredBy, tenancy, limitedAs }: Operation['reach']): boolean =>
+  answeredBy === 'agent' || (tenancy === 'none' && limitedAs === 'none');

@@ -1,4 +1,4 @@
-import { TOKENS, withCluster } from './outside-jest';
+import { NAMESPACE, TOKENS, withCluster } from './outside-jest';
 
 test('a client agent without servers fails default reads, and serves stale ones', () =>
   withCluster({ seed: 1 }, async ({ clientAgents: [agent], servers, clients, timeline }) => {
@@ -8,4 +8,35 @@ test('a client agent without servers fails default reads, and serves stale ones'
     await timeline.sleep(30_000);
     expect((await read('/health/service/local')).status).toBe(500);
     expect((await read('/health/service/local?stale')).status).toBe(200);
+  }));
+
+test('a follower that has not applied a new token yet accepts it', () =>
+  withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
+    const { servers, clients, network } = cluster;
+    const { text: address } = await cluster.insist({ path: '/status/leader', token: TOKENS.operator });
+    const leader = servers.find(({ machine }) => address.includes(machine.address));
+    const follower = servers.find((server) => server !== leader);
+    const repair = network.cut(leader.machine, follower.machine);
+    const body = { Namespace: NAMESPACE, Policies: [{ Name: 'application' }] };
+    const { text } = await cluster.insist({ method: 'PUT', path: '/acl/token', token: TOKENS.operator, body }, leader);
+    const token = (JSON.parse(text) as { SecretID: string }).SecretID;
+    cluster.timeline.after(50, repair);
+    const responses = await Promise.all([
+      clients.http(follower, { path: '/kv/missing', token }),
+      clients.http(follower, { method: 'PUT', path: '/kv/new', token }),
+      clients.http(follower, { method: 'PUT', path: '/txn', token, body: [{ KV: { Verb: 'set', Key: 'new' } }] }),
+      clients.call(follower, { service: 'tribune.kv.v1.KV', method: 'Get', token, request: { key: 'new' } }),
+      clients.http(follower, { path: '/kv/missing', token: 'unknown' }),
+    ]);
+    expect(responses).toMatchObject([{ status: 404 }, { status: 200 }, { status: 200 }, { code: 0 }, { status: 403 }]);
+  }));
+
+test('an agent starts again after a power failure that follows its first start', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 0 }, async (cluster) => {
+    const [server] = cluster.servers;
+    server.machine.losePower();
+    await cluster.timeline.sleep(1_000);
+    server.start();
+    const { text } = await cluster.insist({ path: '/operator/keyring', token: TOKENS.operator });
+    expect(text).toContain('"Keys"');
   }));
