@@ -61,6 +61,6 @@ export class SimAgent {
     started.require<typeof Files>('node:fs').writeFileSync(CONFIG_FILE, JSON.stringify(this.settings));
     const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${CONFIG_FILE}`]);
     if (code === 0 && this.isStopping) started.kill();
-    else started.fail(new Error(`the agent has exited with code ${code}`));
+    else started.fail(new Error([`the agent has exited with code ${code}`, ...started.lastLines].join('\n    ')));
   }
 }

@@ -53,6 +53,15 @@ export interface IndexReading {
   readonly index: number;
 }
 
+/** An HTTP request with the applications' token that got an error, or no response. */
+export interface Failure {
+  readonly request: string;
+  readonly agent: string;
+  readonly sentMs: number;
+  readonly status: number;
+  readonly text: string;
+}
+
 /** A token that existed for a while. Times that have not come are Infinity. */
 export interface TokenLife {
   readonly createdMs: number;
@@ -105,6 +114,7 @@ export class History {
   readonly readings: Reading[] = [];
   readonly subscriptions: Subscription[] = [];
   readonly indexes: IndexReading[] = [];
+  readonly failures: Failure[] = [];
   readonly tokens = new Map<string, TokenLife>();
   readonly tenures: Tenure[] = [];
   readonly censuses: Census[] = [];

@@ -83,14 +83,14 @@ async function exercise(cluster: Cluster, { seconds = 120, faults }: AgentsRun):
 /** Each agent has readers of its own, so that one that hangs does not keep them from the others. */
 function startApplications(workload: Workload): Promise<void>[] {
   return [
-    ...SUBJECTS.map((subject) => workload.repeat(2_500, () => writeNext(workload, subject))),
+    ...SUBJECTS.map((subject) => workload.repeat(4_000, () => writeNext(workload, subject))),
     ...[1, 2, 3].map((client) => useRegisters(workload, client)),
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
     rotateTokens(workload),
     ...workload.cluster.agents.flatMap((agent) => [
-      ...times(agent.isServer ? 1 : 3, () => workload.repeat(1_000, () => readAny(workload, agent))),
-      ...times(agent.isServer ? 3 : 6, () => workload.repeat(1_500, () => subscribeToAny(workload, agent))),
-      workload.repeat(5_000, () => takeCensus(workload, agent)),
+      ...times(agent.isServer ? 1 : 3, () => workload.repeat(2_000, () => readAny(workload, agent))),
+      ...times(agent.isServer ? 3 : 6, () => workload.repeat(2_500, () => subscribeToAny(workload, agent))),
+      workload.repeat(12_000, () => takeCensus(workload, agent)),
     ]),
   ];
 }

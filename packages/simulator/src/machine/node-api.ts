@@ -52,10 +52,9 @@ class IdleObserver {
 }
 
 function processOf(owner: SimProcess, uptimeMs: () => number): object {
-  const { machine, timeline } = owner;
   const output = new Writable({
     write(bytes: Buffer, _encoding, done): void {
-      if (owner.isAlive) for (const line of bytes.toString().split('\n')) if (line) timeline.log(machine.name, line);
+      for (const line of bytes.toString().split('\n')) if (line) owner.print(line);
       done();
     },
   });

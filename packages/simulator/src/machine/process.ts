@@ -11,6 +11,8 @@ export class SimProcess implements Actor {
   readonly signals = new EventEmitter();
   /** The error that nothing caught, and that therefore ended the process. */
   uncaught: { readonly error: unknown } | undefined;
+  /** The last lines that it has printed. */
+  lastLines: readonly string[] = [];
   isAlive = true;
   timerCount = 0;
   socketCount = 0;
@@ -60,6 +62,12 @@ export class SimProcess implements Actor {
   atExit(cleanup: () => void): () => void {
     if (this.isAlive) this.cleanups.add(cleanup);
     return () => void this.cleanups.delete(cleanup);
+  }
+
+  print(line: string): void {
+    if (!this.isAlive) return;
+    this.lastLines = [...this.lastLines.slice(-2), line];
+    this.timeline.log(this.machine.name, line);
   }
 
   signal(name: NodeJS.Signals): void {

@@ -1,33 +1,64 @@
 import type { History, Subscription, Write } from '../history';
 import { TOKENS } from '../settings';
-import { describe, lastBefore, mayInclude, nameOf, seconds, type Checker } from './findings';
+import { describe, describeFailure, lastBefore, mayInclude, nameOf, seconds, type Checker } from './findings';
 
 /** The manual says "about 10 to 20 s" for an agent to tell its clients that it is cut off. */
 const CUT_OFF_MS = 30_000;
 /** In a healthy cluster, a change reaches everybody within this time. */
 const LAG_MS = 2_000;
+const SLICES = 4;
 
-/** Until when a subscriber must have got a write or an error. Its agent has the full time again after each outage. */
-function deadlineOf(history: History, { agent, openedMs, failsWhenCutOff }: Subscription, write: Write): number {
-  const dueMs = Math.max(write.acknowledgedMs, openedMs);
-  const healthyMs = Math.max(dueMs, history.recoveredMs) + LAG_MS;
-  if (!failsWhenCutOff) return healthyMs;
-  const cutOffMs = history.outages
+/** When an agent must have reacted to something. It has the full time again after each of its outages. */
+const reactionMs = ({ outages }: History, agent: string, sinceMs: number): number =>
+  outages
     .filter((outage) => outage.agent === agent)
     .reduce(
       (endMs, { fromMs, toMs }) => (fromMs < endMs ? Math.max(endMs, toMs + CUT_OFF_MS) : endMs),
-      dueMs + CUT_OFF_MS,
+      sinceMs + CUT_OFF_MS,
     );
-  return Math.min(healthyMs, cutOffMs);
+
+/** Whether default reads succeeded at an agent all through the time that it has to react, so that it knew of a leader. */
+function reachedLeader({ readings, outages }: History, agent: string, sinceMs: number): boolean {
+  if (outages.some((one) => one.agent === agent && one.fromMs < sinceMs + CUT_OFF_MS && one.toMs > sinceMs))
+    return false;
+  const own = readings.filter((one) => one.agent === agent && one.isLinearizable && typeof one.outcome === 'number');
+  const sliceMs = CUT_OFF_MS / SLICES;
+  return Array.from({ length: SLICES }, (_, slice) => sinceMs + slice * sliceMs).every((fromMs) =>
+    own.some(({ sentMs, receivedMs }) => sentMs >= fromMs && receivedMs < fromMs + sliceMs),
+  );
 }
 
-/** A blocking query, an event stream, a gRPC watch or a proxy gets every change in time, or else an error. */
+/** Until when a subscriber must have got a write or an error. */
+function deadlineOf(history: History, { agent, openedMs, failsWhenCutOff }: Subscription, write: Write): number {
+  const dueMs = Math.max(write.acknowledgedMs, openedMs);
+  const healthyMs = Math.max(dueMs, history.recoveredMs) + LAG_MS;
+  const mustReact = failsWhenCutOff || reachedLeader(history, agent, dueMs);
+  return mustReact ? Math.min(healthyMs, reactionMs(history, agent, dueMs)) : healthyMs;
+}
+
+/** A read gets a response or an error in time, whatever has happened to the servers. */
+export const noHangs: Checker = function* (history) {
+  for (const reading of history.readings)
+    if (reading.receivedMs > reactionMs(history, reading.agent, reading.sentMs)) yield describe(reading);
+};
+
+/**
+ * A blocking query, an event stream, a gRPC watch or a proxy gets every change in time, or else an error. DNS and the
+ * other reads that may lag get it in time if their agent knows of a leader.
+ */
 export const noMissedChanges: Checker = function* (history) {
+  for (const reading of history.readings) {
+    const { outcome, agent, isLinearizable, sentMs } = reading;
+    const last = isLinearizable ? undefined : lastBefore(history, reading, sentMs - CUT_OFF_MS);
+    const lags = last && typeof outcome === 'number' && !mayInclude(history, outcome, last);
+    if (lags && reachedLeader(history, agent, sentMs - CUT_OFF_MS)) yield describe(reading);
+  }
   for (const subscription of history.subscriptions) {
     if (subscription.token === TOKENS.stranger) continue;
     const missed = history.writes.find((write) => {
+      if (write.subject !== subscription.subject) return false;
       const deadlineMs = deadlineOf(history, subscription, write);
-      if (write.subject !== subscription.subject || deadlineMs >= subscription.closedMs) return false;
+      if (deadlineMs >= subscription.closedMs) return false;
       return !subscription.readings.some(
         ({ outcome, receivedMs }) =>
           receivedMs <= deadlineMs && typeof outcome === 'number' && mayInclude(history, outcome, write),
@@ -45,6 +76,7 @@ export const noMissedChanges: Checker = function* (history) {
 export const convergence: Checker = function* (history) {
   const { recoveredMs, endMs, servers, agents } = history;
   const isLate = ({ sentMs }: { readonly sentMs: number }): boolean => sentMs > recoveredMs && sentMs < endMs;
+  for (const failure of history.failures.filter(isLate)) yield describeFailure(failure);
   for (const { subject, sentMs, acknowledgedMs } of history.writes.filter(isLate))
     if (acknowledgedMs === Infinity) yield `a write of the ${subject} at ${seconds(sentMs)} has failed`;
   for (const reading of [...history.readings, ...history.subscriptions.flatMap(({ readings }) => readings)].filter(

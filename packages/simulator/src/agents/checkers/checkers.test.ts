@@ -41,6 +41,11 @@ function findingsOf(add: (history: History) => unknown): string[] {
   return check(history).map((finding) => finding.split(':')[0]!);
 }
 
+function withLeader(history: History): History {
+  for (let sentMs = 200; sentMs < 40_000; sentMs += 1_000) history.readings.push(reading(2, sentMs));
+  return history;
+}
+
 const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] = [
   ['linearizableReads', 'an outdated default read', (h) => h.readings.push(reading(1, 111))],
   ['linearizableReads', 'a value before its write', (h) => h.readings.push(reading(2, 20, stale))],
@@ -56,10 +61,22 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['revocation', 'a read of another namespace', (h) => h.readings.push(reading(1, 20, { token: TOKENS.stranger }))],
   ['noMissedChanges', 'a silent stream', (h) => h.subscriptions.push(subscription(31_000))],
   ['noMissedChanges', 'a proxy that never catches up', (h) => h.subscriptions.push(subscription(103_000, false))],
+  [
+    'noMissedChanges',
+    'a silent proxy at an agent that has a leader',
+    (h) => withLeader(h).subscriptions.push(subscription(31_000, false)),
+  ],
+  ['noMissedChanges', 'a lagging read there', (h) => withLeader(h).readings.push(reading(1, 31_000, stale))],
+  ['noHangs', 'a read that takes too long', (h) => h.readings.push(reading('failed', 20, { receivedMs: 31_000 }))],
+  [
+    'noFalseAnswers',
+    'a denied write',
+    (h) => h.failures.push({ request: 'PUT', agent: 'a', sentMs: 20, status: 403, text: '' }),
+  ],
   ['oneLockHolder', 'two holders', (h) => h.tenures.push(tenure(0), tenure(99))],
   ['noEarlyExpiry', 'a session that ends early', (h) => h.tenures.push(tenure(0, { endedMs: 99 }))],
   ['noRemovals', 'a removed voter', (h) => h.censuses.push(voters(['a'], 20))],
-  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(100))],
+  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(200))],
   ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],
   ['convergence', 'a lagging read after it', (h) => h.readings.push(reading(1, 100_001, stale))],
 ];

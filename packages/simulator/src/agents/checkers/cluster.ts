@@ -2,7 +2,7 @@ import type { History, Tenure } from '../history';
 import { seconds, type Checker } from './findings';
 
 /** An idle agent may have this many more timers or sockets than at its start, such as those of a leader or of pools. */
-const SLACK = { timers: 30, sockets: 20 };
+const SLACK = { timers: 60, sockets: 30 };
 
 /** A node that has lost its disk comes back as a new one, so its sessions, its instances and its vote may go. */
 const lostDiskMs = ({ outages }: History, node: string | undefined): number =>

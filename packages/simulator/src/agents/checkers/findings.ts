@@ -1,4 +1,4 @@
-import type { History, Reader, Reading, Write } from '../history';
+import type { Failure, History, Reader, Reading, Write } from '../history';
 
 /** A checker yields one sentence for each broken promise that it finds in a history. */
 export type Checker = (history: History) => Iterable<string>;
@@ -11,6 +11,9 @@ export const nameOf = ({ via, agent, token }: Reader): string =>
 export const describe = (reading: Reading): string =>
   `${nameOf(reading)}, sent at ${seconds(reading.sentMs)}, got ${reading.outcome} at ${seconds(reading.receivedMs)}` +
   (reading.text ? ` (${reading.text.trim().slice(0, 200)})` : '');
+
+export const describeFailure = ({ request, agent, sentMs, status, text }: Failure): string =>
+  `${request} at ${agent}, sent at ${seconds(sentMs)}, got ${status} (${text.trim().slice(0, 200)})`;
 
 /** Responses and messages of streams alike. */
 export const allReadings = ({ readings, subscriptions }: History): Reading[] => [

@@ -1,11 +1,11 @@
 import type { History } from '../history';
-import { convergence, noMissedChanges } from './changes';
+import { convergence, noHangs, noMissedChanges } from './changes';
 import { noEarlyExpiry, noLeaks, noRemovals, oneLockHolder } from './cluster';
 import { linearizableReads, noFalseAnswers, revocation, risingIndexes } from './reads';
 
 /** The manual refers to the checkers by these names. */
 export const CHECKERS = {
-  ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges },
+  ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs },
   ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, convergence },
 };
 

@@ -1,7 +1,16 @@
 import { checkKvLinearizability } from '../../checkers/kv-linearizability';
 import type { Reading, History } from '../history';
 import { TOKENS } from '../settings';
-import { allReadings, describe, lastBefore, mayInclude, seconds, writeOf, type Checker } from './findings';
+import {
+  allReadings,
+  describe,
+  describeFailure,
+  lastBefore,
+  mayInclude,
+  seconds,
+  writeOf,
+  type Checker,
+} from './findings';
 
 /** The manual gives DNS this long to notice that its token is deleted. Other reads that may lag are faster. */
 const REVOCATION_MS = 2_000;
@@ -46,6 +55,7 @@ function isTokenValid({ tokens }: History, { token, sentMs, receivedMs, isLinear
 
 /** No interface tells a valid token that something is missing which has always existed, or refuses it. An error is allowed. */
 export const noFalseAnswers: Checker = function* (history) {
+  for (const failure of history.failures) if (failure.status === 403) yield describeFailure(failure);
   for (const reading of allReadings(history)) {
     if (reading.outcome === 'empty' && reading.token !== TOKENS.stranger) yield describe(reading);
     if (reading.outcome === 'denied' && isTokenValid(history, reading)) yield describe(reading);

@@ -54,7 +54,7 @@ const byGrpc: Interface = async ({ clients }, agent, key, action) => {
 export function useRegisters(workload: Workload, client: number): Promise<void> {
   const { timeline, history } = workload;
   let [index, count] = [0, 0];
-  return workload.repeat(700, async () => {
+  return workload.repeat(1_500, async () => {
     const key = `registers/${Math.floor(workload.nowMs / KEY_LIFE_MS)}`;
     const value = `${client}-${++count}`;
     const action = timeline.pick<Action>([

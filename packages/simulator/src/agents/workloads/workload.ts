@@ -63,14 +63,17 @@ export class Workload {
     return this.timeline.pick([application, application, application, stranger, ...this.temporaryTokens]);
   }
 
-  /** Sends a request, by default with the applications' token, and records the index of a default read with that token. */
+  /** Sends a request, by default with the applications' token, and records that token's failures and the indexes of its default reads. */
   async http(agent: SimAgent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
     const { method = 'GET', path, token = TOKENS.application } = request;
     const sentMs = this.nowMs;
     const response = await this.clients.http(agent, { ...request, token });
     const { status, index, text } = response;
     this.timeline.record(`${method} ${path} ${status} ${index} ${text}`);
-    if (method === 'GET' && index !== undefined && token === TOKENS.application && !/stale|cached/.test(path)) {
+    if (token !== TOKENS.application || request.signal?.aborted) return response;
+    if (status !== 200 && status !== 404) {
+      this.history.failures.push({ request: `${method} ${path}`, agent: agent.name, sentMs, status, text });
+    } else if (method === 'GET' && index !== undefined && !/stale|cached/.test(path)) {
       const plain = path.replace(/[?&]index=.*/, '');
       this.history.indexes.push({ path: plain, agent: agent.name, sentMs, receivedMs: this.nowMs, index });
     }
