@@ -103,6 +103,9 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/consul-data':
+        specifier: workspace:*
+        version: link:../consul-data
       '@tribune/consul-rpc':
         specifier: workspace:*
         version: link:../consul-rpc
@@ -118,6 +121,9 @@ importers:
       '@tribune/simulator':
         specifier: workspace:*
         version: link:../simulator
+      '@tribune/state-store':
+        specifier: workspace:*
+        version: link:../state-store
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1155,6 +1161,9 @@ importers:
       msgpackr:
         specifier: 2.1.3
         version: 2.1.3
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       sorted-btree:
         specifier: 2.1.0
         version: 2.1.0

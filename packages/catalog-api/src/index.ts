@@ -11,6 +11,7 @@ export { introTokens, type CheckIntroToken, type IntroTokenSettings } from './ar
 export type { PeeringAddress } from './http/options';
 export { isEventFor } from './areas/event/event-filter';
 export { compileFilter } from './http/queries/filter/filter';
+export { unusableObjects } from './areas/snapshot/unusable-objects';
 export { instanceFilter } from './areas/health/instance-filter';
 export { createPublicApi, type PublicApi } from './areas/public-grpc/public-api';
 export { servePublicGrpc } from './areas/public-grpc/serve-public-grpc';

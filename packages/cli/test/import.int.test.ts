@@ -1,4 +1,5 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withNetworkArea } from '@tribune/consul-data/testing';
@@ -56,4 +57,13 @@ test.each([
 ])('import %j explains', async (argv, sentence) => {
   const { code, stderr } = await agent.run('import', ...argv);
   expect([code, stderr]).toEqual([1, expect.stringContaining(sentence)]);
+});
+
+test('the import of a data_dir names the writes that no snapshot confirms', async () => {
+  const directory = agent.path('consul-data');
+  mkdirSync(directory);
+  execFileSync('tar', ['-xzf', SNAPSHOT.replace('consul.archive', 'consul-wal.tgz'), '-C', directory]);
+  const own = await TestAgent.start();
+  const { code, stdout } = await own.run('import', '-partial', directory).finally(() => own.stop());
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/could not be verified: .*configuration entries: \d+/)]);
 });

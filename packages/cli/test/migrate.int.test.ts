@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { withNetworkArea } from '@tribune/consul-data/testing';
+import { consulArchiveOf, withNetworkArea } from '@tribune/consul-data/testing';
 import { TestAgent } from './test-agent';
 
 const vector = (name: string): string => join(__dirname, '../../catalog-api/test/vectors', name);
@@ -96,4 +96,29 @@ test.each([
   const { code, stdout } = await agent.run('migrate', 'check', `-snapshot=${snapshot}`, config);
   expect([code, stdout]).toEqual([2, expect.stringContaining(blocker)]);
   expect(stdout).toContain('network areas: 1 would not be imported');
+});
+
+test('check compiles templates, filters, selectors and rules', async () => {
+  const id = (digit: number): string => `${String(digit).repeat(8)}-1111-1111-1111-111111111111`;
+  const template = (digit: number, Service: string, Regexp = ''): [number, object] => [
+    7,
+    { ID: id(digit), Name: `q${digit}`, Template: { Type: 'name_prefix_match', Regexp }, Service: { Service } },
+  ];
+  const snapshot = agent.path('unusable.snap');
+  const archive = await consulArchiveOf([
+    template(1, '${name.suffix == "" ? "web" : name.suffix}'),
+    template(2, 'web', 'a'.repeat(2_000)),
+    [22, { Kind: 'service-resolver', Name: 'web', Subsets: { v1: { Filter: 'Service.Unknown == 1' } } }],
+    [19, { ID: id(3), Name: 'broken', Rules: 'key "a" {' }],
+    [25, { ID: id(4), AuthMethod: 'sso', Selector: 'a ==', BindType: 'role', BindName: 'a' }],
+  ]);
+  writeFileSync(snapshot, archive);
+  const { code, stdout } = await agent.run('migrate', 'check', `-snapshot=${snapshot}`);
+  expect([code, ...stdout.match(/\S.*(?= would not work: )/g)!]).toEqual([
+    2,
+    `prepared query ${id(2)}`,
+    'service-resolver web',
+    `ACL policy ${id(3)}`,
+    `ACL binding rule ${id(4)}`,
+  ]);
 });

@@ -35,13 +35,19 @@ export function inconsistency(change: Change, previous: Entry | undefined, all: 
     get: (kind, name) => all.get(kind, name),
     ofKind: (kind) => all.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
   };
+  return (
+    referenceProblem(change, previous, entries) ?? chainProblem(change, previous, entries, all.hasTenants !== false)
+  );
+}
+
+/** The part of {@link inconsistency} that needs no discovery chain. `entries` are those of the change's partition. */
+export function referenceProblem(change: Change, previous: Entry | undefined, entries: Entries): string | undefined {
   return firstProblem(
     () => mutualTlsProblem(change, previous, entries),
     () => gatewayClash(change, entries),
     () => missingProvider(change, entries),
     () => usedProvider(change, entries),
     () => samenessProblem(change, entries),
-    () => chainProblem(change, previous, entries, all.hasTenants !== false),
   );
 }
 

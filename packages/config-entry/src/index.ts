@@ -26,7 +26,7 @@ export { defaultsOf, resolverOf } from './named-ports';
 export { isHttpLike } from './settings/protocol';
 export { isHashBased } from './kinds/load-balancer';
 export { compileChain, type ChainOverrides, type ChainRequest } from './chain/compile';
-export { inconsistency, type Change } from './consistency';
+export { inconsistency, referenceProblem, type Change } from './consistency';
 export { decodeOverrides, overridesSchema } from './chain/overrides';
 export { leadsTo, ROUTING_KINDS, servicesLinkedTo } from './chain/sources';
 export type { Entries } from './entries';

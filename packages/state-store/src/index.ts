@@ -95,6 +95,7 @@ export {
   linkedGateways,
   mayLeadTo,
   SERVICE_DEFAULTS,
+  namedServices,
   servicesBehind,
   TERMINATING_GATEWAY,
 } from './queries/linked-gateways';
@@ -115,6 +116,7 @@ export { coordinates, entries, latestEntryIndex, nodeSessions, session, sessions
 export { frozenTables, Tables, TABLE_NAMES, type ReadTables } from './tables/tables';
 export { WrappedTables } from './tables/wrapped-tables';
 export { PastKeys } from './tables/past-keys';
+export type { ForeignTransaction } from './transaction/foreign-transaction';
 export { connectTarget, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';

@@ -16,6 +16,7 @@ import { hashing, hashNow } from './snapshot/hash';
 import { RestoreBuilder } from './snapshot/restore';
 import { restoreStep, type Staging } from './snapshot/staging';
 import { Tables } from './tables/tables';
+import { ForeignTransaction } from './transaction/foreign-transaction';
 import { Transaction } from './transaction/transaction';
 import type { Delta, TableName } from './view/delta';
 import { LiveView } from './view/live-view';
@@ -102,11 +103,11 @@ export class StateMachine {
     return { outcome, deltas, replaced, audit, stamp: entry.subarray(0, stampBytes) };
   }
 
-  /** Applies several commands at one index, as the log of another program may have them: all, or none if one fails. */
-  applyAll(index: number, commands: readonly Uint8Array[]): void {
+  /** Applies an entry of another program's log, by that program's rules. Nothing changes if `apply` returns false. */
+  applyForeign(index: number, apply: (transaction: ForeignTransaction) => boolean): void {
     assert(index > this.live.revision, 'commands are applied in the order of their indexes');
-    const transaction = new Transaction(this.tables, index);
-    commands.every((command) => applyCommand(transaction, decodeCommand(command) as TableCommand).kind !== 'error');
+    const transaction = new ForeignTransaction(this.tables, index);
+    if (!apply(transaction)) transaction.rollback();
     this.protection.reset();
     this.live.advance(index, transaction.deltas);
   }

@@ -33,7 +33,7 @@ export const importConsul = command({
     const path = fileOf(args);
     await checkReadable(path);
     const { listOfCounts, readConsulState } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-    const { index, contents, unsupported, hasTenants, inferred, archive } = await withContext(
+    const { index, contents, unsupported, unverified, hasTenants, inferred, archive } = await withContext(
       'Error reading the state of Consul',
       () => readConsulState(path),
     );
@@ -51,12 +51,17 @@ export const importConsul = command({
     );
     terminal.print(`Imported the state of Consul at index ${index}: ${listOfCounts(contents) || 'nothing'}`);
     if (unsupported.size > 0) terminal.print(`Left out: ${listOfCounts(unsupported)}`);
+    if (unverified.size > 0) terminal.print(`${UNVERIFIED}: ${listOfCounts(unverified)}`);
     if (hasTenants) terminal.print('Namespaces and admin partitions are now enabled');
     if (inferred.length > 0) terminal.print(`${INFERRED}: ${inferred.join(', ')}`);
     if (isLowered) terminal.print(LOWERED);
     return 0;
   },
 });
+
+const UNVERIFIED =
+  "Consul's log does not say which writes it rejected, and its newest snapshot is older than these. They were\n" +
+  "replayed by Consul's rules, but could not be verified";
 
 /** The status of a member that has left. */
 const LEFT = 3;

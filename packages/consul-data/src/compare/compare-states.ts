@@ -19,13 +19,24 @@ const idOf = ({ kind, name }: ComparedRecord): string => `${kind}\0${name}`;
 
 /** Compares two states record by record. With `withIndexes`, `CreateIndex` and `ModifyIndex` count, too. */
 export function compareStates(first: ReadTables, second: ReadTables, withIndexes: boolean): Comparison {
+  const steps = comparing(comparedRecords(first), comparedRecords(second), withIndexes);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
+
+/** The same in steps of one record, for a process that has other work to do. */
+export function* comparing(
+  first: Iterable<ComparedRecord>,
+  second: Iterable<ComparedRecord>,
+  withIndexes: boolean,
+): Generator<void, Comparison> {
   const unmatched = new Map<string, ComparedRecord>();
-  for (const record of comparedRecords(second)) unmatched.set(idOf(record), record);
+  for (const record of second) yield void unmatched.set(idOf(record), record);
   const fieldsOf = ({ fields, createIndex, modifyIndex }: ComparedRecord): object =>
     withIndexes ? { ...fields, createIndex, modifyIndex } : fields;
   const differences: Difference[] = [];
   let records = 0;
-  for (const record of comparedRecords(first)) {
+  for (const record of first) {
+    yield;
     const { kind, name } = record;
     const other = unmatched.get(idOf(record));
     unmatched.delete(idOf(record));

@@ -1,18 +1,30 @@
-import { ACL_KINDS, ANONYMOUS_ACCESSOR, builtinPolicy, policyJson, roleJson, tokenJson } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  ANONYMOUS_ACCESSOR,
+  BOOTSTRAP_SETTING,
+  builtinPolicy,
+  policyJson,
+  roleJson,
+  tokenJson,
+} from '@tribune/acl';
 import { AUTOPILOT_SETTING } from '@tribune/http-api';
 import {
   AUTHORITY_CONFIGURATION,
   CERTIFICATE_ROOT,
   CHOSEN_ADDRESSES,
   CONFIG_ENTRY_KINDS,
+  CONSUL_SERVICE_NAME,
   FEATURE_GATE_SETTING,
   NAMESPACE,
   PARTITION,
+  PEER_ADDRESS,
   PEERING,
   PREPARED_QUERY,
   SIGNING_AUTHORITY,
   VIRTUAL_ADDRESS,
+  VIRTUAL_ADDRESS_POOL,
   type CertificateRoot,
+  type Node,
 } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
@@ -47,7 +59,6 @@ const parsed = ({ value }: Pick<EntryRow, 'value'>): Fields => JSON.parse(value)
 
 /** Agents describe their own program with these keys of a node's metadata. */
 const AGENT_META = /^(consul-version|consul-network-segment|tribune-.*)$/;
-const SERVER_SERVICE = 'consul';
 
 function* catalogRecords({ nodes, services, checks }: ReadTables): Generator<ComparedRecord> {
   for (const row of nodes.rows()) {
@@ -55,8 +66,19 @@ function* catalogRecords({ nodes, services, checks }: ReadTables): Generator<Com
     yield compared('node', row.node, row, { ...row, meta });
   }
   for (const row of services.rows())
-    if (row.service !== SERVER_SERVICE) yield compared('service', `${row.node}/${row.id}`, row, row, 'isProtected');
-  for (const row of checks.rows()) yield compared('check', `${row.node}/${row.checkId}`, row, row, 'output');
+    if (row.service !== CONSUL_SERVICE_NAME) yield onNode(nodes, 'service', row.id, row, 'isProtected');
+  for (const row of checks.rows()) yield onNode(nodes, 'check', row.checkId, row, 'output');
+}
+
+/** A registration can spell the name of its node in any letter case, and Consul's snapshots do not keep that spelling. */
+function onNode(
+  nodes: ReadTables['nodes'],
+  kind: string,
+  id: string,
+  row: Indexed & Pick<Node, 'node'>,
+  ...ignored: string[]
+): ComparedRecord {
+  return compared(kind, `${nodes.get(row.node)?.node ?? row.node}/${id}`, row, row, 'node', ...ignored);
 }
 
 function* aclRecords(tables: ReadTables): Generator<ComparedRecord> {
@@ -127,4 +149,21 @@ export function* comparedRecords(tables: ReadTables): Generator<ComparedRecord> 
   yield* aclRecords(tables);
   yield* authorityRecords(tables);
   yield* otherRecords(tables);
+}
+
+/** Two conversions of the same state of Consul must also agree in what Tribune's servers write differently later. */
+export function* convertedRecords(tables: ReadTables): Generator<ComparedRecord> {
+  const { checks, entries, nodes, services, settings } = tables;
+  // The controllers of Consul's leader change the status of gateways and routes in its memory, without the log.
+  for (const record of comparedRecords(tables))
+    yield 'Status' in record.fields ? { ...record, fields: { ...record.fields, Status: null } } : record;
+  for (const row of services.named(CONSUL_SERVICE_NAME)) yield onNode(nodes, 'service', row.id, row);
+  for (const row of checks.rows())
+    yield { ...onNode(nodes, 'check output', row.checkId, row), fields: { output: row.output } };
+  for (const row of entries.ofKind(PEER_ADDRESS))
+    yield compared('virtual address of a peer', row.name, row, { address: row.value });
+  for (const { name, value } of entries.ofKind(VIRTUAL_ADDRESS_POOL.kind))
+    yield compared('virtual address pool', name, { createIndex: 0, modifyIndex: 0 }, { value });
+  const bootstrap = settings.get(BOOTSTRAP_SETTING);
+  if (bootstrap) yield compared('setting', BOOTSTRAP_SETTING, { ...bootstrap, createIndex: 0 }, {});
 }

@@ -25,6 +25,8 @@ export interface ConsulState {
   readonly contents: ReadonlyMap<string, number>;
   /** The same of those that have no place here. */
   readonly unsupported: ReadonlyMap<string, number>;
+  /** The numbers of writes that no snapshot of Consul confirms, by subject. */
+  readonly unverified: ReadonlyMap<string, number>;
   /** Whether the import turns namespaces and partitions on. */
   readonly hasTenants: boolean;
   /** The namespaces and partitions that are created only because other objects belong to them. */
@@ -49,7 +51,8 @@ async function readFile(path: string): Promise<ConsulState> {
   const { Index: index } = await readConsulArchive(createReadStream(path), (record) => rows.add(record));
   await rows.flush();
   const { unsupported, hasTenants, inferred } = rows;
-  return { index, contents: contents.counts, unsupported, hasTenants, inferred, archive: () => createReadStream(path) };
+  const archive = (): AsyncIterable<Uint8Array> => createReadStream(path);
+  return { index, contents: contents.counts, unsupported, unverified: new Map(), hasTenants, inferred, archive };
 }
 
 /** What one server has on its disk, committed or not. */
@@ -57,6 +60,8 @@ export interface ConsulServer {
   readonly machine: StateMachine;
   /** Numbers of objects that have no place here, by name. */
   readonly unsupported: ReadonlyMap<string, number>;
+  /** The numbers of writes after its snapshot, for which the replay has decided whether Consul accepted them. */
+  readonly unverified: ReadonlyMap<string, number>;
   readonly end: LogEnd;
 }
 
@@ -69,13 +74,13 @@ export async function readConsulServer(path: string): Promise<ConsulServer> {
   if (folder.snapshotIndex > 0) for await (const record of consulRecords(folder.state())) await rows.add(record);
   await rows.flush();
   builder.finish();
-  const replay = new ConsulReplay(machine, rows.unsupported);
+  const replay = new ConsulReplay(machine, rows.unsupported, rows.notes);
   for await (const request of folder.requests(rows.begun)) replay.apply(request);
-  return { machine, unsupported: rows.unsupported, end: folder.end };
+  return { machine, unsupported: rows.unsupported, unverified: replay.unverified, end: folder.end };
 }
 
 async function readFolder(path: string): Promise<ConsulState> {
-  const { machine, unsupported } = await readConsulServer(path);
+  const { machine, unsupported, unverified } = await readConsulServer(path);
   const contents = new Contents();
   for (const chunk of machine.snapshot().chunks()) contents.add(chunk);
   const { revision: index } = machine;
@@ -83,6 +88,7 @@ async function readFolder(path: string): Promise<ConsulState> {
     index,
     contents: contents.counts,
     unsupported,
+    unverified,
     hasTenants: false,
     inferred: [],
     archive: () => archiveOf(machine),

@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogEntry } from '../folder/log-entry';
 import { RaftFolder } from '../folder/raft-folder';
-import { convertSnapshot } from './converted-state';
+import { convertSnapshot } from './converted-snapshot';
 import { FollowerStore, type Position } from './follower-store';
 import { syncDirectory } from './record-file';
 

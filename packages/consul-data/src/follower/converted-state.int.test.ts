@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { StateMachine } from '@tribune/state-store';
-import { ConvertedState, convertSnapshot } from './converted-state';
+import { convertSnapshot } from './converted-snapshot';
+import { ConvertedState } from './converted-state';
 import { FollowerStore } from './follower-store';
 
 const OPERATION = 7;

@@ -1,24 +1,9 @@
 import { SLICE_MS } from '@tribune/platform';
 import type { StateMachine } from '@tribune/state-store';
-import { consulRecords } from '../archive/consul-records';
 import { RequestReader } from '../folder/log-entry';
 import { ConsulReplay } from '../state/consul-log';
-import { ConsulRows } from '../state/consul-rows';
 import type { Base, FollowerStore } from './follower-store';
-
-export interface ConvertedSnapshot extends Pick<Base, 'unsupported' | 'begun'> {
-  readonly chunks: readonly Uint8Array[];
-}
-
-/** Converts the `state.bin` of one of Consul's snapshots. */
-export async function convertSnapshot(bytes: AsyncIterable<Uint8Array>): Promise<ConvertedSnapshot> {
-  const chunks: Uint8Array[] = [];
-  const rows = new ConsulRows((chunk) => void chunks.push(Buffer.from(chunk)), { isBeforeLog: true });
-  for await (const record of consulRecords(bytes)) await rows.add(record);
-  await rows.flush();
-  const begun = rows.begun.map((part) => ({ ...part, data: part.data.toString('base64') }));
-  return { chunks, unsupported: [...rows.unsupported], begun };
-}
+import type { Records } from './record-file';
 
 /** Keeps a state machine at a place in the log of a {@link FollowerStore}. The caller runs one method at a time. */
 export class ConvertedState {
@@ -35,6 +20,16 @@ export class ConvertedState {
   /** The last applied entry; 0 before the first. */
   get index(): number {
     return this.applied.index;
+  }
+
+  /** The numbers of applied writes that no snapshot of Consul confirms, by subject. */
+  get unverified(): ReadonlyMap<string, number> {
+    return this.replay?.unverified ?? new Map();
+  }
+
+  /** The secret with which Consul's servers authenticate to each other, from Consul 1.14 on. */
+  get serverToken(): string | undefined {
+    return this.replay?.notes.serverToken;
   }
 
   /** Applies the entries up to `index`, in slices. Entries that were applied and then replaced in the log are undone. */
@@ -55,8 +50,26 @@ export class ConvertedState {
   }
 
   snapshot(): { readonly base: Base; readonly chunks: Iterable<Uint8Array> } {
-    const base = { ...this.applied, peers: this.store.peersAt(this.index), unsupported: [...this.unsupported] };
+    const counts = { unsupported: [...this.unsupported], unverified: [...this.unverified] };
+    const base = { ...this.applied, ...counts, peers: this.store.peersAt(this.index), notes: this.replay?.notes };
     return { base, chunks: this.machine.snapshot().chunks() };
+  }
+
+  /** Begins at a snapshot that is not the store's. */
+  async load(base: Omit<Base, 'peers'>, chunks: Records): Promise<void> {
+    (await this.restoring(base.index, chunks))();
+    this.resume(base);
+  }
+
+  /**
+   * Continues as `other`, which has reached the same entry from a newer snapshot. Equal tables stay, so that no blocking query
+   * wakes up, and the lock delays, which are in no snapshot of Consul, are kept.
+   */
+  async adopt(other: ConvertedState, isEqual: boolean): Promise<void> {
+    const { base, chunks } = other.snapshot();
+    if (!isEqual || !this.isInLog() || this.index !== base.index) (await this.restoring(base.index, chunks))();
+    this.resume(base);
+    this.requests = other.requests;
   }
 
   close(): void {
@@ -78,15 +91,28 @@ export class ConvertedState {
 
   private async restore(): Promise<void> {
     const { base } = this.store;
-    const builder = this.machine.restore(base.index);
-    for await (const chunk of this.store.chunksOf('snapshot')) builder.push(chunk);
+    const finish = await this.restoring(base.index, this.store.chunksOf('snapshot'));
     // A newer snapshot has arrived meanwhile, and the chunks may be its own.
     if (base !== this.store.base) return;
+    finish();
+    this.resume(base);
+  }
+
+  /** Returns a function that replaces the tables. */
+  private async restoring(index: number, chunks: Records): Promise<() => void> {
+    const builder = this.machine.restore(index);
+    for await (const chunk of chunks) {
+      builder.push(chunk);
+      await new Promise(setImmediate);
+    }
+    return () => builder.finish();
+  }
+
+  private resume(base: Omit<Base, 'peers'>): void {
     this.close();
-    builder.finish();
     this.unsupported.clear();
     for (const [name, count] of base.unsupported) this.unsupported.set(name, count);
-    this.replay = new ConsulReplay(this.machine, this.unsupported);
+    this.replay = new ConsulReplay(this.machine, this.unsupported, base.notes, new Map(base.unverified));
     const begun = (base.begun ?? []).map((part) => ({ ...part, data: Buffer.from(part.data, 'base64') }));
     this.requests = new RequestReader(begun);
     this.applied = { index: base.index, term: base.term };

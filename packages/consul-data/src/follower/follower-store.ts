@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { peersIn, type LogEntry, type RaftPeer } from '../folder/log-entry';
+import type { ReplayNotes } from '../state/replay-notes';
 import type { RequestPart } from '../state/request-parts';
 import { framedRecord, readRecords, stageRecords, syncDirectory, writeRecords } from './record-file';
 import type { Publish, Records } from './record-file';
@@ -26,6 +27,9 @@ export interface Base extends Position {
   readonly peers: readonly RaftPeer[];
   /** Numbers of objects that the state lacks, by name. */
   readonly unsupported: readonly (readonly [string, number])[];
+  /** Numbers of writes in the state that no snapshot of Consul confirms, by subject. Earlier versions have stored none. */
+  readonly unverified?: readonly (readonly [string, number])[] | undefined;
+  readonly notes?: ReplayNotes | undefined;
   /** Parts of requests that the log after the snapshot may complete, with their data in Base64. */
   readonly begun?: readonly (Omit<RequestPart, 'data'> & { readonly data: string })[] | undefined;
 }

@@ -5,6 +5,8 @@
 export { entryFromMembers, peersFrom, type LogEntry, type RaftPeer } from '../folder/log-entry';
 export { listOfCounts } from '../state/consul-rows';
 export { openFollowerStore } from './adopt-log';
-export { ConvertedState, convertSnapshot } from './converted-state';
+export { convertArchive, convertSnapshot, type PlacedSnapshot } from './converted-snapshot';
+export { ConvertedState } from './converted-state';
 export { isNewer, type FollowerStore, type Base, type Handover, type Position } from './follower-store';
 export { framedRecord, recordsIn, syncDirectory, type Publish } from './record-file';
+export { compareWithSnapshot, type Reference } from './reference-state';

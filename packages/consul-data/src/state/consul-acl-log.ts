@@ -1,19 +1,27 @@
 import {
   ACL_KINDS,
+  authMethodNamed,
   BOOTSTRAP_SETTING,
   methodOf,
+  policyNamed,
+  policyOf,
   policyWithId,
+  roleNamed,
+  roleOf,
   roleWithId,
+  ruleOf,
   rulesOf,
   tokenOf,
   tokenWithAccessor,
-  type ObjectEntry,
+  type Privileges,
+  type Token,
 } from '@tribune/acl';
-import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
+import type { EntryRow, ReadTables } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { inDefaultTenant, unscoped } from '@tribune/tenancy';
-import { ACL_OBJECTS } from './consul-acl';
+import { ACL_OBJECTS, ACL_RECORD } from './consul-acl';
 import { indexOf, membersOf, textOf } from './consul-json';
+import { rejectIf, type ReplayStep } from './replay-step';
 
 /** Creates the first token. */
 const BOOTSTRAP = 11;
@@ -43,39 +51,66 @@ const DELETED: ReadonlyMap<number, readonly [string, Find]> = new Map([
 
 export const isAclRequest = (type: number): boolean => type === BOOTSTRAP || WRITTEN.has(type) || DELETED.has(type);
 
-/** What a request does to the objects of access control. A text names an object that has no place here. */
-export function aclCommands(type: number, value: PackedValue, tables: ReadTables): readonly (Command | string)[] {
-  const request = membersOf(value, 'ACL');
-  if (type === BOOTSTRAP) return bootstrap(request, tables);
+/** Replays a request that writes or deletes objects of access control. If Consul rejects one of them, it rejects all. */
+export function replayAcl(step: ReplayStep, type: number, request: PackedMap): void {
+  if (type === BOOTSTRAP) return bootstrap(step, request);
   const written = WRITTEN.get(type);
-  if (written !== undefined) return listOf(request, written).map((one) => writeOf(type, membersOf(one, written)));
+  if (written !== undefined) {
+    for (const one of listOf(request, written)) write(step, type, membersOf(one, written), request);
+    return;
+  }
   const [member, find] = DELETED.get(type)!;
-  const rows = listOf(request, member).flatMap((id) => find(tables, String(id)));
-  return rows.flatMap((row) => (row ? { type: 'entry-delete', kind: row.kind, name: row.name } : []));
+  for (const row of listOf(request, member).flatMap((id) => find(step.tables, String(id)))) step.remove(row);
 }
 
-function writeOf(type: number, object: PackedMap): Command | string {
+function write(step: ReplayStep, type: number, object: PackedMap, request: PackedMap): void {
+  const { tables } = step;
   const entry = ACL_OBJECTS.get(type)!(object);
-  return typeof entry === 'string' ? entry : setCommand(entry);
+  if (typeof entry === 'string') return step.leaveOut(entry);
+  const row = { ...entry, session: '', createIndex: 0, modifyIndex: indexOf(object, 'ModifyIndex') };
+  const isOther = (found: EntryRow | undefined): boolean => found !== undefined && found.name !== row.name;
+  if (type === ACL_RECORD.token) {
+    const former = tokenWithAccessor(tables, tokenOf(row).AccessorID);
+    if (request.get('CAS') === true && row.modifyIndex !== (former?.modifyIndex ?? 0)) return;
+    rejectIf(isOther(former) || !isValidToken(tokenOf(row), request, tables));
+  }
+  if (type === ACL_RECORD.policy) rejectIf(isOther(policyNamed(tables, policyOf(row).Name)));
+  if (type === ACL_RECORD.role)
+    rejectIf(isOther(roleNamed(tables, roleOf(row).Name)) || !allowsLinks(request, linkedBy(roleOf(row), tables)));
+  if (type === ACL_RECORD.bindingRule) rejectIf(!authMethodNamed(tables, inDefaultTenant(ruleOf(row).AuthMethod)));
+  step.set(entry, type === ACL_RECORD.authMethod ? authMethodNamed(tables, entry.name) : undefined);
 }
 
-const setCommand = (entry: ObjectEntry): Command => ({ type: 'entry-set', ...entry });
+function isValidToken(token: Token, request: PackedMap, tables: ReadTables): boolean {
+  const linked = [...linkedBy(token, tables), ...(token.Roles ?? []).map(({ ID }) => roleWithId(tables, ID))];
+  const identities = [token.ServiceIdentities, token.NodeIdentities, token.TemplatedPolicies];
+  const hasPrivileges = linked.some(Boolean) || identities.some((list) => list?.length);
+  if (!allowsLinks(request, linked) || (request.get('ProhibitUnprivileged') === true && !hasPrivileges)) return false;
+  if (request.get('FromReplication') === true) return !token.Local;
+  return !token.AuthMethod || authMethodNamed(tables, inDefaultTenant(token.AuthMethod)) !== undefined;
+}
+
+const linkedBy = ({ Policies }: Privileges, tables: ReadTables): readonly (EntryRow | undefined)[] =>
+  (Policies ?? []).map(({ ID }) => policyWithId(tables, ID));
+
+const allowsLinks = (request: PackedMap, linked: readonly (EntryRow | undefined)[]): boolean =>
+  request.get('AllowMissingLinks') === true || linked.every(Boolean);
 
 const listOf = (members: PackedMap, name: string): readonly PackedValue[] =>
   (members.get(name) ?? []) as readonly PackedValue[];
 
-function bootstrap(request: PackedMap, { settings }: ReadTables): readonly (Command | string)[] {
-  const done = settings.get(BOOTSTRAP_SETTING);
+function bootstrap(step: ReplayStep, request: PackedMap): void {
+  const done = step.tables.settings.get(BOOTSTRAP_SETTING);
   // Of two at the same time, the second one was refused.
-  if (done && done.modifyIndex !== indexOf(request, 'ResetIndex')) return [];
+  rejectIf(done !== undefined && done.modifyIndex !== indexOf(request, 'ResetIndex'));
   const token = membersOf(request.get('Token'), 'ACL.Token');
-  const accessor = JSON.stringify(textOf(token, 'AccessorID'));
-  return [writeOf(17, token), { type: 'setting', name: BOOTSTRAP_SETTING, value: accessor }];
+  write(step, ACL_RECORD.token, token, request);
+  step.setSetting(BOOTSTRAP_SETTING, JSON.stringify(textOf(token, 'AccessorID')));
 }
 
 /** An auth method with its binding rules and the tokens that it created. */
 function withDependants(tables: ReadTables, name: string): readonly EntryRow[] {
-  const method = tables.entries.get(ACL_KINDS.authMethod, inDefaultTenant(name));
+  const method = authMethodNamed(tables, inDefaultTenant(name));
   if (!method) return [];
   const isGlobal = methodOf(method).TokenLocality === 'global';
   const tokens = tables.entries.ofKind(ACL_KINDS.token).filter((row) => {

@@ -1,5 +1,4 @@
-import { X509Certificate } from 'node:crypto';
-import { messageOf } from '@tribune/platform';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,
@@ -9,28 +8,26 @@ import {
   type CertificateRoot,
   type SigningAuthority,
 } from '@tribune/model';
-import type { Command, ReadTables } from '@tribune/state-store';
-import { ArchiveError } from '../archive/archive-error';
+import type { EntryRow } from '@tribune/state-store';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { unscoped } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
-import { membersOf, textOf, uint64Of } from './consul-json';
+import { indexesOf, textOf, uint64Of } from './consul-json';
 
 /** Go's zero time. */
 const NEVER = '0001-01-01T00:00:00Z';
 
-type Entry = Pick<Extract<Command, { type: 'entry-set' }>, 'kind' | 'name' | 'value'>;
+type Entry = Pick<EntryRow, 'kind' | 'name' | 'value'>;
 
 export const CERTIFICATE_RECORD = { root: 13, provider: 14, configuration: 15 } as const;
 
-/** Records of the certificate authority, by type: Consul's `CARoot`, `CAConsulProviderState` and `CAConfiguration`. */
+/** Records of the certificate authority, by type: Consul's `CARoot` and `CAConfiguration`. */
 export const CERTIFICATE_OBJECTS = new Map<number, (members: PackedMap) => Entry | string | undefined>([
   [CERTIFICATE_RECORD.root, rootOf],
-  [CERTIFICATE_RECORD.provider, authorityOf],
   [CERTIFICATE_RECORD.configuration, configurationOf],
 ]);
 
-function rootOf(members: PackedMap): Entry {
+export function rootOf(members: PackedMap): Entry {
   const rotatedOutAt = String(plainJson(members.get('RotatedOutAt') ?? null) ?? NEVER);
   const root: CertificateRoot = {
     id: textOf(members, 'ID'),
@@ -50,26 +47,57 @@ function rootOf(members: PackedMap): Entry {
   return { kind: CERTIFICATE_ROOT, name: unscoped(root.id), value: JSON.stringify(root) };
 }
 
-function authorityOf(members: PackedMap): Entry | undefined {
-  // That of a secondary datacenter signs with the first one.
-  const certificate = textOf(members, 'IntermediateCert') || textOf(members, 'RootCert');
-  const privateKey = textOf(members, 'PrivateKey');
-  // Consul writes it in several steps.
-  if (certificate === '' || privateKey === '') return undefined;
-  const authority: SigningAuthority = { clusterId: clusterIdOf(certificate), privateKey, certificate };
-  return { ...SIGNING_AUTHORITY, value: JSON.stringify(authority) };
+/** Consul's `CAConsulProviderState`. Each configuration of the built-in CA has its own, which is written in several steps. */
+export interface Provider extends Pick<EntryRow, 'createIndex' | 'modifyIndex'> {
+  readonly id: string;
+  readonly root: string;
+  /** The one that signs: in a secondary datacenter an intermediate, otherwise the root. */
+  readonly certificate: string;
+  readonly privateKey: string;
 }
 
-/** From the identity in the certificate, `spiffe://<cluster id>.consul`. */
-function clusterIdOf(certificate: string): string {
+export const providerOf = (members: PackedMap): Provider => ({
+  id: textOf(members, 'ID'),
+  root: textOf(members, 'RootCert'),
+  certificate: textOf(members, 'IntermediateCert') || textOf(members, 'RootCert'),
+  privateKey: textOf(members, 'PrivateKey'),
+  ...indexesOf(members),
+});
+
+export const activeRootIn = (rows: readonly EntryRow[]): CertificateRoot | undefined =>
+  rows
+    .flatMap(({ kind, value }) => (kind === CERTIFICATE_ROOT ? (JSON.parse(value) as CertificateRoot) : []))
+    .find(({ isActive }) => isActive);
+
+/** The signing authority, from the provider of the active root. `rows` are the roots and the configuration. */
+export function signerAmong(providers: readonly Provider[], rows: readonly EntryRow[]): EntryRow | undefined {
+  const stored = rows.find(
+    ({ kind, name }) => kind === AUTHORITY_CONFIGURATION.kind && name === AUTHORITY_CONFIGURATION.name,
+  );
+  if (stored && (JSON.parse(stored.value) as AuthorityConfiguration).provider !== 'consul') return undefined;
+  const root = activeRootIn(rows)?.certificate.trim();
+  const newestFirst = providers.toSorted((a, b) => b.modifyIndex - a.modifyIndex);
+  const provider = newestFirst.find((one) => one.root.trim() === root && canSign(one));
+  if (!provider) return undefined;
+  const { privateKey, certificate, createIndex, modifyIndex } = provider;
+  const authority: SigningAuthority = { clusterId: clusterIdOf(certificate), privateKey, certificate };
+  return { ...SIGNING_AUTHORITY, value: JSON.stringify(authority), session: '', createIndex, modifyIndex };
+}
+
+/** A configuration that Consul has rejected can leave a record with any text in it. */
+function canSign({ certificate, privateKey }: Provider): boolean {
   try {
-    return /spiffe:\/\/([0-9a-f-]+)\./.exec(new X509Certificate(certificate).subjectAltName ?? '')?.[1] ?? '';
-  } catch (error) {
-    throw new ArchiveError(`CAConsulProviderState.RootCert: ${messageOf(error)}`);
+    return new X509Certificate(certificate).checkPrivateKey(createPrivateKey(privateKey));
+  } catch {
+    return false;
   }
 }
 
-function configurationOf(members: PackedMap): Entry | string | undefined {
+/** From the identity in the certificate, `spiffe://<cluster id>.consul`. */
+const clusterIdOf = (certificate: string): string =>
+  /spiffe:\/\/([0-9a-f-]+)\./.exec(new X509Certificate(certificate).subjectAltName ?? '')?.[1] ?? '';
+
+export function configurationOf(members: PackedMap): Entry | string | undefined {
   const provider = textOf(members, 'Provider');
   if (provider === '') return undefined;
   if (!AUTHORITY_PROVIDERS.some((known) => known === provider))
@@ -84,37 +112,3 @@ function configurationOf(members: PackedMap): Entry | string | undefined {
   };
   return { ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) };
 }
-
-/** In the log, all changes of the certificate authority have one type. */
-export function certificateCommands(value: PackedValue, tables: ReadTables): readonly (Command | string)[] {
-  const request = membersOf(value, 'ConnectCA');
-  const member = (name: string): PackedMap => membersOf(request.get(name), `ConnectCA.${name}`);
-  switch (textOf(request, 'Op')) {
-    case 'set-roots':
-      return rootCommands(request, tables);
-    case 'set-roots-config':
-      return [...rootCommands(request, tables), ...commandsOf(configurationOf(member('Config')))];
-    case 'set-config':
-      return commandsOf(configurationOf(member('Config')));
-    case 'set-provider-state':
-      return commandsOf(authorityOf(member('ProviderState')));
-    default:
-      // The authority that is in use has replaced what is deleted.
-      return [];
-  }
-}
-
-/** The given roots replace those before. */
-function rootCommands(request: PackedMap, { entries }: ReadTables): readonly (Command | string)[] {
-  const given = (request.get('Roots') ?? []) as readonly PackedValue[];
-  const roots = given.map((root) => rootOf(membersOf(root, 'ConnectCA.Roots')));
-  const names = new Set(roots.map(({ name }) => name));
-  const replaced = entries.ofKind(CERTIFICATE_ROOT).filter(({ name }) => !names.has(name));
-  return [
-    ...replaced.map(({ kind, name }): Command => ({ type: 'entry-delete', kind, name })),
-    ...roots.flatMap(commandsOf),
-  ];
-}
-
-const commandsOf = (entry: Entry | string | undefined): readonly (Command | string)[] =>
-  entry === undefined ? [] : [typeof entry === 'string' ? entry : { type: 'entry-set', ...entry }];

@@ -16,6 +16,8 @@ import { inDefaultTenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { textOf } from './consul-json';
 
+type EntryChange = Extract<Command, { type: 'entry-set' | 'entry-delete' }>;
+
 /** Consul's `IntentionMutation`. */
 interface Mutation {
   /** Of the intention, when the request named it by that. */
@@ -39,7 +41,7 @@ interface Mutation {
  * A request for a single intention changes the configuration entry of its destination. A text: before Consul 1.9 intentions were
  * objects of their own.
  */
-export function intentionCommand(request: PackedMap, tables: ReadTables): Command | string | undefined {
+export function intentionCommand(request: PackedMap, tables: ReadTables): EntryChange | string | undefined {
   const mutation = request.get('Mutation') ?? null;
   // Every new datacenter has this request: nothing is left of the intentions before Consul 1.9.
   if (textOf(request, 'Op') === 'delete-all') return undefined;

@@ -15,9 +15,10 @@ import {
 } from '@tribune/http-api';
 import {
   CHOSEN_ADDRESSES,
+  PEER_ADDRESS,
+  peerAddressName,
   PREPARED_QUERY,
   VIRTUAL_ADDRESS,
-  VIRTUAL_ADDRESS_POOL,
   type KvEntry,
   type Session,
 } from '@tribune/model';
@@ -28,6 +29,7 @@ import {
   inDefaultTenant,
   inPartition,
   isDefaultTenant,
+  isQualified,
   qualify,
   tenant,
   unscoped,
@@ -134,55 +136,44 @@ export function queryOf(value: PackedValue): EntryRow {
 const readQuery = (json: ParsedObject): ValueOf<typeof preparedQuery> =>
   readAs(preparedQuery, json, 'PreparedQuery', namesOtherTenant(json));
 
-/** The range of virtual addresses. Consul stores how far one is from its start. */
-const VIRTUAL_START = [240, 0, 0, 0];
+/** Consul stores how far a virtual address is from the start of its range. */
+export const offsetIn = (members: PackedMap): number => bytesOf(members, 'IP').subarray(-4).readUInt32BE();
+
+export const addressAt = (offset: number): string =>
+  [240 + (offset >>> 24), (offset >>> 16) & 255, (offset >>> 8) & 255, offset & 255].join('.');
 
 /** What peered clusters have exported. They send it again as soon as they are connected. */
 export const FROM_PEERS = 'registrations from peerings';
+
+/** The service of a virtual address, in lower case, and the peer that exports it. */
+function ownerOfAddress(members: PackedMap): { readonly service: StoredName; readonly peer: string } {
+  const service = membersOf(members.get('Service'), 'ServiceVirtualIP.Service');
+  // Before 1.13 the name was not in a structure of its own.
+  const named = service.has('ServiceName') ? membersOf(service.get('ServiceName'), 'ServiceName') : service;
+  return { service: qualify(tenantIn(named), textOf(named, 'Name').toLowerCase()), peer: textOf(service, 'Peer') };
+}
 
 /** The virtual addresses that were chosen for a service, which is in lower case; a text names one that has no place here. */
 export function chosenAddressesOf(
   members: PackedMap,
 ): { readonly service: StoredName; readonly addresses: readonly string[] } | string {
-  const service = membersOf(members.get('Service'), 'ServiceVirtualIP.Service');
-  if (textOf(service, 'Peer') !== '') return FROM_PEERS;
-  // Before 1.13 the name was not in a structure of its own.
-  const named = service.has('ServiceName') ? membersOf(service.get('ServiceName'), 'ServiceName') : service;
-  const addresses = readAs(list(text), jsonOf(members.get('ManualIPs') ?? null), 'ServiceVirtualIP') ?? [];
-  return { service: qualify(tenantIn(named), textOf(named, 'Name').toLowerCase()), addresses };
+  const { service, peer } = ownerOfAddress(members);
+  if (peer !== '') return FROM_PEERS;
+  return { service, addresses: readAs(list(text), jsonOf(members.get('ManualIPs') ?? null), 'ServiceVirtualIP') ?? [] };
 }
 
 /** The virtual address of a service, and those that were chosen for it; a text names one that has no place here. */
 export function virtualAddressesOf(value: PackedValue): readonly EntryRow[] | string {
   const members = membersOf(value, 'ServiceVirtualIP');
+  const { service, peer } = ownerOfAddress(members);
+  const address = JSON.stringify(addressAt(offsetIn(members)));
+  const own = { kind: VIRTUAL_ADDRESS, name: service, value: address, session: '', ...indexesOf(members) };
+  if (peer !== '' && !isQualified(service))
+    return [{ ...own, kind: PEER_ADDRESS, name: peerAddressName(inDefaultTenant(peer), service) }];
   const chosen = chosenAddressesOf(members);
   if (typeof chosen === 'string') return chosen;
-  const { service: name, addresses } = chosen;
-  const distance = [...bytesOf(members, 'IP').subarray(-4)];
-  const address = VIRTUAL_START.map((part, at) => part + distance[at]!).join('.');
-  const indexes = indexesOf(members);
-  const row = (kind: string, given: unknown): EntryRow => ({
-    kind,
-    name,
-    value: JSON.stringify(given),
-    session: '',
-    ...indexes,
-  });
-  const own = row(VIRTUAL_ADDRESS, address);
-  return addresses.length === 0 ? [own] : [own, row(CHOSEN_ADDRESSES, { addresses, since: indexes.createIndex })];
-}
-
-/** How many virtual addresses were assigned. Undefined: a single one that is free again. */
-export function virtualPoolOf(value: PackedValue, lastIndex: number): EntryRow | undefined {
-  const members = membersOf(value, 'FreeVirtualIP');
-  if (members.get('IsCounter') !== true) return undefined;
-  const indexes = { createIndex: lastIndex, modifyIndex: lastIndex };
-  return {
-    ...VIRTUAL_ADDRESS_POOL,
-    value: String(bytesOf(members, 'IP').subarray(-4).readUInt32BE()),
-    session: '',
-    ...indexes,
-  };
+  const choice = JSON.stringify({ addresses: chosen.addresses, since: own.createIndex });
+  return chosen.addresses.length === 0 ? [own] : [own, { ...own, kind: CHOSEN_ADDRESSES, value: choice }];
 }
 
 /** The configuration of autopilot, which is the only setting of a datacenter. */

@@ -1,10 +1,11 @@
 import { PEERING } from '@tribune/model';
 import { loadService } from '@tribune/protocol';
-import type { Command, Delta, ReadTables } from '@tribune/state-store';
+import type { Delta, EntryRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import type { PackedValue } from '@tribune/platform/msgpack';
 import { inPartition, tenant, type StoredName } from '@tribune/tenancy';
 import { OTHER_TENANTS, validName } from './consul-tenants';
+import { rejectIf, type ReplayStep } from './replay-step';
 
 /** Types of records, and of requests in the log. */
 const WRITE = 35;
@@ -41,7 +42,7 @@ interface StoredSecrets {
 interface SecretsRequest {
   readonly PeerID: string;
   readonly generateToken?: { readonly establishmentSecret: string };
-  readonly exchangeSecret?: { readonly pendingStreamSecret: string };
+  readonly exchangeSecret?: { readonly establishmentSecret: string; readonly pendingStreamSecret: string };
   readonly promotePending?: { readonly activeStreamSecret: string };
   readonly establish?: { readonly activeStreamSecret: string };
 }
@@ -56,6 +57,10 @@ const NO_SECRETS: Secrets = { secret: '', stream: { secret: '' } };
 /** The entry of a peering, as far as it is read here. */
 interface OwnPeering extends Partial<Secrets> {
   readonly ID: string;
+  readonly State: string;
+  readonly Remote: { readonly Datacenter: string };
+  /** Only a cluster that connects to the other one has it. */
+  readonly contact?: object;
 }
 
 export const storedPeerings = (): ReturnType<typeof loadService>['definition'] =>
@@ -84,6 +89,12 @@ export class ConsulPeerings {
   }
 }
 
+/** The name of the peering in a record of a snapshot, if its deletion has begun. */
+export function deletedPeeringIn(type: number, value: PackedValue): string | undefined {
+  const stored = type === WRITE ? read<StoredPeering>('Snapshot', 'request', value as Buffer) : undefined;
+  return stored?.DeletedAt ? entryName(stored) : undefined;
+}
+
 type Named = Pick<StoredPeering, 'Partition' | 'Name'>;
 
 const entryName = ({ Partition, Name }: Named): StoredName =>
@@ -105,7 +116,7 @@ function ownPeering(stored: StoredPeering, { secret, stream }: Secrets): OwnPeer
   const { ID, Name, Meta, PeerID: peerId, PeerCAPems: authorities, PeerServerName: serverName } = stored;
   const isFixed = stored.ManualServerAddresses.length > 0;
   const addresses = isFixed ? stored.ManualServerAddresses : stored.PeerServerAddresses;
-  const State = stored.State === 'TERMINATED' ? stored.State : stream.secret === '' ? 'PENDING' : 'ACTIVE';
+  const State = stateOf(stored.State, stream);
   const own = {
     ...{ ID, Name, State, Meta: Object.keys(Meta).length > 0 ? Meta : null },
     Remote: { Partition: '', Datacenter: stored.Remote?.Datacenter ?? '' },
@@ -117,42 +128,73 @@ function ownPeering(stored: StoredPeering, { secret, stream }: Secrets): OwnPeer
 
 export const isPeeringRequest = (type: number): boolean => type >= WRITE && type <= SECRETS;
 
-/** What a request in the log does to the peerings. */
-export function peeringCommands(type: number, content: Buffer, tables: ReadTables): readonly (Command | string)[] {
-  const found = (id: string) =>
-    tables.entries
-      .ofKind(PEERING)
-      .map(({ name, value }) => ({ name, own: JSON.parse(value) as OwnPeering }))
-      .find(({ own }) => own.ID === id);
-  const set = (name: StoredName, own: object): Command[] => [
-    { type: 'entry-set', kind: PEERING, name, value: JSON.stringify(own) },
-  ];
-  if (type === DELETE) {
-    const named = read<Named>('Delete', 'request', content);
-    return [{ type: 'entry-delete', kind: PEERING, name: entryName(named) }];
-  }
+/** Replays a request about a peering or its secrets. */
+export function replayPeering(step: ReplayStep, type: number, content: Buffer): void {
+  if (type === DELETE) finishDeletion(step, entryName(read<Named>('Delete', 'request', content)));
   if (type === TERMINATE) {
-    const known = found(read<{ readonly ID: string }>('Delete', 'response', content).ID);
-    return known ? set(known.name, { ...known.own, State: 'TERMINATED' }) : [];
+    const row = withId(step, read<{ readonly ID: string }>('Delete', 'response', content).ID);
+    if (row) step.set({ ...row, value: JSON.stringify({ ...ownOf(row), State: 'TERMINATED' }) });
   }
-  if (type === SECRETS) {
-    const request = read<SecretsRequest>('Write', 'response', content);
-    const known = found(request.PeerID);
-    if (!known) return [];
-    const { secret, stream } = changedSecrets(secretsOf(known.own), request);
-    const State = stream.secret === '' ? 'PENDING' : 'ACTIVE';
-    return set(known.name, { ...known.own, State, secret, stream: { ...known.own.stream, ...stream } });
-  }
-  if (type !== WRITE) return [];
+  if (type === SECRETS) writeSecrets(step, read<SecretsRequest>('Write', 'response', content));
+  if (type !== WRITE) return;
   const { Peering: stored, SecretsRequest: request } = read<{
     readonly Peering: StoredPeering;
     readonly SecretsRequest: SecretsRequest | null;
   }>('Write', 'request', content);
-  if (entryName(stored) !== stored.Name) return [OTHER_TENANTS];
-  if (stored.DeletedAt) return [{ type: 'entry-delete', kind: PEERING, name: stored.Name }];
-  const before = secretsOf(found(stored.ID)?.own);
-  return set(stored.Name, ownPeering(stored, request ? changedSecrets(before, request) : before));
+  if (entryName(stored) !== stored.Name) return step.leaveOut(OTHER_TENANTS);
+  writePeering(step, stored);
+  if (request) writeSecrets(step, request);
 }
+
+const ownOf = ({ value }: EntryRow): OwnPeering => JSON.parse(value) as OwnPeering;
+
+const withId = ({ tables }: ReplayStep, id: string): EntryRow | undefined =>
+  tables.entries.ofKind(PEERING).find((row) => ownOf(row).ID === id);
+
+function finishDeletion(step: ReplayStep, name: StoredName): void {
+  const row = step.tables.entries.get(PEERING, name);
+  rejectIf(row !== undefined && ownOf(row).State !== 'TERMINATED');
+  step.remove(row);
+  step.note({ deletedPeerings: (step.notes.deletedPeerings ?? []).filter((other) => other !== name) });
+}
+
+function writePeering(step: ReplayStep, stored: StoredPeering): void {
+  const { deletedPeerings = [] } = step.notes;
+  const name = entryName(stored);
+  const row = step.tables.entries.get(PEERING, name);
+  const former = row && ownOf(row);
+  const isActive = !stored.DeletedAt && stored.State !== 'TERMINATED';
+  const dials = stored.PeerServerAddresses.length + stored.ManualServerAddresses.length > 0;
+  rejectIf(deletedPeerings.includes(name));
+  rejectIf(former ? former.ID !== stored.ID || dials !== 'contact' in former : !isActive || !!withId(step, stored.ID));
+  if (stored.DeletedAt) {
+    step.remove(row);
+    return step.note({ deletedPeerings: [...deletedPeerings, name] });
+  }
+  const State = stored.State === 'UNDEFINED' && former ? former.State : stored.State;
+  const Remote = stored.Remote?.Datacenter ? stored.Remote : (former?.Remote ?? null);
+  const secrets = State === 'TERMINATED' ? NO_SECRETS : secretsOf(former);
+  step.set({ kind: PEERING, name, value: JSON.stringify(ownPeering({ ...stored, State, Remote }, secrets)) });
+}
+
+/** Consul has the secrets in a record of their own, so the indexes of the peering stay. */
+function writeSecrets(step: ReplayStep, request: SecretsRequest): void {
+  const row = withId(step, request.PeerID);
+  rejectIf(row === undefined);
+  const own = ownOf(row!);
+  const before = secretsOf(own);
+  const { exchangeSecret: used, promotePending: promoted, establish } = request;
+  rejectIf('contact' in own !== Boolean(establish));
+  rejectIf(!!used && (before.secret === '' || before.secret !== used.establishmentSecret));
+  rejectIf(!!promoted && promoted.activeStreamSecret !== before.stream.nextSecret);
+  const { secret, stream } = changedSecrets(before, request);
+  const State = stateOf(own.State, stream);
+  const value = JSON.stringify({ ...own, State, secret, stream: { ...own.stream, ...stream } });
+  step.transaction.putEntry({ ...row!, value });
+}
+
+const stateOf = (given: string, { secret }: Secrets['stream']): string =>
+  given === 'TERMINATED' ? given : secret === '' ? 'PENDING' : 'ACTIVE';
 
 const secretsOf = (own: OwnPeering | undefined): Secrets => {
   const { secret = '', stream = NO_SECRETS.stream } = own ?? {};

@@ -96,3 +96,12 @@ export function registrationCommand(value: ParsedObject): RegisterCommand | unde
     checks: checks.map((check) => healthCheckOf(check, request.node)),
   };
 }
+
+/** The instance in a registration from a peer, if it has one. */
+export function importedInstance(
+  value: ParsedObject,
+): { readonly peer: string; readonly instance: InstanceDraft } | undefined {
+  const { peerName, service } = keptIn(value).request;
+  const instance = service && inDefaultTenant<InstanceDraft>(instanceOf(service));
+  return instance ? { peer: service.peerName || peerName, instance } : undefined;
+}

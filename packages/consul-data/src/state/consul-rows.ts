@@ -4,7 +4,7 @@ import type { PackedValue } from '@tribune/platform/msgpack';
 import { isDefaultTenant, qualify } from '@tribune/tenancy';
 import { CHUNKING_STATE, partsIn, type RequestPart } from './request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';
-import { CERTIFICATE_OBJECTS } from './consul-certificates';
+import { CERTIFICATE_OBJECTS, CERTIFICATE_RECORD } from './consul-certificates';
 import { configEntryRequestOf } from './consul-config-entry';
 import { featureGatesOf } from './consul-feature-gates';
 import { indexesOf, indexOf, membersOf, textOf } from './consul-json';
@@ -16,11 +16,11 @@ import {
   queryOf,
   sessionOf,
   virtualAddressesOf,
-  virtualPoolOf,
 } from './consul-objects';
 import { ConsulPeerings } from './consul-peerings';
 import { registrationRows } from './consul-registration';
 import { isOfOtherTenant, OTHER_TENANTS, tenantIn } from './consul-tenants';
+import { FREE_ADDRESS, SnapshotNotes, SYSTEM_METADATA, type ReplayNotes } from './replay-notes';
 import { SnapshotTenants } from './snapshot-tenants';
 
 /** Types of records and of entries in the log: Consul's `structs.MessageType`. */
@@ -42,15 +42,17 @@ export const RECORD = {
   featureGates: 45,
 } as const;
 
-export const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress: 33 } as const;
+export const SNAPSHOT_ONLY = { index: 16, virtualAddress: 32, freeVirtualAddress: FREE_ADDRESS } as const;
 
-/** What Consul's servers work out from the rest: nothing is lost without it. */
+/** What Consul's servers work out from the rest, and what {@link SnapshotNotes} reads. These records have no rows of their own. */
 const DERIVED: ReadonlySet<number> = new Set([
   SNAPSHOT_ONLY.index, // of each table
   21, // the number of issued certificates
   CHUNKING_STATE, // parts of incomplete requests, which only matter to the log after the snapshot
   30, // gateways of this datacenter, for others
-  31, // which internal formats are in use
+  SYSTEM_METADATA,
+  FREE_ADDRESS,
+  CERTIFICATE_RECORD.provider,
   34, // names of services by kind
   38, // authorities of peered clusters, which send them again
   39, // their deletion
@@ -112,10 +114,6 @@ export function rowsOf({ type, value, lastIndex }: ConsulRecord, keepsTenants = 
       const rows = virtualAddressesOf(value);
       return typeof rows === 'string' ? rows : rows.map((row) => ({ table: 'entries', op: 'put', row }));
     }
-    case SNAPSHOT_ONLY.freeVirtualAddress: {
-      const row = virtualPoolOf(value, lastIndex);
-      return row ? [{ table: 'entries', op: 'put', row }] : [];
-    }
     default:
       return entryRows(type, value) ?? unsupportedName(type) ?? [];
   }
@@ -157,6 +155,7 @@ export class ConsulRows {
   hasTenants = false;
   private readonly tenants: SnapshotTenants | undefined;
   private readonly peerings = new ConsulPeerings();
+  private readonly collected = new SnapshotNotes();
   private rows: Delta[] = [];
   private valueBytes = 0;
 
@@ -168,12 +167,18 @@ export class ConsulRows {
     this.tenants = isBeforeLog ? undefined : new SnapshotTenants();
   }
 
+  /** Complete after the last record. */
+  get notes(): ReplayNotes {
+    return this.collected.notes;
+  }
+
   add(record: ConsulRecord): void | Promise<void> {
     this.begun.push(...partsIn(record));
     if (record.type >= ENTERPRISE_MIN && this.tenants?.take(record)) return;
     const rows = this.peeringRows(record) ?? rowsOf(record, this.tenants !== undefined);
     if (typeof rows === 'string') return countUnsupported(this.unsupported, rows);
     this.tenants?.note(record, rows);
+    this.collected.take(record, rows);
     for (const row of rows) {
       this.rows.push(row);
       if (row.table === 'kv') this.valueBytes += row.row.value.length;
@@ -184,7 +189,7 @@ export class ConsulRows {
   /** Gives out what is left, after the last record. */
   async flush(): Promise<void> {
     const { rows = [], inferred = [], unrecognized = 0 } = this.tenants?.finish() ?? {};
-    for (const row of rows) this.rows.push({ table: 'entries', op: 'put', row });
+    for (const row of [...this.collected.rows(), ...rows]) this.rows.push({ table: 'entries', op: 'put', row });
     for (let count = 0; count < unrecognized; count++) countUnsupported(this.unsupported, OF_ENTERPRISE);
     this.inferred = inferred;
     this.hasTenants = rows.length > 0;

@@ -1,4 +1,11 @@
-import { ConvertedState, listOfCounts, type FollowerStore } from '@tribune/consul-data/follower';
+import {
+  compareWithSnapshot,
+  ConvertedState,
+  listOfCounts,
+  type FollowerStore,
+  type PlacedSnapshot,
+  type Reference,
+} from '@tribune/consul-data/follower';
 import { messageOf, type Logger } from '@tribune/platform';
 import type { StateMachine } from '@tribune/state-store';
 import type { FinalState } from './handover';
@@ -19,7 +26,7 @@ export interface ApplierCollaborators {
 export class Applier {
   /** Whether the tables have had everything that was committed, at any time since the start. */
   isCurrent = false;
-  private readonly state: ConvertedState;
+  readonly state: ConvertedState;
   private queue: Promise<unknown> = Promise.resolve();
   private isWaiting = false;
   private isClosed = false;
@@ -57,6 +64,11 @@ export class Applier {
     });
   }
 
+  /** Applies the whole log, which a handover is about to commit. */
+  async catchUp(): Promise<void> {
+    await this.inTurn(() => this.state.advance(this.collaborators.store.last.index));
+  }
+
   /** The state after the whole log, which the leader of `term` commits with its handover. Undefined if there is a problem. */
   finalState(term: number): Promise<FinalState | undefined> {
     const { store } = this.collaborators;
@@ -70,8 +82,30 @@ export class Applier {
         // Stale reads go on meanwhile.
         await new Promise(setImmediate);
       }
-      return { base: { ...base, term }, chunks };
+      return { base: { ...base, term, notes: undefined }, chunks };
     });
+  }
+
+  /** Compares the tables with a snapshot of Consul, and continues from that snapshot. Returns what was different. */
+  async verify(snapshot: PlacedSnapshot, signal: AbortSignal): Promise<Reference['differences']> {
+    const { machine, store } = this.collaborators;
+    const { index, term } = snapshot.base;
+    const isInLog = (): boolean => store.termAt(index) === term;
+    // What Consul has applied is committed, even if its leader has not said so yet.
+    const replayed = await this.inTurn(async () =>
+      isInLog() ? this.state.advance(index).then(() => machine.snapshot()) : undefined,
+    );
+    if (!replayed) throw new Error(`entry ${index} of the snapshot is not in the log of this server`);
+    const { state: reference, differences } = await compareWithSnapshot(replayed, snapshot, store, signal);
+    const isAdopted = await this.inTurn(async () => {
+      await this.compaction;
+      if (signal.aborted || !isInLog()) return false;
+      await reference.advance(this.state.index);
+      await this.state.adopt(reference, differences.length === 0);
+      return true;
+    });
+    if (!isAdopted) throw new Error('the log was compacted during the comparison');
+    return differences;
   }
 
   /** Resolves when it no longer touches the tables or the store. */

@@ -4,10 +4,13 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openFollowerStore } from '@tribune/consul-data/follower';
-import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { consulArchiveOf } from '@tribune/consul-data/testing';
+import { systemClock, systemRandom } from '@tribune/platform';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { StateMachine } from '@tribune/state-store';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, RecordingLogger } from '@tribune/testkit';
+import { PROTOCOL } from '../detour';
+import { headOn, snapshotRequest } from '../transport/snapshot-messages';
 import { RaftClient, serveRaft } from './connection';
 import { ConsulFollower } from './consul-follower';
 import { packed, REQUEST } from './messages';
@@ -31,7 +34,11 @@ class Listener {
   async listen(accept) {
     this.server = createServer((socket) => {
       this.sockets.add(socket.on('error', () => undefined));
-      socket.once('readable', () => socket.read(1) && accept(socket));
+      socket.once('readable', () => {
+        const [protocol] = socket.read(1) ?? [];
+        if (protocol === PROTOCOL.snapshot) void this.sendSnapshot?.(socket);
+        else if (protocol !== undefined) accept(socket);
+      });
     });
     await once(this.server.listen(this.port, '127.0.0.1'), 'listening');
     return this;
@@ -41,6 +48,11 @@ class Listener {
     for (const socket of this.sockets) socket.destroy();
   }
 }
+
+/** On a busy machine, the last comparison must not reach its limit of 2 s. */
+const patientClock = Object.assign(Object.create(systemClock), {
+  setTimer: (ms, ...rest) => systemClock.setTimer(ms === 2_000 ? 100_000 : ms, ...rest),
+});
 
 class Tribune extends Listener {
   async start() {
@@ -68,9 +80,10 @@ class Tribune extends Listener {
       isReady: () => this.first !== undefined,
       fail: (error) => (this.failure = error),
     };
-    const ports = { security: 'plain', clock: systemClock, random: systemRandom, logger: silentLogger };
+    this.logger = new RecordingLogger();
+    const ports = { security: 'plain', clock: patientClock, random: systemRandom, logger: this.logger };
     const fence = async () => void (this.isFenced = true);
-    const options = { id: this.id, directory, importsPartially: false };
+    const options = { id: this.id, directory, importsPartially: false, datacenter: 'dc1', token: 'configured' };
     this.follower = new ConsulFollower(options, { ...ports, host, store: this.store, fence });
     this.follower.start();
     return this.listen((socket) => this.follower.accept(socket));
@@ -95,6 +108,12 @@ class Consul extends Listener {
       }).catch(() => undefined),
     );
   }
+  /** The snapshot is at index 50. Without `records`, the request is refused. */
+  async sendSnapshot(socket) {
+    this.token = snapshotRequest.read(await headOn(socket)).Token;
+    socket.write(packed(new MsgpackWriter(), { Error: this.records ? '' : 'Permission denied' }).finish());
+    socket.end(this.records && (await consulArchiveOf(this.records)));
+  }
   async ask(to, type, request) {
     const client = new RaftClient(to.address, this, 'plain');
     return client.ask(type, { ...request, Tribune: false }, 60_000).finally(() => client.close());
@@ -111,8 +130,8 @@ class Consul extends Listener {
 }
 
 const keysOf = (machine) => ['a', 'b', 'c'].filter((key) => machine.view.tables.kv.get(key));
-const write = (Index, Term, Key) => {
-  const Data = packed(new MsgpackWriter().byte(2), { Op: 'set', DirEnt: { Key, Value: 'x' } }).finish();
+const write = (Index, Term, Key, Op = 'set') => {
+  const Data = packed(new MsgpackWriter().byte(2), { Op, DirEnt: { Key, Value: 'x' } }).finish();
   return { Index, Term, Type: 0, Data };
 };
 const configuration = () => {
@@ -258,4 +277,67 @@ test("gives the last entries of a failed leader to Consul's other server, which 
     return c2.received.some(({ type }) => type === REQUEST.timeoutNow);
   });
   expect([c2.lastIndex, t.first]).toEqual([3, undefined]);
+});
+
+describe("the comparison with Consul's snapshot", () => {
+  const key = (Key, index) => [2, { Key, Value: 'x', CreateIndex: index, ModifyIndex: index }];
+  const SERVER_TOKEN = { Entry: { Key: 'server-management-token', Value: 'of the servers' } };
+  /** Entries 3 to 50. The last one writes the key `b`, if Consul has accepted it. */
+  const ENTRIES = [
+    { Index: 3, Term: 1, Type: 0, Data: packed(new MsgpackWriter().byte(31), SERVER_TOKEN).finish() },
+    ...Array.from({ length: 46 }, (_, at) => write(4 + at, 1, 'a')),
+    write(50, 1, 'b', 'cas'),
+  ];
+  const whileLeading = (c, followers, what, condition) =>
+    eventually(what, async () => {
+      for (const follower of followers) await c.append(follower, 1, ENTRIES, 50);
+      return condition();
+    });
+
+  test('must succeed before a follower is ready, and leaves an equal state alone', async () => {
+    const [c, , t] = await group('c1', 'c2', 't');
+    await whileLeading(c, [t], 'the failure', () => t.follower.reason().includes('Permission denied'));
+    expect(t.follower.leaderAddress).toBeUndefined();
+    const { tables } = t.machine.view;
+    c.records = [key('a', 2), key('b', 50)];
+    await whileLeading(c, [t], 'the readiness', () => t.follower.leaderAddress === c.address);
+    expect([c.token, t.machine.view.tables === tables]).toEqual(['of the servers', true]);
+  });
+
+  test('repairs a difference, also for a restart and for the automatic cutover', async () => {
+    const [c, ...followers] = await group('c', 't1', 't2');
+    c.records = [key('a', 2), key('c', 50)];
+    await whileLeading(c, followers, 'the repair', () => followers.every(({ store }) => store.base.index === 50));
+    const [t1, t2] = followers;
+    expect(keysOf(t1.machine)).toEqual(['a', 'c']);
+    expect(t1.logger.records.find(({ message }) => message.includes('repaired')).fields.records).toBe('key b, key c');
+    await Promise.all([c, t1].map((server) => server.stop()));
+    await t1.start();
+    await eventually('both begin', async () => Boolean(t1.first && t2.first));
+    expect([t1.first.keys, t1.store.handover.unverified]).toEqual([['a', 'c'], []]);
+  });
+
+  test('is repeated with the deposed leader, before the handover', async () => {
+    const [c, t1, t2] = await group('c', 't1', 't2');
+    c.sendSnapshot = (socket) => {
+      const isDeposed = c.received.some(({ type }) => type === REQUEST.append);
+      const Error = 'leadership transfer in progress';
+      if (isDeposed) return Consul.prototype.sendSnapshot.call(c, socket);
+      socket.end(packed(new MsgpackWriter(), { Error }).finish());
+    };
+    c.records = [key('a', 2)];
+    await whileLeading(c, [t1, t2], 'the transfer', () => c.ask(t1, REQUEST.timeoutNow, {}));
+    await eventually('both begin', async () => Boolean(t1.first && t2.first));
+    expect(t2.first.keys).toEqual(['a']);
+  });
+
+  test('names the writes that it has missed when Consul fails', async () => {
+    const [c, t1, t2] = await group('c', 't1', 't2');
+    await c.append(t1, 1, ENTRIES, 50);
+    await c.stop();
+    const warning = await eventually('the warning', async () =>
+      t2.logger.records.find(({ message }) => message.includes('not compared')),
+    );
+    expect(warning.fields).toEqual({ writes: 'keys: 1' });
+  });
 });

@@ -13,6 +13,7 @@ import type { FirstState, FollowerHost } from './follower-host';
 import { acceptOffer } from './handover';
 import { REQUEST, type Fields, type Message, type Sender } from './messages';
 import { Peers } from './peers';
+import { Verifier } from './verifier';
 import { Voter } from './voter';
 
 export interface ConsulFollowerOptions {
@@ -20,6 +21,9 @@ export interface ConsulFollowerOptions {
   /** The directory of `store`. It is removed at the cutover. */
   readonly directory: string;
   readonly importsPartially: boolean;
+  readonly datacenter: string;
+  /** A management token, for versions of Consul whose servers have no token of their own. */
+  readonly token: string;
 }
 
 export interface ConsulFollowerCollaborators {
@@ -46,12 +50,13 @@ export class ConsulFollower {
   private readonly self: Sender;
   private readonly voter: Voter;
   private readonly applier: Applier;
+  private readonly verifier: Verifier;
   private readonly peers: Peers;
   private readonly relay: CallRelay;
   private readonly cutover: Cutover;
   private readonly connections = new Set<Socket>();
   private readonly stopping = new AbortController();
-  private running: Promise<void> | undefined;
+  private running: Promise<unknown> | undefined;
   private beginning: Promise<void> | undefined;
 
   constructor(
@@ -62,9 +67,13 @@ export class ConsulFollower {
     const self = (this.self = { id: options.id, address: host.address });
     const voter = (this.voter = new Voter({ self, store, clock, fence, committed: () => this.applier.wake() }));
     const applier = (this.applier = new Applier(options.importsPartially, { ...host, store, voter, logger }));
+    const verifier = (this.verifier = new Verifier(options, { ...collaborators, voter, applier }));
     const peers = (this.peers = new Peers(self, security, () => host.servers()));
     const begin = (state: FirstState | undefined): Promise<void> => (this.beginning ??= this.begin(state));
-    this.cutover = new Cutover({ ...collaborators, self, voter, applier, peers, begin }, this.stopping.signal);
+    this.cutover = new Cutover(
+      { ...collaborators, self, voter, applier, verifier, peers, begin },
+      this.stopping.signal,
+    );
     const source = {
       upstream: () => this.upstream(),
       isCurrent: () => this.isCurrent,
@@ -80,7 +89,7 @@ export class ConsulFollower {
   start(): void {
     const { store, logger } = this.collaborators;
     logger.info('following the leader of Consul until the cutover', { index: store.last.index });
-    this.running = this.cutover.run(() => this.beginning !== undefined);
+    this.running = Promise.all([this.cutover.run(() => this.beginning !== undefined), this.verifier.run()]);
   }
 
   async stop(): Promise<void> {
@@ -109,10 +118,11 @@ export class ConsulFollower {
 
   /** The address of Consul's leader, once this server counts for the quorum. Only then may the next server be replaced. */
   get leaderAddress(): string | undefined {
-    const { voter, self, applier } = this;
+    const { voter, self, applier, verifier } = this;
     const peers = this.collaborators.store.peersAt(voter.commitIndex);
     const counts = peers.some(({ id, isVoter }) => id === self.id && isVoter);
-    return counts && this.isCurrent && applier.problem === undefined ? voter.leaderAddress : undefined;
+    const isSound = this.isCurrent && (applier.problem ?? verifier.problem) === undefined;
+    return counts && isSound ? voter.leaderAddress : undefined;
   }
 
   /** Why this server is not ready. */
@@ -126,7 +136,8 @@ export class ConsulFollower {
     if (applier.problem !== undefined) return applier.problem;
     if (this.leaderAddress !== undefined)
       return `this server follows Consul, and waits until the servers of Consul are replaced: ${names(peers.alive('consul'))}`;
-    if (voter.leaderAddress !== undefined) return 'this server is catching up with Consul, and has no vote yet';
+    if (voter.leaderAddress !== undefined)
+      return (this.isCurrent && this.verifier.problem) || 'this server is catching up with Consul, and has no vote yet';
     const missing = peers
       .others(voter.peers)
       .filter((one) => one.isVoter && (one.program === 'unknown' || !one.mayBeAlive));
@@ -195,9 +206,9 @@ export class ConsulFollower {
     return this.voter.leaderAddress ?? (isNew ? this.peers.alive('consul')[0]?.address : undefined);
   }
 
-  /** Autopilot gives a vote only to a server that answers this. */
+  /** Autopilot gives a vote only to a server that answers this, and `migrate cutover` waits for all to do so. */
   private raftStats(): Fields {
-    const { problem } = this.applier;
+    const problem = this.applier.problem ?? this.verifier.problem;
     if (problem !== undefined) throw new Error(problem);
     const { index, term } = this.collaborators.store.last;
     const LastContact = this.isCurrent ? `${Math.round(this.voter.silenceMs)}ms` : 'never';
@@ -221,6 +232,11 @@ export class ConsulFollower {
     this.relay.endBlockingQueries();
     const leftOut = state && store.handover?.unsupported;
     if (leftOut?.length) logger.warn('the state is continued without some objects', { objects: listOfCounts(leftOut) });
+    const unverified = state && store.handover?.unverified;
+    if (unverified?.length)
+      logger.warn('some writes were replayed, but not compared with a snapshot of Consul', {
+        writes: listOfCounts(unverified),
+      });
     logger.info(state ? 'continues the state of the former servers' : 'the cutover has happened: joining the servers');
     for (const { name } of this.peers.alive('consul'))
       logger.warn('a server of Consul is still running: stop it, because its stale reads are outdated', { node: name });
@@ -228,6 +244,7 @@ export class ConsulFollower {
   }
 
   private async closeStore(): Promise<void> {
+    this.verifier.close();
     await this.voter.close();
     await this.applier.close();
     await this.collaborators.store.close();

@@ -7,6 +7,7 @@ import type { FirstState, FollowerHost } from './follower-host';
 import { propose, type Decision, type FinalState } from './handover';
 import type { Sender } from './messages';
 import type { Peer, Peers } from './peers';
+import type { Verifier } from './verifier';
 import { LEADER_SILENCE_MS, type Voter } from './voter';
 
 /** The pause between two looks at the leader is random, up to twice this long, so that followers rarely collide. Milliseconds. */
@@ -26,6 +27,7 @@ export interface CutoverCollaborators {
   readonly store: FollowerStore;
   readonly voter: Voter;
   readonly applier: Applier;
+  readonly verifier: Verifier;
   readonly peers: Peers;
   readonly clock: Clock;
   readonly random: Random;
@@ -127,7 +129,7 @@ export class Cutover {
     for (const peer of consul) void redirect(peer, self, voter.term + 1, clock, signal);
     let decision: Decision | undefined;
     try {
-      decision = await this.decide(election);
+      decision = await this.decide(election, consul);
     } finally {
       if (!decision) {
         failed.abort();
@@ -146,10 +148,11 @@ export class Cutover {
     if (host.isReady()) logger.info('the cutover is complete', { ms: Math.round(clock.monotonicMs() - startedMs) });
   }
 
-  private async decide(election: Election): Promise<Decision | undefined> {
-    const { voter, store } = this.collaborators;
+  private async decide(election: Election, consul: readonly Peer[]): Promise<Decision | undefined> {
+    const { voter, store, verifier } = this.collaborators;
     const term = await voter.campaign();
     if (!(await election.isWon(term, election.followers))) return undefined;
+    if (consul[0] && !store.handover) await verifier.beforeHandover(consul[0].address);
     const state = await this.finalState(term);
     return state && propose(state, term, { election, voter, store });
   }

@@ -124,10 +124,11 @@ function refuseRunning(raft: string): void {
 export async function stateIn(folder: string, importsPartially: boolean): Promise<PredecessorState> {
   // Needed once in the life of a server.
   const { listOfCounts, readConsulServer } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-  const { machine, unsupported, end } = await readConsulServer(folder);
-  if (unsupported.size === 0) return { machine, ...end };
+  const { machine, unsupported, unverified, end } = await readConsulServer(folder);
+  const state = { machine, ...end, ...(unverified.size > 0 && { unverified: listOfCounts(unverified) }) };
+  if (unsupported.size === 0) return state;
   const leftOut = listOfCounts(unsupported);
-  if (importsPartially) return { machine, ...end, leftOut };
+  if (importsPartially) return { ...state, leftOut };
   throw unsupportedState(leftOut);
 }
 

@@ -33,8 +33,10 @@ export async function followerPlan(
     await syncDirectory(dataPath);
   };
   const collaborators = { ...ports, logger: ports.logger.child('migration'), security: security.internalRpc };
+  const { datacenter, acl } = config.keys;
+  const options = { id, directory, importsPartially, datacenter, token: acl.tokens.initial_management };
   return (host) => {
-    const follower = new ConsulFollower({ id, directory, importsPartially }, { ...collaborators, host, store, fence });
+    const follower = new ConsulFollower(options, { ...collaborators, host, store, fence });
     created(follower);
     return follower;
   };

@@ -17,6 +17,8 @@ export interface PredecessorState {
   readonly everPeers: ReadonlySet<string>;
   /** What has no place here, for the log. @default nothing */
   readonly leftOut?: string;
+  /** The writes that were replayed, but that no snapshot of the predecessor confirms, for the log. @default none */
+  readonly unverified?: string;
 }
 
 export interface Predecessor {
@@ -48,6 +50,8 @@ export async function continuePredecessor(
   await predecessor!.takenOver();
   if (state.leftOut !== undefined)
     logger.warn('the state is continued without some objects', { objects: state.leftOut });
+  if (state.unverified !== undefined)
+    logger.warn('some writes were replayed, but not compared with a snapshot of Consul', { writes: state.unverified });
   logger.info('continues the state of the former servers', { index: begun.index, configuration: begun.configuration });
 }
 

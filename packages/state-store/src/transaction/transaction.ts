@@ -11,7 +11,7 @@ export class Transaction {
   readonly deltas: Delta[] = [];
 
   constructor(
-    private readonly tables: Tables,
+    protected readonly tables: Tables,
     /** The revision of this command. */
     readonly index: number,
   ) {}

@@ -2,8 +2,6 @@ import { preparedQuery, type PreparedQuery, type ServiceQuery } from '@tribune/h
 import type { EntryRow } from '@tribune/state-store';
 import { isQualified, qualify, tenant, tenantNameProblem, type StoredName, type Tenant } from '@tribune/tenancy';
 
-export const isTemplate = ({ Template }: PreparedQuery): boolean => Template.Type !== '';
-
 type Named = Pick<ServiceQuery, 'Partition' | 'Namespace'>;
 
 /** A query belongs to no tenant, but it names that of its service. */

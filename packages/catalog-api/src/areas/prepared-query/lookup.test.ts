@@ -3,7 +3,7 @@ import { seededRandom } from '@tribune/platform';
 import { PREPARED_QUERY } from '@tribune/model';
 import { harness, type Harness } from '@tribune/state-store/testing';
 import { executeQuery } from './execution';
-import { conflictOf, findQuery } from './lookup';
+import { conflictOf, findQuery } from '@tribune/state-store/prepared-queries';
 
 const TEMPLATE = { Type: 'name_prefix_match', Regexp: '', RemoveEmptyTags: false };
 const { CreateIndex: _created, ModifyIndex: _modified, ...EMPTY } = preparedQuery.zero;

@@ -10,6 +10,14 @@ import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
+import {
+  compileTemplate,
+  conflictOf,
+  findQuery,
+  isTemplate,
+  stored,
+  type StoredQuery,
+} from '@tribune/state-store/prepared-queries';
 import { inDefaultTenant, inPartition, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
@@ -18,14 +26,12 @@ import { healthJson } from '../health/health.json';
 import { protectionHeaders } from '../health/health.service';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
-import { isTemplate, preparedQueryJson, serviceOf } from './definition';
+import { preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
 import { QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
-import { conflictOf, findQuery, stored, type StoredQuery } from './lookup';
 import { problemOf } from './problem';
-import { compileTemplate } from './template';
 import { tenantJson } from '../../http/tenant-json';
 import { groupPlaces, NO_GROUP } from '../health/sameness';
 import { EXPORT_TOPICS, tablesWith } from '../catalog/imports';

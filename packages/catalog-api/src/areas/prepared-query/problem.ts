@@ -1,6 +1,7 @@
 import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
-import { isTemplate, tenantProblem } from './definition';
+import { isTemplate } from '@tribune/state-store/prepared-queries';
+import { tenantProblem } from './definition';
 
 /** What Consul shows instead of a token that the reader may not see. */
 const REDACTED_TOKEN = '<hidden>';

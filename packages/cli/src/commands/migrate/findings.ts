@@ -1,3 +1,4 @@
+import type * as CatalogApiModule from '@tribune/catalog-api';
 import type { ConfigInspection } from '@tribune/launcher';
 import { PEERING } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
@@ -18,6 +19,7 @@ export function blockersOf({ state, cluster, config }: Inspected): readonly stri
     ...[...state.unsupported].map(
       ([what, count]) => `${what}: ${count} would not be imported (import_partial = true accepts that)`,
     ),
+    ...(require('@tribune/catalog-api') as typeof CatalogApiModule).unusableObjects(state.tables),
     ...(cluster?.unhealthyServers ?? []).map((name) => `server ${name} is in the Raft configuration, but not alive`),
   ];
 }

@@ -13,7 +13,7 @@ import { quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { compileFilter } from '../../../http/queries/filter/filter';
-import { parseInterpolation } from '../../prepared-query/interpolation';
+import { parseInterpolation } from '@tribune/platform/interpolation';
 import type { Identity, Verifier } from './identity';
 
 type Bound = Pick<GivenToken, 'Policies' | 'Roles' | 'ServiceIdentities' | 'NodeIdentities' | 'TemplatedPolicies'>;

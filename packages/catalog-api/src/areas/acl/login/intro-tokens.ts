@@ -1,6 +1,6 @@
 import type { JsonValue } from '@tribune/model';
 import { compileFilter } from '../../../http/queries/filter/filter';
-import { parseInterpolation } from '../../prepared-query/interpolation';
+import { parseInterpolation } from '@tribune/platform/interpolation';
 import { jwtVerifier } from './jwt-verifier';
 import { JWT, readConfig } from './method-config';
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { AuthMethod } from '@tribune/acl';
-import { parseInterpolation } from '../../prepared-query/interpolation';
+import { parseInterpolation } from '@tribune/platform/interpolation';
 
 type Named = Pick<AuthMethod, 'Name' | 'Type' | 'TokenNameFormat'>;
 

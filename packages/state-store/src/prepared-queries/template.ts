@@ -1,9 +1,11 @@
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
-import { regularExpression } from '../../http/queries/filter/filter';
-import { parseInterpolation, type Scope } from './interpolation';
+import { parseInterpolation, TemplateLimitError, type Scope } from '@tribune/platform/interpolation';
+import type * as Re2 from 're2js';
 
 const NAME_PREFIX_MATCH = 'name_prefix_match';
+
+export const isTemplate = ({ Template }: PreparedQuery): boolean => Template.Type !== '';
 
 /** The query that a template gives for a name and the network segment of the agent that was asked. */
 export type Render = (name: string, segment?: string) => PreparedQuery;
@@ -37,10 +39,11 @@ export function compileTemplate(query: PreparedQuery): Render {
 const PATTERN_LENGTH_MAX = 1_024;
 
 function compilePattern(text: string): (name: string) => readonly string[] {
-  if (text.length > PATTERN_LENGTH_MAX) throw new Error(`Bad Regexp: longer than ${PATTERN_LENGTH_MAX} characters`);
-  let pattern: ReturnType<typeof regularExpression>;
+  if (text.length > PATTERN_LENGTH_MAX)
+    throw new TemplateLimitError(`Bad Regexp: longer than ${PATTERN_LENGTH_MAX} characters`);
+  let pattern: Re2.RE2JS;
   try {
-    pattern = regularExpression(text);
+    pattern = (require('re2js') as typeof Re2).RE2JS.compile(text);
   } catch (error) {
     throw new Error(`Bad Regexp: ${messageOf(error)}`);
   }
@@ -70,6 +73,7 @@ function named<T>(path: string, text: string, run: () => T): T {
   try {
     return run();
   } catch (error) {
-    throw new Error(`Bad format '${text}' in ${path}: ${messageOf(error)}`);
+    const message = `Bad format '${text}' in ${path}: ${messageOf(error)}`;
+    throw error instanceof TemplateLimitError ? new TemplateLimitError(message) : new Error(message);
   }
 }

@@ -1,9 +1,11 @@
 import type { PreparedQuery } from '@tribune/http-api';
 import { PREPARED_QUERY } from '@tribune/model';
-import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { unscoped } from '@tribune/tenancy';
-import { isTemplate } from './definition';
-import { compileTemplate, type Render } from './template';
+import { malformedUuid } from '../commands/uuid';
+import { entries } from '../queries/records';
+import type { ReadTables } from '../tables/tables';
+import type { EntryRow } from '../view/delta';
+import { compileTemplate, isTemplate, type Render } from './template';
 
 /** A stored query with its row. */
 export interface StoredQuery {

@@ -1,0 +1,6 @@
+/**
+ * Finds stored prepared queries, and fills in their templates.
+ * @packageDocumentation
+ */
+export { conflictOf, findQuery, stored, type StoredQuery } from './lookup';
+export { compileTemplate, isTemplate } from './template';
