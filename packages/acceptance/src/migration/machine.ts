@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../agent-process';
@@ -79,6 +80,17 @@ export class Machine {
 
   tribuneCommand(...args: string[]): Promise<string> {
     return run(process.execPath, [TRIBUNE, ...args], { environment: this.environment });
+  }
+
+  /** Returns the path. This is quicker than the command, which starts a process. */
+  async saveSnapshot(path: string): Promise<string> {
+    const { host, ports } = this.agent;
+    const response = await fetch(`http://${host}:${ports.http}/v1/snapshot`, {
+      headers: { 'X-Consul-Token': MANAGEMENT },
+    });
+    if (!response.ok) throw new Error(`the snapshot of ${this.name}: ${await response.text()}`);
+    await writeFile(path, await response.bytes());
+    return path;
   }
 
   /** A request with the management token, which must succeed. */
