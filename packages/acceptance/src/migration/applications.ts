@@ -77,6 +77,30 @@ export class Applications {
     };
   }
 
+  /** Starts a default and a stale blocking query at each agent. The result changes their key, and returns the longest wait for that. */
+  async watchKey(key: string): Promise<() => Promise<number>> {
+    const write = (value: string): Promise<unknown> => this.clients[0]!.agent.http.put(`/v1/kv/${key}`, value);
+    await write('old');
+    const watches = this.clients.flatMap((client) => ['', '&stale'].map((mode) => this.awaitNew(client, key, mode)));
+    const allSeen = Promise.all(watches);
+    return async () => {
+      await eventually('the write', () => write('new'));
+      const writtenMs = performance.now();
+      await allSeen;
+      return Math.round(performance.now() - writtenMs);
+    };
+  }
+
+  private async awaitNew({ agent }: Machine, key: string, mode: string): Promise<void> {
+    const http = new HttpClient(agent.ports.http, undefined, agent.host);
+    this.watching.push(http);
+    for (let index = 0; this.isRunning; await sleep(READ_PAUSE_MS)) {
+      const response = await http.send('GET', `/v1/kv/${key}?raw&index=${index}${mode}`).catch(() => undefined);
+      if (response?.text === 'new') return;
+      index = Number(response?.headers['x-consul-index'] ?? index);
+    }
+  }
+
   /** The programs that have lost their lock at any time. */
   async lostLocks(): Promise<readonly string[]> {
     const hasVaultLost = this.vault !== undefined && (await this.vaultActiveSince()) !== this.vault.activeSince;

@@ -73,7 +73,12 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   }
   await expectUnnoticed('two servers are replaced');
   await eventually('the readiness', () => last.tribuneCommand('migrate', 'cutover', '-dry-run'));
-  expect(await last.tribuneCommand('migrate', 'cutover')).toContain('The cutover is complete');
+  const changeKey = await applications.watchKey('load/watched');
+  const cutover = last.tribuneCommand('migrate', 'cutover');
+  await eventually('the new leader', async () => `${first.output}${second.output}`.includes('cutover is complete'));
+  process.stderr.write(`blocking queries see a change after ${await changeKey()} ms\n`);
+  expect(last.output).not.toContain('shutting down');
+  expect(await cutover).toContain('The cutover is complete');
   await last.stop('SIGTERM');
   await expectUnnoticed(`the cutover with ${KEYS} keys`);
   last.startTribune();
@@ -179,6 +184,18 @@ describe('no write is lost when a server is killed', () => {
     second.startTribune();
     await expectMigrated();
     expect(await applications.lostLocks()).toEqual([]);
+  });
+
+  test('the successor, for good', async () => {
+    const [first, second, last] = await start(1_000);
+    await replace(first, second);
+    await transfer(last, first);
+    await eventually('the decision', async () => first.currentOutput.includes('accepted the cutover'));
+    await first.stop();
+    await last.stop('SIGTERM');
+    last.startTribune();
+    await applications.haveWritten();
+    for (const server of [second, last]) expect(await applications.lostWrites(server)).toEqual([]);
   });
 
   // The steps are too short to be hit from outside exactly, so some kills come after a delay.

@@ -60,6 +60,14 @@ export async function exportToConsul(all: ReadTables, index: number, nowMs: numb
   };
 }
 
+/** The same state as a leader of Consul sends it to a follower, in pieces. */
+export const consulStateOf = (tables: ReadTables, index: number): AsyncIterable<Buffer> =>
+  stateOf(
+    defaultTenantOf(tables, index, () => undefined),
+    index,
+    () => undefined,
+  );
+
 async function* stateOf(tables: ReadTables, index: number, omit: (omission: Omission) => void): AsyncGenerator<Buffer> {
   let records = [CONSUL_STATE_START, new MsgpackWriter().integer(index).finish()];
   let size = 0;

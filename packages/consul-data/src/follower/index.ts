@@ -2,6 +2,7 @@
  * What a server keeps while it follows the leader of Consul: the log on disk, and the converted state.
  * @packageDocumentation
  */
+export { consulStateOf } from '../export/consul-export';
 export { entryFromMembers, peersFrom, type LogEntry, type RaftPeer } from '../folder/log-entry';
 export { listOfCounts } from '../state/consul-rows';
 export { openFollowerStore } from './adopt-log';

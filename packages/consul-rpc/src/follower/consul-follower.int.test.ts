@@ -205,6 +205,28 @@ test('takes over when the last server of Consul steps down, and has it forward i
   expect([request.senderAddress, request.term, request.entries]).toEqual([t1.address, 2, []]);
 });
 
+test('sends the deposed leader each new state as a snapshot, which ends its blocking queries', async () => {
+  const [c, t1] = await group('c', 't1', 't2');
+  await eventually('the transfer', async () => {
+    await c.append(t1, 1, [write(2, 1, 'a')], 2);
+    return c.ask(t1, REQUEST.timeoutNow, {});
+  });
+  const snapshots = () => c.received.filter(({ type }) => type === REQUEST.snapshot).map(({ request }) => request.last);
+  await eventually('the first snapshot', async () => snapshots().length === 1);
+  t1.machine.skipTo(1e9);
+  await eventually('the second one', async () => snapshots().length === 2);
+  // Their term is that of Consul's log, so they are never newer than the handover.
+  expect(snapshots()).toEqual([3, 4].map((index) => ({ index, term: 1 })));
+});
+
+test('joins a successor that has no leader, with a state that cannot win against it', async () => {
+  const [c, t1, t2] = await group('c', 't1', 't2');
+  await t1.stop();
+  t1.first = { index: 2 };
+  await c.stop();
+  expect(await eventually('it begins', async () => t2.first)).toMatchObject({ index: 0, keys: ['a'] });
+});
+
 test('does not interrupt a follower that is slow with its handover', async () => {
   const [c, ...followers] = await group('c', 't1', 't2', 't3');
   const [slow] = followers;

@@ -1,7 +1,8 @@
 import type { FollowerStore } from '@tribune/consul-data/follower';
-import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
+import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { Applier } from './applier';
 import { askToLead, bringUpToDate, redirect } from './consul-voters';
+import { DeposedLeader, type ConsulEnd } from './deposed-leader';
 import { Election } from './election';
 import type { FirstState, FollowerHost } from './follower-host';
 import { propose, type Decision, type FinalState } from './handover';
@@ -20,6 +21,8 @@ const SETTLE_MS = 20;
 const HELP_AFTER_MS = 2_000;
 /** Tribune's indexes after a migration are above this one. */
 const MIGRATED_INDEX_MIN = 1_000_000_000;
+/** A state with this position loses against every other, so the first leader replaces it. */
+const OLDEST = { index: 0, term: 1 };
 
 export interface CutoverCollaborators {
   readonly self: Sender;
@@ -29,6 +32,7 @@ export interface CutoverCollaborators {
   readonly applier: Applier;
   readonly verifier: Verifier;
   readonly peers: Peers;
+  readonly security: Security;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -139,6 +143,7 @@ export class Cutover {
     }
     if (!decision) return logger.warn('no majority has accepted the cutover');
     const { handover, chunks } = decision;
+    const end = { index: handover.index, term: this.collaborators.store.last.term, peers: handover.peers };
     logger.info('a majority has accepted the cutover: Consul can commit no more writes', { index: handover.index });
     await Promise.all([decision.announce(), begin({ ...handover, chunks, isAgreed: true })]);
     for (let round = 0; round < CAMPAIGNS_MAX && !host.isReady() && !signal.aborted; round++) {
@@ -146,6 +151,13 @@ export class Cutover {
       await sleep(clock, CAMPAIGN_POLL_MS, signal);
     }
     if (host.isReady()) logger.info('the cutover is complete', { ms: Math.round(clock.monotonicMs() - startedMs) });
+    for (const peer of consul) void this.refresh(peer, end);
+  }
+
+  private async refresh(peer: Peer, end: ConsulEnd): Promise<void> {
+    const { host, clock } = this.collaborators;
+    while (!host.isReady() && !this.signal.aborted) await sleep(clock, RETRY_MS, this.signal);
+    await new DeposedLeader(peer, end, { ...this.collaborators, machine: host.machine }).refresh(this.signal);
   }
 
   private async decide(election: Election, consul: readonly Peer[]): Promise<Decision | undefined> {
@@ -189,8 +201,17 @@ export class Cutover {
       // A voter has imported its own state without following, and waits for all others to do the same.
       const state = await applier.finalState(store.vote.term);
       if (state) await begin({ ...state.base, ...store.last, chunks: state.chunks, isAgreed: false });
+    } else if (!handover && election && store.last.index > 0 && successors.some((one) => this.isBehind(one))) {
+      // They may need this vote, as after the loss of the server that led the cutover. This server has promised nothing in their group.
+      const state = await applier.finalState(store.vote.term);
+      if (state) await begin({ ...state.base, ...OLDEST, chunks: state.chunks, isAgreed: false });
     } else return false;
     return true;
+  }
+
+  private isBehind({ commitIndex }: { readonly commitIndex: number }): boolean {
+    const { host, store } = this.collaborators;
+    return host.firstIndexAfter(store.last) <= commitIndex;
   }
 
   private async helpConsul(election: Election, consul: readonly Peer[]): Promise<void> {

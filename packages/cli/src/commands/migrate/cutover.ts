@@ -10,6 +10,7 @@ import { cutoverPlan, type RaftServer } from './cutover-plan';
 const NOT_READY = 2;
 /** A state of a gigabyte takes minutes. Milliseconds. */
 const CUTOVER_MS_MAX = 600_000;
+const SLOW_MS = 15_000;
 const POLL_MS = 100;
 
 export const migrateCutover = command({
@@ -29,7 +30,11 @@ export const migrateCutover = command({
   async run({ flags, args, terminal, client: connect }) {
     if (args.length > 0) throw usageError(`Expected no arguments, got ${args.length}`);
     const client = connect();
-    const own = await consulServerName(client);
+    const own = await withContext('Error connecting to the agent', () => consulServerName(client));
+    if (own === undefined)
+      throw new CommandError(
+        'This agent is no server of Consul: run the command against the last one, with -http-addr',
+      );
     const plan = cutoverPlan(own, await withContext('Error reading the servers', () => serversOf(client)));
     if ('obstacles' in plan) {
       terminal.print(`Not ready for the cutover:\n${linesOf(plan.obstacles.map((line) => `  ${line}`))}`);
@@ -41,7 +46,12 @@ export const migrateCutover = command({
     await withContext('Error transferring the leadership', () =>
       client.ask('POST /v1/operator/raft/transfer-leader', { id }),
     );
-    await awaitTribune(client, own);
+    await awaitLeader(client, own, () => terminal.print(linesOf([stillWaiting(own)])));
+    // The operator may have done the next step meanwhile, and `leave` would then stop a server of Tribune.
+    if ((await withContext(`Tribune leads, but ${own} does not answer`, () => consulServerName(client))) !== own) {
+      terminal.print(linesOf([`The cutover is complete, and Consul no longer runs on ${own}`]));
+      return 0;
+    }
     terminal.print(linesOf([`Tribune leads the datacenter. ${own} is leaving`]));
     await withContext(`The cutover is complete, but ${own} has not left: stop it now`, () =>
       client.tell('PUT /v1/agent/leave'),
@@ -51,11 +61,14 @@ export const migrateCutover = command({
   },
 });
 
-async function consulServerName(client: HttpClient): Promise<string> {
-  const { Member } = await withContext('Error connecting to the agent', () => client.ask('GET /v1/agent/self'));
+const stillWaiting = (own: string): string =>
+  `No server leads yet. A large state takes time. If a server of Tribune is lost, replace Consul on ${own} now: its vote is needed`;
+
+/** Undefined if the agent is no server of Consul. */
+async function consulServerName(client: HttpClient): Promise<string | undefined> {
+  const { Member } = await client.ask('GET /v1/agent/self');
   const { role, build = '' } = Member.Tags ?? {};
-  if (role === 'consul' && !build.endsWith(':tribune')) return Member.Name;
-  throw new CommandError('This agent is no server of Consul: run the command against the last one, with -http-addr');
+  return role === 'consul' && !build.endsWith(':tribune') ? Member.Name : undefined;
 }
 
 async function serversOf(client: HttpClient): Promise<readonly RaftServer[]> {
@@ -75,11 +88,16 @@ async function serversOf(client: HttpClient): Promise<readonly RaftServer[]> {
 }
 
 /** The server of Consul forwards this request to whichever server leads. */
+async function awaitLeader(client: HttpClient, own: string, onSlow: () => void): Promise<void> {
+  const slow = setTimeout(onSlow, SLOW_MS);
+  await awaitTribune(client, own).finally(() => clearTimeout(slow));
+}
+
 async function awaitTribune(client: HttpClient, own: string): Promise<void> {
   for (const untilMs = performance.now() + CUTOVER_MS_MAX; performance.now() < untilMs; await sleep(POLL_MS)) {
     const answer = await client.ask('GET /v1/operator/raft/configuration').catch(() => undefined);
     const leader = answer?.Servers.find(({ Leader }) => Leader);
-    if (leader?.Node === own)
+    if (leader?.Node === own && (await consulServerName(client).catch(() => own)) === own)
       throw new CommandError('The cutover has failed, and Consul leads as before: see the logs');
     if (leader) return;
   }
