@@ -17,3 +17,7 @@ export function envoyAccessLog(given: object): readonly object[] {
 /** Reads a file in `raft/snapshots` of a server's `data_dir`. */
 export const readServerSnapshot: typeof RaftModule.readSnapshotFile = (path, use) =>
   (require('@tribune/raft-core') as typeof RaftModule).readSnapshotFile(path, use);
+
+/** Discards the entries after an index from the log of a stopped server. */
+export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last) =>
+  (require('@tribune/raft-core') as typeof RaftModule).recoverDataDir(path, last);

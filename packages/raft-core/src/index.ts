@@ -17,3 +17,4 @@ export type { PeerReceiver, PeerTransport, SnapshotHeader } from './transport/pe
 export type { FollowerPlan } from './server/following';
 export { refuseStranger, type Predecessor, type PredecessorState } from './server/predecessor';
 export { readSnapshotFile } from './storage/file-snapshot-store';
+export { recoverDataDir } from './server/recover-offline';

@@ -1,11 +1,19 @@
 import type { Logger } from '@tribune/platform';
 import { StateMachine } from '@tribune/state-store';
 import { isVoter } from '../core/membership';
-import { allowsElection, INDEX_MAX, TERM_MAX, type Configuration, type SnapshotMeta, type Term } from '../core/message';
+import {
+  allowsElection,
+  INDEX_MAX,
+  TERM_MAX,
+  type Configuration,
+  type LogIndex,
+  type SnapshotMeta,
+  type Term,
+} from '../core/message';
 import { recover } from '../node/recovery';
 import type { LogStore } from '../storage/log-store';
 import type { ByteChunks, SnapshotStore, StoredSnapshot } from '../storage/snapshot-store';
-import { PeersFile, RecoveryError } from './peers-file';
+import { configurationOf, PeersFile, RecoveryError } from './peers-file';
 
 export interface RecoveryParts {
   readonly id: string;
@@ -66,6 +74,35 @@ async function replaceConfiguration(file: PeersFile, parts: RecoveryParts): Prom
   }
 }
 
+/** What {@link recoverUpTo} has done. */
+export interface RecoveredLog {
+  readonly discarded: number;
+  /** The first election needs the servers at these addresses. */
+  readonly voters: readonly string[];
+}
+
+/**
+ * Recovers a stopped server whose log has an entry that cannot be applied: as for a lost quorum with the same servers, but with the
+ * state after entry `last`. The whole log still decides who is elected, because only the most up-to-date one is sure to have all
+ * committed entries up to there.
+ */
+export async function recoverUpTo(last: LogIndex, parts: Omit<RecoveryParts, 'dataDir'>): Promise<RecoveredLog> {
+  try {
+    const { machine, term, lastIndex, storedTerm, servers } = await allOf(parts, last);
+    if (!servers) throw new RecoveryError('this server knows no configuration: recover the others, and let it join');
+    const configuration = configurationOf([
+      ...servers.voters,
+      ...servers.learners.map((learner) => ({ ...learner, non_voter: true })),
+    ]);
+    const index = lastIndex + skippedIndexes(parts.id, configuration, term);
+    if (index > INDEX_MAX) throw new RecoveryError(`index ${index} would be too high: restore a backup instead`);
+    await beginAt({ index, term, configuration }, machine.snapshot().chunks(), parts, storedTerm);
+    return { discarded: Math.max(0, lastIndex - last), voters: configuration.voters.map(({ address }) => address) };
+  } finally {
+    await parts.logStore.close();
+  }
+}
+
 /** The state becomes a snapshot, with an empty log behind it. */
 export async function beginAt(
   meta: SnapshotMeta,
@@ -90,24 +127,30 @@ export const skippedIndexes = (id: string, configuration: Configuration, term: T
 
 export const skippedInTerm = (term: Term): number => SKIPPED_INDEXES + term * INDEXES_PER_TERM;
 
-/** All data on this disk, committed or not. */
-async function allOf({ id, logStore, snapshotStore, logger }: RecoveryParts) {
+/** All data on this disk, committed or not. Commands after `appliesUpTo` are left out. */
+async function allOf({ id, logStore, snapshotStore, logger }: Omit<RecoveryParts, 'dataDir'>, appliesUpTo = Infinity) {
   const state = await recover(id, { logStore, snapshotStore, logger });
   const machine = await machineOf(snapshotStore.latest());
   const { lastIndex, missingUpTo, snapshot, base, hardState } = state;
   if (lastIndex === 0) throw new RecoveryError('there is nothing to recover: this server has neither log nor snapshot');
   if (missingUpTo !== undefined)
     throw new RecoveryError('the log of this server lost entries: recover from another server, or from a backup');
+  if (snapshot && snapshot.index > appliesUpTo)
+    throw new RecoveryError(
+      `the snapshot of this server already includes the entries up to ${snapshot.index}: it is recovered, or the index is too low`,
+    );
   let term = validTerm(snapshot?.term ?? base.term, 0);
   for (let from = (snapshot?.index ?? 0) + 1; from <= lastIndex;) {
     const entries = await logStore.read(from, lastIndex, PAGE_BYTES);
     for (const entry of entries) {
-      if (entry.kind === 'command') machine.apply(machine.revisionOf(entry.index), entry.data);
+      if (entry.kind === 'command' && entry.index <= appliesUpTo)
+        machine.apply(machine.revisionOf(entry.index), entry.data);
       term = validTerm(entry.term, term);
     }
     from = entries.at(-1)!.index + 1;
   }
-  return { machine, term, lastIndex, storedTerm: hardState.term };
+  const servers = state.configurations.at(-1)?.configuration ?? snapshot?.configuration;
+  return { machine, term, lastIndex, storedTerm: hardState.term, servers };
 }
 
 /** Entries of an invalid term are after all others. */

@@ -1,6 +1,6 @@
 import { sleep, SLICE_MS, type Clock } from '@tribune/platform';
 import type { Journal } from '@tribune/journal';
-import { differences, frozenTables, StateMachine, stampTimeMs, type Outcome } from '@tribune/state-store';
+import { differences, frozenTables, StateMachine, stampTimeMs, type Applied, type Outcome } from '@tribune/state-store';
 import type { StateMachine as RaftStateMachine } from '../node/state-machine';
 import { FeedHub, feedHubDefaults } from './feed/feed-hub';
 import { historyDefaults, type HistoryLimits } from './feed/history';
@@ -41,7 +41,7 @@ export class ReplicatedState implements RaftStateMachine {
     this.appliedBytes += command.length;
     const { machine } = this;
     const { tables } = machine.view;
-    const { outcome, deltas, replaced, audit, stamp } = machine.apply(machine.revisionOf(logIndex), command);
+    const { outcome, deltas, replaced, audit, stamp } = this.applyEntry(logIndex, command);
     const index = machine.revision;
     if (stamp) this.newestMs = stampTimeMs(stamp);
     this.logTimes.record(logIndex, stamp ? this.newestMs : this.clock.wallMs());
@@ -81,6 +81,16 @@ export class ReplicatedState implements RaftStateMachine {
     builder.finish();
     this.journal?.skipTo(this.machine.revision);
     this.replaced(this.machine.revision);
+  }
+
+  /** The error names the entry, because an operator may have to recover the log up to the one before it. */
+  private applyEntry(logIndex: number, command: Uint8Array): Applied {
+    try {
+      return this.machine.apply(this.machine.revisionOf(logIndex), command);
+    } catch (error) {
+      if (error instanceof Error) error.message += `: log entry ${logIndex} cannot be applied`;
+      throw error;
+    }
   }
 
   private replaced(index: number): void {

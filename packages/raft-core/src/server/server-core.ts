@@ -207,7 +207,13 @@ export class ServerCore {
   }
 }
 
-export function storesOf({ options, dataDir, collaborators: { logger } }: ServerParts) {
+interface StoreParts {
+  readonly options: Pick<ServerParts['options'], 'id' | 'identityDir'>;
+  readonly dataDir: string;
+  readonly collaborators: Pick<RaftServerCollaborators, 'logger'>;
+}
+
+export function storesOf({ options, dataDir, collaborators: { logger } }: StoreParts) {
   return {
     logStore: new LevelLogStore({
       directory: join(dataDir, 'log'),

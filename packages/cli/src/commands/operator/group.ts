@@ -12,6 +12,10 @@ const raft: Group = {
       'Display the current Raft peer configuration',
       () => (require('./raft') as typeof import('./raft')).raftListPeers,
     ),
+    recover: leaf(
+      'Discard the end of the log of a stopped server',
+      () => (require('./raft-recover') as typeof import('./raft-recover')).raftRecover,
+    ),
     'remove-peer': leaf(
       'Remove a server from the Raft configuration',
       () => (require('./raft') as typeof import('./raft')).raftRemovePeer,
