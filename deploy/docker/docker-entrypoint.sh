@@ -5,10 +5,15 @@ set -eu
 
 VARIABLES="LOCAL_CONFIG BIND_INTERFACE CLIENT_INTERFACE DATA_DIR CONFIG_DIR UID GID DISABLE_PERM_MGMT ADMIN_SOCKET ADMIN_ADDRESS HTTP_ADDR
   HTTP_TOKEN HTTP_TOKEN_FILE HTTP_AUTH HTTP_SSL HTTP_SSL_VERIFY CACERT CAPATH CLIENT_CERT CLIENT_KEY TLS_SERVER_NAME
-  NAMESPACE PARTITION"
+  NAMESPACE PARTITION BIND CLIENT ALLOW_PRIVILEGED_PORTS GRPC_ADDR GRPC_CACERT GRPC_CAPATH TENANCY V8_TUNING CLOUD_METADATA NOTIFY"
 
 value_of() {
   printenv "TRIBUNE_$1" || printenv "CONSUL_$1" || true
+}
+
+# An empty value counts, as in the `consul` image.
+is_set() {
+  printenv "TRIBUNE_$1" >/dev/null || printenv "CONSUL_$1" >/dev/null
 }
 
 # Without those that Kubernetes sets for a service whose name begins with `tribune`.
@@ -45,8 +50,11 @@ case "${1:-} ${2:-}" in
     bind=$(value_of BIND_INTERFACE)
     client=$(value_of CLIENT_INTERFACE)
     config=$(value_of CONFIG_DIR)
-    if [ -n "$bind" ]; then set -- -bind="{{ GetInterfaceIP \"$bind\" }}" "$@"; fi
-    if [ -n "$client" ]; then set -- -client="{{ GetInterfaceIP \"$client\" }}" "$@"; fi
+    # BIND and CLIENT hold whole flags, such as -bind=10.0.0.1, and replace the interfaces.
+    if [ -n "$bind" ] && [ -z "$(value_of BIND)" ]; then set -- -bind="{{ GetInterfaceIP \"$bind\" }}" "$@"; fi
+    if [ -n "$client" ] && [ -z "$(value_of CLIENT)" ]; then set -- -client="{{ GetInterfaceIP \"$client\" }}" "$@"; fi
+    # shellcheck disable=SC2046 # They can hold several words.
+    set -- $(value_of BIND) $(value_of CLIENT) "$@"
     set -- -config-dir="${config:-/consul/config}" -config-dir="${config:-/tribune/config}" \
       ${local:+-config-file="$local"} -data-dir="$data" "$@"
     ;;
@@ -61,12 +69,24 @@ esac
 refuse_unknown_variables
 set -- tribune agent "$@"
 
+# The user of an earlier agent: 100 in a volume of the `consul` image.
+owner=$(stat -c %u "$data/node-id" 2>/dev/null || true)
+
 # `user: root` in a compose file: the agent gets the data folder, and runs without root's rights.
-if [ "$(id -u)" = 0 ] && [ -z "$(value_of DISABLE_PERM_MGMT)" ]; then
+if [ "$(id -u)" = 0 ] && ! is_set DISABLE_PERM_MGMT; then
   uid=$(value_of UID)
   gid=$(value_of GID)
+  if [ -z "$uid" ] && [ "$owner" != 0 ]; then uid=$owner; fi
   chown "${uid:=1000}:${gid:=1000}" "$data"
+  if [ "${owner:-$uid}" != "$uid" ]; then chown -R "$uid:$gid" "$data"; fi
+  if is_set ALLOW_PRIVILEGED_PORTS; then set -- --inh-caps=+net_bind_service --ambient-caps=+net_bind_service "$@"; fi
   set -- setpriv --reuid="$uid" --regid="$gid" --clear-groups "$@"
+elif [ "$(id -u)" != 0 ]; then
+  if [ -n "$owner" ] && [ ! -r "$data/node-id" ]; then
+    echo "$data belongs to user $owner: run the container as that user, or as root" >&2
+    exit 1
+  fi
+  if is_set ALLOW_PRIVILEGED_PORTS; then echo 'ALLOW_PRIVILEGED_PORTS has an effect only in a container that starts as root' >&2; fi
 fi
 
 exec init.sh "$@"

@@ -2,6 +2,7 @@
 # Examples of servers and clients: /usr/share/doc/tribune/examples/
 # After a change: tribune validate /etc/tribune.d && systemctl reload tribune
 
+# This file is read after consul.hcl. Remove this line if you have copied that one, so that its data_dir applies.
 data_dir = "/var/lib/tribune"
 
 # datacenter = "dc1"

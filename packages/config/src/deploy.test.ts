@@ -1,3 +1,5 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadConfig } from './load-config';
 import { parseFlags } from './load/flags';
@@ -77,4 +79,21 @@ test.each(['server', 'client'])('with TLS, the pieces have a certificate of a %s
     tls: { internalRpc: { verifyIncoming: true, verifyServerHostname: true } },
     https: kind === 'server' ? [{ port: 8501 }] : [],
   });
+});
+
+test("a copied consul.hcl gets a warning until the package's data_dir is removed, as the migration guide says", () => {
+  const directory = mkdtempSync(join(tmpdir(), 'tribune-d-'));
+  const packaged = readFileSync(join(deploy, 'packages/debian/tribune.hcl'), 'utf8');
+  const loadWith = (text: string) => {
+    writeFileSync(join(directory, 'tribune.hcl'), text);
+    const { keys, warnings } = load('-config-dir', directory, '-bind=127.0.0.1');
+    return [keys.data_dir, warnings.filter((warning) => warning.includes('is overridden')).length];
+  };
+  try {
+    writeFileSync(join(directory, 'consul.hcl'), 'data_dir = "/opt/consul"');
+    expect(loadWith(packaged)).toEqual(['/var/lib/tribune', 1]);
+    expect(loadWith(packaged.replace(/^data_dir.*\n/m, ''))).toEqual(['/opt/consul', 0]);
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
 });

@@ -44,8 +44,21 @@ export function loadConfig(flags: Flags, machine: Machine = systemMachine(), rec
     ...retiredWarnings(flags.lists, sources),
     ...unsupportedWarnings(complete(given, agentFields)),
     ...findings.warnings,
+    ...overriddenDataDir(config, fromFiles),
   ];
   return freezeDeep({ ...config, warnings });
+}
+
+const PACKAGED_DATA_DIR = '/var/lib/tribune';
+
+/** The file of the packages sorts after a copied `consul.hcl`, so an agent that replaces Consul would start without its data. */
+function overriddenDataDir({ keys }: AgentConfig, files: readonly Layer[]): readonly string[] {
+  const other = files.findLast(({ given }) => given.data_dir !== undefined && given.data_dir !== keys.data_dir);
+  if (!other || keys.data_dir !== PACKAGED_DATA_DIR) return [];
+  return [
+    `data_dir ${JSON.stringify(other.given.data_dir)} of ${other.source.name} is overridden by "${PACKAGED_DATA_DIR}": ` +
+      'to continue with the data there, remove data_dir from tribune.hcl',
+  ];
 }
 
 interface Findings {

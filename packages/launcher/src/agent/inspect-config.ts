@@ -1,4 +1,5 @@
 import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine } from '@tribune/config';
+import { changedDefaults, restrictedScripts } from './changes-from-consul';
 
 /** What `tribune migrate check` needs to know about the configuration of one agent. */
 export interface ConfigInspection {
@@ -11,8 +12,10 @@ export interface ConfigInspection {
 
 export function inspectConfig(paths: readonly string[]): ConfigInspection {
   try {
-    const config = loadConfig({ ...parseFlags([]), paths });
-    const { keys, warnings, grpc, grpcTls } = config;
+    const flags = { ...parseFlags([]), paths };
+    const config = loadConfig(flags);
+    const { keys, grpc, grpcTls } = config;
+    const warnings = [...config.warnings, ...changedDefaults(flags, config), ...restrictedScripts(config)];
     const problems = discoveryFindings(config).flatMap(({ key, message, isProblem }) =>
       isProblem ? [`${key}: ${message}`] : [],
     );
