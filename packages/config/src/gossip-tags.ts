@@ -1,13 +1,29 @@
-import { levelTags, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag } from '@tribune/model';
+import { levelTags, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag, VERSION_TAG } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
-import { CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
+import { BUILD, CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { AgentConfig } from './agent-config';
 import { grpcPortsOf } from './grpc-ports';
 import { advertisedRpcHost } from './own-rpc';
 
-/** The tags that Consul's agents read of one another (agent/consul/server_serf.go, client_serf.go). */
+/** Tags may have 512 bytes. This leaves room for those that a running agent adds. */
+const TAG_BYTES_MAX = 460;
+
+/** MessagePack puts the length before a text, in one byte or three. */
+const packedBytes = ({ length }: string): number => length + (length < 32 ? 1 : 3);
+
+/** An agent's tags. A server whose segments fill them leaves its version out. */
 export function gossipTags(config: AgentConfig, nodeId: string): Readonly<Record<string, string>> {
+  const needed = neededTags(config, nodeId);
+  const all = { ...needed, [VERSION_TAG]: BUILD.version };
+  const bytes = Object.entries(all)
+    .flat()
+    .reduce((sum, text) => sum + packedBytes(text), 0);
+  return bytes <= TAG_BYTES_MAX ? all : needed;
+}
+
+/** The tags that Consul's agents read of one another (agent/consul/server_serf.go, client_serf.go). */
+function neededTags(config: AgentConfig, nodeId: string): Readonly<Record<string, string>> {
   const common = {
     dc: config.datacenter,
     segment: config.segment,

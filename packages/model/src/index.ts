@@ -177,6 +177,7 @@ export { type Session } from './session';
 export { segmentAddressTag, segmentsOf } from './segment';
 export {
   READ_REPLICA_TAGS,
+  VERSION_TAG,
   isConsulAgent,
   followerTags,
   isFollower,

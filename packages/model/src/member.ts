@@ -60,6 +60,9 @@ export function servingTags(tags: Member['tags']): Member['tags'] {
   return waits === undefined && follows === undefined ? tags : { ...others, role: 'consul' };
 }
 
+/** The gossip tag with an agent's version of Tribune. The tag `build` names the compatible version of Consul, which clients parse. */
+export const VERSION_TAG = 'tribune';
+
 const MEMORY_TAG = 'memory';
 const MIB = 1_048_576;
 

@@ -22,7 +22,7 @@ export const members = command({
   about: '  Outputs the members of a running Tribune agent.',
   api: 'client',
   flags: {
-    detailed: toggle('Provides detailed information about nodes.'),
+    detailed: toggle('Provides detailed information about nodes. The tag "tribune" is their version of Tribune.'),
     filter: text('Filter to use with the request'),
     segment: text('If provided, output is filtered to only nodes in the given network segment.', ALL_SEGMENTS),
     status: text('If provided, output is filtered to only nodes matching the regular expression for status.', '.*'),

@@ -351,6 +351,7 @@ export const operator = scenario('operator-modern', 'dev', (t) => {
   t('autopilot state', 'GET /v1/operator/autopilot/state', {
     until: (r) => r.json && r.json.Healthy === true,
     untilMs: 30000,
+    drop: ['$.Servers.*.TribuneVersion'],
     ignore: [
       '$.Servers.*.LastContact',
       '$.Servers.*.StableSince',

@@ -194,7 +194,7 @@ const autopilot = operations(COMMON, {
                 Meta: nullable(map(string)),
                 NodeType: oneOf('voter', 'read-replica', 'zone-voter', 'zone-extra-voter', 'zone-standby'),
               },
-              { RedundancyZone: string, UpgradeVersion: string },
+              { RedundancyZone: string, UpgradeVersion: string, TribuneVersion: string },
             ),
           ),
           Leader: string,

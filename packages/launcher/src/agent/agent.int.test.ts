@@ -5,7 +5,7 @@ import { connect } from 'node:tls';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { CONSUL_VERSION } from '@tribune/platform';
+import { BUILD, CONSUL_VERSION } from '@tribune/platform';
 import { connectCatalog, connectMembership } from '@tribune/protocol';
 import { TestAgent, until } from '../testing/test-agent';
 
@@ -63,6 +63,7 @@ describe('a development agent', () => {
       role: 'consul',
       dc: 'dc1',
       build: `${CONSUL_VERSION}:tribune`,
+      tribune: BUILD.version,
       vsn: '2',
       vsn_min: '2',
       vsn_max: '3',

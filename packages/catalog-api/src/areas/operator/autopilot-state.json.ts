@@ -78,6 +78,7 @@ function serverJson(
     Status: leader ? 'leader' : voter ? 'voter' : 'non-voter',
     Meta: sortedMap(meta.get(node) ?? {}),
     NodeType: nodeType(rated, all),
+    ...(one.tribuneVersion !== undefined && { TribuneVersion: one.tribuneVersion }),
   };
 }
 

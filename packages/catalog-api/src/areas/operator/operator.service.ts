@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AUTOPILOT_SETTING, autopilotJson, encodeJson, type Autopilot } from '@tribune/http-api';
 import { serverError } from '@tribune/platform/http-error';
-import { serverOf, type Member } from '@tribune/model';
+import { serverOf, VERSION_TAG, type Member } from '@tribune/model';
 import type { MembershipApi, OperatorResult, RaftConfigurationInfo, RaftServerInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { setting, type View } from '@tribune/state-store';
@@ -13,6 +13,8 @@ export interface ServerHealth {
   readonly server: RaftServerInfo;
   readonly status: string;
   readonly version: string;
+  /** Undefined for a server that does not announce it. */
+  readonly tribuneVersion?: string | undefined;
   readonly isHealthy: boolean;
   readonly isReadReplica: boolean;
 }
@@ -74,7 +76,7 @@ export class OperatorService {
       const member = members.find((one) => isMemberOf(server, one));
       const status = member?.status ?? 'none';
       return {
-        ...{ server, status, version: versionOf(member) },
+        ...{ server, status, version: versionOf(member), tribuneVersion: member?.tags[VERSION_TAG] },
         isHealthy: server.health?.healthy ?? status === 'alive',
         isReadReplica: (member && serverOf(member)?.isReadReplica) ?? false,
       };

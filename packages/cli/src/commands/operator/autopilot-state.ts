@@ -89,6 +89,8 @@ function serverText(one: ServerState): string {
     ...(one.RedundancyZone !== undefined && { 'Redundancy Zone': one.RedundancyZone }),
     ...(one.UpgradeVersion !== undefined && { 'Upgrade Version': one.UpgradeVersion }),
     ...(one.ReadReplica && { 'Read Replica': one.ReadReplica }),
+    // Scripts that search for `Version:` must find only Consul's.
+    ...(one.TribuneVersion !== undefined && { Tribune: one.TribuneVersion }),
   });
   const meta = Object.entries(one.Meta ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
   const lines = meta.map(([name, value]) => `         ${JSON.stringify(name)}: ${JSON.stringify(value)}\n`);

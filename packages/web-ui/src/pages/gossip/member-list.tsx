@@ -10,7 +10,7 @@ import { ask } from '../../shell/question';
 import { href } from '../../shell/router';
 import { isOfConsul, isServer, statusOf, versionOf, type Member } from './members';
 
-const COLUMNS = 'minmax(160px, 2fr) 96px minmax(160px, 1fr) 96px 96px 40px';
+const COLUMNS = 'minmax(160px, 2fr) 96px minmax(160px, 1fr) minmax(96px, 1fr) 96px 40px';
 const HEADINGS = ['Member', 'Status', 'Address', 'Version', 'Last hour', ''] as const;
 
 const SORT_VALUES = {

@@ -14,5 +14,6 @@ test('numbers and tags have names', () => {
   expect(statusOf(member('a', 4))).toBe('failed');
   expect(statusOf(member('a', 99))).toBe('none');
   expect(versionOf(member('a', 1))).toBe('1.22.7');
+  expect(versionOf({ ...member('a', 1), Tags: { build: '2.1.0:tribune', tribune: '0.3.0' } })).toBe('Tribune 0.3.0');
   expect(isOfConsul(member('a', 1))).toBe(true);
 });

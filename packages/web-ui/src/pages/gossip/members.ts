@@ -8,7 +8,9 @@ export type MemberStatus = (typeof STATUS)[number];
 
 export const statusOf = ({ Status }: Member): MemberStatus => STATUS[Status] ?? 'none';
 export const isServer = ({ Tags }: Member): boolean => Tags.role === 'consul';
-export const versionOf = ({ Tags }: Member): string => (Tags.build ?? '').split(':')[0]!;
+/** Agents of Consul, and earlier ones of Tribune, announce only a version of Consul. */
+export const versionOf = ({ Tags }: Member): string =>
+  Tags.tribune === undefined ? (Tags.build ?? '').split(':')[0]! : `Tribune ${Tags.tribune}`;
 
 /** An agent that still has to be replaced: the tag of Tribune's own ends with its name. */
 export const isOfConsul = ({ Tags }: Member): boolean => !(Tags.build ?? '').endsWith(':tribune');
