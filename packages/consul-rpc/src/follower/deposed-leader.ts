@@ -6,7 +6,7 @@ import { RaftClient } from './connection';
 import { packed, REQUEST, type Sender } from './messages';
 import type { Peer } from './peers';
 
-/** The pause between two states is at least this long, and twice as long as the last one took. Milliseconds. */
+/** The pause between two states is at least this long, and as long as the last one took to encode. Milliseconds. */
 const PAUSE_MS = 500;
 /** Consul's `leave` takes about 18 s. */
 const REFRESH_MS_MAX = 120_000;
@@ -50,8 +50,10 @@ export class DeposedLeader {
     try {
       for (let known = -1; !signal.aborted && clock.monotonicMs() < untilMs;) {
         const [startedMs, { revision }] = [clock.monotonicMs(), machine];
-        if (revision !== known && (await this.send(await this.state()))) known = revision;
-        await sleep(clock, Math.max(PAUSE_MS, 2 * (clock.monotonicMs() - startedMs)), signal);
+        const state = revision === known ? undefined : await this.state();
+        const pause = sleep(clock, Math.max(PAUSE_MS, clock.monotonicMs() - startedMs), signal);
+        if (state && (await this.send(state))) known = revision;
+        await pause;
       }
     } catch (error) {
       // The usual reason is that it has stopped.
