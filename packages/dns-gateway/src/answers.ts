@@ -21,6 +21,8 @@ import { nameFromText, type Name } from './wire/name';
 
 /** The cluster's switch for namespaces and admin partitions. */
 export interface FollowedTenancy extends Tenancy {
+  /** Whether the agent has yet to learn the position of the switch. @default false */
+  readonly isUndecided?: boolean;
   follow(listener: () => void): () => void;
 }
 
@@ -151,6 +153,7 @@ export class Answers implements Startable {
       importedInstances: this.importedInstances.lookup,
       sharedInstances: this.sharedInstances.lookup,
       hasTenants: this.collaborators.tenancy?.hasTenants ?? false,
+      isTenancyUndecided: () => this.collaborators.tenancy?.isUndecided ?? false,
       tenant: this.ownTenant,
       ownTenant: this.ownTenant,
       settings,

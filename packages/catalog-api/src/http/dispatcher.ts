@@ -190,7 +190,7 @@ export class Dispatcher {
       if (!(outcome instanceof Promise)) return this.settle(exchange, call, outcome);
       outcome.then(
         (settled) => this.resume(exchange, call, settled),
-        (error: unknown) => this.refuse(exchange, call, error),
+        (error: unknown) => this.resumeFailed(exchange, call, error),
       );
     } catch (error) {
       this.refuse(exchange, call, error);
@@ -206,6 +206,14 @@ export class Dispatcher {
     } catch (error) {
       this.refuse(exchange, call, error);
     }
+  }
+
+  /** The token of such a read may have been refused only because the read was decoded without its tenant. */
+  private resumeFailed(exchange: Exchange, call: Call, error: unknown): void {
+    const { request, response } = call;
+    if (this.isOutdated(call) && request.method === 'GET' && !call.isOver)
+      this.responses.guarded(request, response, () => this.find(request, response));
+    else this.refuse(exchange, call, error);
   }
 
   private settle(exchange: Exchange, call: Call, outcome: Answering): void {

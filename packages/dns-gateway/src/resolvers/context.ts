@@ -27,6 +27,8 @@ export interface ResolverContext extends DatacenterData {
   readonly sharedInstances: FetchLookup<readonly CheckServiceNode[]>;
   /** Whether names can say a namespace, a partition or a sameness group. */
   readonly hasTenants: boolean;
+  /** Whether the agent has yet to learn if they can. @default never */
+  readonly isTenancyUndecided?: () => boolean;
   /** The tenant that a question is about. */
   readonly tenant: Tenant;
   /** The tenant of names that say none. */

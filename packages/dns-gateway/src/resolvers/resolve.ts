@@ -49,6 +49,8 @@ const KINDS: ReadonlySet<string> = new Set([
 /** The last label that names a kind splits the name: what is asked for before it, the datacenter behind it. */
 function resolveKind(question: DomainQuestion, context: ResolverContext, depth: number): Resolution {
   const { labels } = question;
+  // Resolvers would cache that the name does not exist.
+  if (context.isTenancyUndecided?.() && labels.some(isTenantLabel)) return { kind: 'failed', reason: 'no catalog' };
   const refuse = (reason: string): Resolution => nameError(soaRecord(context, question.domain), reason);
   const resolveName = (name: Name, type: number, deeper: number): Resolution => resolveAt(name, type, context, deeper);
   let at = kindIndex(labels, context);

@@ -40,6 +40,11 @@ export class TenancySwitch implements Tenancy, Startable {
 
   constructor(private readonly collaborators: TenancySwitchCollaborators) {}
 
+  /** Whether the switch is off only because this agent has no state yet, such as a server that has lost its disk. */
+  get isUndecided(): boolean {
+    return !this.hasTenants && (!this.isKnown || this.collaborators.view.revision === 0);
+  }
+
   async start(): Promise<void> {
     const { view, memory } = this.collaborators;
     const { signal } = (this.running = new AbortController());

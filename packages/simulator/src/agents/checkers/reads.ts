@@ -53,12 +53,18 @@ function isTokenValid({ tokens }: History, { token, sentMs, receivedMs, isLinear
   return receivedMs < life.deletionSentMs && (life.createdMs === 0 || (isLinearizable && life.createdMs < sentMs));
 }
 
+/** A server with a new disk knows no tokens until it has joined the others. */
+const isBlank = ({ outages }: History, { agent, sentMs }: Pick<Reading, 'agent' | 'sentMs'>): boolean =>
+  outages.some((one) => one.agent === agent && one.kind === 'lost disk' && one.fromMs <= sentMs && sentMs <= one.toMs);
+
 /** No interface tells a valid token that something is missing which has always existed, or refuses it. An error is allowed. */
 export const noFalseAnswers: Checker = function* (history) {
-  for (const failure of history.failures) if (failure.status === 403) yield describeFailure(failure);
+  for (const failure of history.failures)
+    if (failure.status === 403 && !isBlank(history, failure)) yield describeFailure(failure);
   for (const reading of allReadings(history)) {
     if (reading.outcome === 'empty' && reading.token !== TOKENS.stranger) yield describe(reading);
-    if (reading.outcome === 'denied' && isTokenValid(history, reading)) yield describe(reading);
+    if (reading.outcome === 'denied' && isTokenValid(history, reading) && !isBlank(history, reading))
+      yield describe(reading);
   }
 };
 
