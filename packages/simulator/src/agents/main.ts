@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { FAULT_NAMES, type FaultName } from './faults';
 import { simulateAgents, type AgentsRun } from './simulate-agents';
@@ -18,6 +19,9 @@ const OPTIONS = {
   log: { type: 'boolean' },
 } as const;
 
+/** Each run leaves tens of MiB behind, so a long search uses a new process for this many seeds. */
+const SEEDS_PER_PROCESS = 10;
+
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 async function main(): Promise<void> {
@@ -25,12 +29,23 @@ async function main(): Promise<void> {
   const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
+  if (count > SEEDS_PER_PROCESS) return searchInBatches(first, first + count);
   const faults = values.faults?.split(',').map(faultName);
   const shared = { seconds: integer('seconds', values.seconds), faults, print: values.log ? say : undefined };
   let bad = 0;
   for (let seed = first; seed < first + count; seed++) if (!(await passes({ seed, ...shared }))) bad++;
-  say(JSON.stringify({ seeds: count, bad }));
+  say(JSON.stringify({ first, seeds: count, bad }));
   process.exitCode = bad === 0 ? 0 : 1;
+}
+
+function searchInBatches(first: number, end: number): void {
+  for (let seed = first; seed < end; seed += SEEDS_PER_PROCESS) {
+    // Of repeated options, the last one counts.
+    const batch = ['--first', `${seed}`, '--seeds', `${Math.min(SEEDS_PER_PROCESS, end - seed)}`];
+    const { status, signal } = spawnSync(process.execPath, [...process.argv.slice(1), ...batch], { stdio: 'inherit' });
+    if (status !== 0) process.exitCode = 1;
+    if (signal) return;
+  }
 }
 
 async function passes(run: AgentsRun): Promise<boolean> {
