@@ -12,6 +12,8 @@ tests:
       - { series: 'tribune_raft_core_unhealthy_servers{job="t", instance="a"}', values: "0x200" }
       - { series: 'tribune_raft_core_protected_services{job="t", instance="a"}', values: "0x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="a"}', values: "9000000x200" }
+      - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="ca_file"}', values: "9000000x200" }
+      - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="issued"}', values: "86400x200" }
       - { series: 'tribune_raft_core_log_incomplete{job="t", instance="a"}', values: "0x200" }
       - { series: 'tribune_raft_disk_free_bytes{job="t", instance="a"}', values: "9000000000x200" }
       - { series: 'tribune_raft_disk_required_bytes{job="t", instance="a"}', values: "268435456x200" }
@@ -32,6 +34,8 @@ tests:
       - { series: 'tribune_raft_core_unhealthy_servers{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_protected_services{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="a"}', values: "86400x200" }
+      - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="ca_file"}', values: "86400x200" }
+      - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="issued"}', values: "3600x200" }
       - { series: 'tribune_raft_core_log_incomplete{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_divergences_total{job="t", instance="a", table="kv"}', values: "_x20 1x180" }
       - { series: 'tribune_raft_disk_free_bytes{job="t", instance="a"}', values: "200000000x200" }
@@ -51,6 +55,8 @@ tests:
           - { labels: '{alertname="TribuneServerUnhealthy"}', value: 1 }
           - { labels: '{alertname="TribuneServiceProtected"}', value: 1 }
           - { labels: '{alertname="TribuneCertificateAuthorityExpires"}', value: 1 }
+          - { labels: '{alertname="TribuneCertificateExpires"}', value: 1 }
+          - { labels: '{alertname="TribuneCertificateNotRenewed"}', value: 1 }
           - { labels: '{alertname="TribuneVoterMissing"}', value: 1 }
           - { labels: '{alertname="TribuneLogIncomplete"}', value: 1 }
           - { labels: '{alertname="TribuneStateDivergence"}', value: 1 }

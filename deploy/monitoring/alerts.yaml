@@ -33,6 +33,21 @@ groups:
           summary: "The certificate authority of {{ $labels.job }} expires in {{ $value | humanizeDuration }}"
           description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/guides/certificate-authority.md; if it belongs to Vault, the log of the leader says why it was not renewed.
 
+      - alert: TribuneCertificateExpires
+        expr: tribune_launcher_certificate_source_expiry_timestamp_seconds{source!="issued"} - time() < 14 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.source }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: New connections fail after that. See "Certificate rotation" in docs/guides/tls.md.
+
+      - alert: TribuneCertificateNotRenewed
+        expr: tribune_launcher_certificate_source_expiry_timestamp_seconds{source="issued"} - time() < 12 * 3600
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has not renewed its certificate, which expires in {{ $value | humanizeDuration }}"
+          description: Its log line "no certificate from a server" has the reason. The limit suits certificates of three days.
+
       - alert: TribuneVoterMissing
         expr: max by (job) (tribune_raft_core_voters) > count by (job) (tribune_raft_core_voters)
         for: 2m

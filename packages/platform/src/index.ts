@@ -45,6 +45,7 @@ export { isCipherSuite } from './tls/cipher-suites';
 export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';
 export { systemAuthorityWarnings } from './tls/system-authorities';
 export { trustAnchors, withTrust } from './tls/trust';
+export { certificateText, type HandshakeFailure, type HeldCertificate } from './tls/certificate-facts';
 export { HandshakeQueue } from './tls/handshake-queue';
 export { tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/tls-settings';
 export { reloadedAtHangup, serviceSecurity, tlsSettingsOf, tlsSpecs } from './tls/service-security';

@@ -65,6 +65,7 @@ volumeMounts:
 {{- define "tribune.serverTls" -}}
 ports: { https: 8501, grpc_tls: 8503 }
 auto_encrypt: { allow_tls: true }
+auto_reload_config: true
 tls:
   defaults:
     ca_file: /tribune/tls/ca.crt
@@ -76,6 +77,7 @@ tls:
 
 {{- define "tribune.clientTls" -}}
 auto_encrypt: { tls: true }
+auto_reload_config: true
 tls:
   defaults: { ca_file: /tribune/tls/ca.crt, verify_outgoing: true }
   internal_rpc: { verify_server_hostname: true }

@@ -27,7 +27,7 @@ import type { AgentPorts, Composition, CompositionInput, Listening } from '../co
 import type { AgentIdentity } from '../options/identity';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
-import { Daily } from './daily';
+import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
 import { ownApi, type ApiAddress } from '../composition/own-api';
@@ -36,6 +36,8 @@ import { AgentSecurity } from '../composition/security';
 export interface AgentHooks {
   /** With `auto_config`: what the servers gave this agent before it started. */
   readonly received?: ReceivedConfig;
+  /** With `auto_config`: the agent had to enrol again, and `readConfig` must use the new settings. */
+  readonly onReceived?: (received: ReceivedConfig) => void;
   /** Reads the configuration again; throws ConfigError when it is wrong. */
   readonly readConfig: () => AgentConfig;
   /** The agent has joined the LAN pool. Never called when there is nothing to join. */
@@ -77,7 +79,7 @@ export class Agent {
     this.dataPath = identity.dataPath;
     const readiness = (): Readiness => this.readiness();
     const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
-    this.security = new AgentSecurity(config, ports.logger.child('tls'));
+    this.security = new AgentSecurity(config, ports.logger.child('tls'), ports.clock);
     this.tokens = tokensOf(config, identity, ports.logger);
     certificateMetric(ports.metrics, this.security);
     if (config.telemetry.hasHostMetrics && !owner) hostMetrics(ports.metrics, identity.dataPath);
@@ -146,7 +148,7 @@ export class Agent {
       ...measured,
       // The program with the API has the metrics of the other pieces, too.
       ...(hasApi || config.pieces.program ? [new InlineComponent('metrics-push', push)] : []),
-      new InlineComponent('expiry-warnings', () => new Daily(ports.clock, () => this.security.warnOfExpiry())),
+      new InlineComponent('expiry-warnings', () => new ExpiryWarnings(ports.clock, this.security)),
       ...(!config.keys.disable_remote_exec && hasApi ? [this.remoteExec()] : []),
       ...(config.snapshotAgent !== undefined && hasApi ? [this.snapshots()] : []),
     ];
@@ -168,13 +170,20 @@ export class Agent {
     const { membership } = this.composition;
     const collaborators = { ...ports, logger: ports.logger.child('auto-encrypt'), membership };
     const token = (): string => ownTokenOf(tokens);
-    return new InlineComponent('certificate', () =>
-      issuedCertificate(
+    const received = (next: ReceivedConfig): void => {
+      this.hooks.onReceived?.(next);
+      void this.reload();
+    };
+    return new InlineComponent('certificate', () => {
+      const renewal = issuedCertificate(
         config,
-        { ...collaborators, token, use: (issued) => security.useIssued(issued) },
+        { ...collaborators, token, received, use: (issued) => security.useIssued(issued) },
         this.hooks.received?.issued,
-      ),
-    );
+      );
+      if (security.internalRpc !== 'plain')
+        security.internalRpc.followFailures(({ refused }) => refused === 'own' && renewal.wasRefused());
+      return renewal;
+    });
   }
 
   private remoteExec(): Component {
@@ -206,7 +215,7 @@ export class Agent {
   }
 
   readiness(): Readiness {
-    return this.supervisor.readiness();
+    return this.security.explain(this.supervisor.readiness());
   }
 
   /** What `kill -USR1` prints: the metrics of the last ten seconds, as Consul's in-memory sink writes them. */

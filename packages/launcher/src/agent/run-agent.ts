@@ -109,7 +109,7 @@ class Run {
   constructor(
     private readonly flags: Flags,
     private readonly config: AgentConfig,
-    private readonly received?: ReceivedConfig,
+    private received?: ReceivedConfig,
   ) {
     this.log = logDestination(config.log, process.stdout);
     this.logger = logTo(config.log, this.log);
@@ -127,6 +127,7 @@ class Run {
     const lag = eventLoopLag(metrics, 'agent');
     const hooks = {
       received: this.received,
+      onReceived: (received: ReceivedConfig) => void (this.received = received),
       readConfig: () => this.readConfig(),
       onJoined: () => notifySystemd(process.env.NOTIFY_SOCKET, logger),
       onFatal: (reason: Error) => this.fail(reason),

@@ -1,6 +1,7 @@
-import { tlsDefaults, type TlsSettings } from '@tribune/platform';
+import { Metrics, tlsDefaults, type TlsSettings, type TransportSecurity } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
-import { RecordingLogger } from '@tribune/testkit';
+import { RecordingLogger, SimClock } from '@tribune/testkit';
+import { certificateMetric } from '../telemetry/certificate-metric';
 import { AgentSecurity } from './security';
 
 const DAY_MS = 86_400_000;
@@ -35,6 +36,35 @@ describe("the agent's transport security", () => {
     expect(() => security.reload(broken)).toThrow(/tls\.https: key_file: open \/missing/);
     expect(security.internalRpc !== 'plain' && security.internalRpc.contextOptions().cert).toBe(before);
     expect(messages()).toEqual([]);
+  });
+
+  test('a CA that expires soon has a warning and a metric, as the certificate has', async () => {
+    const issuer = await ca.intermediate({ commonName: 'Old CA' });
+    const settings = await issuer.settings('a', { notAfter: new Date(Date.now() + 100 * DAY_MS) });
+    const metrics = new Metrics();
+    certificateMetric(metrics, new AgentSecurity({ tls: tlsOf(settings), ...NONE }, logger));
+    issuer.remove();
+    expect(messages()).toEqual(['the certificate expires soon']);
+    expect(
+      (await metrics.readOne('tribune_launcher_certificate_source_expiry_timestamp_seconds'))?.values,
+    ).toMatchObject([
+      { labels: { protocol: 'internal_rpc', source: 'cert_file', subject: 'CN=a' } },
+      { labels: { protocol: 'internal_rpc', source: 'ca_file', subject: 'CN=Old CA' } },
+    ]);
+  });
+
+  test('failed handshakes are logged at intervals, and explain for a while why the agent is not ready', async () => {
+    const clock = new SimClock();
+    const tls = tlsOf(await ca.settings('a'));
+    const security = new AgentSecurity({ tls, ...NONE, telemetry: { expiryWarnings: undefined } }, logger, clock);
+    for (const peer of ['10.0.0.1', '10.0.0.2'])
+      (security.internalRpc as TransportSecurity).reportFailure({ refused: 'own', peer, reason: 'it has expired' });
+    expect(messages()).toEqual(['TLS handshake failed']);
+    const unready = { ready: false, reason: 'no leader' } as const;
+    expect(security.explain(unready)).toEqual({ ready: false, reason: 'no leader; TLS with 10.0.0.2: it has expired' });
+    expect(security.explain({ ready: true })).toEqual({ ready: true });
+    clock.advance(180_000);
+    expect(security.explain(unready)).toEqual(unready);
   });
 
   test('the log tells of certificates that expire soon, and of changes that need a restart', async () => {

@@ -1,10 +1,15 @@
 import type { AgentConfig } from '@tribune/config';
 import {
+  systemClock,
   tlsDefaults,
   TransportSecurity,
   usesTls,
+  type Clock,
+  type HandshakeFailure,
+  type HeldCertificate,
   type IssuedCertificate,
   type Logger,
+  type Readiness,
   type Security,
   type TlsSettings,
 } from '@tribune/platform';
@@ -18,6 +23,10 @@ type Settings = Pick<AgentConfig, 'tls' | 'https' | 'grpcTls'> & {
 const PROTOCOLS = { internalRpc: 'internal_rpc', https: 'https', grpc: 'grpc' } as const;
 /** What listeners and clients decide once. */
 const FIXED = ['verifyIncoming', 'verifyOutgoing'] as const;
+/** Connections are retried all the time, so failed handshakes are logged only this often. */
+const FAILURE_LOG_MS = 10_000;
+/** A failure that was not repeated in this time no longer explains anything. */
+const FAILURE_KEPT_MS = 120_000;
 
 /** How the agent's connections are protected, by protocol. */
 export class AgentSecurity {
@@ -30,17 +39,21 @@ export class AgentSecurity {
   issued: IssuedCertificate | undefined;
   private readonly followers = new Set<(issued: IssuedCertificate) => void>();
   private warnings: Settings['telemetry']['expiryWarnings'];
+  private failure: (HandshakeFailure & { readonly atMs: number }) | undefined;
+  private readonly loggedAtMs = { own: -Infinity, server: -Infinity };
 
   /** Throws when a file is missing or wrong. */
   constructor(
     { tls, https, grpcTls, telemetry, mode, certificateAuthority }: Settings,
     private readonly logger: Logger,
+    private readonly clock: Clock = systemClock,
   ) {
     this.internalRpc = securityOf('internalRpc', tls);
     this.https = https.length > 0 ? securityOf('https', tls) : 'plain';
     this.grpc = grpcTls.length > 0 ? securityOf('grpc', tls) : 'plain';
     const isPeer = mode === 'server' && certificateAuthority !== undefined && this.grpc !== 'plain';
     if (isPeer) this.peering = tls.grpc.takesIssued ? (this.grpc as TransportSecurity) : issuedOnly();
+    for (const one of this.all()) one.followFailures((failure) => this.noteFailure(one.protocol, failure));
     this.warnings = telemetry.expiryWarnings;
     this.warnOfExpiry();
   }
@@ -58,6 +71,7 @@ export class AgentSecurity {
       return security === 'plain' ? () => undefined : security.prepareReload(tls[name]);
     });
     for (const apply of changes) apply();
+    this.failure = undefined;
     this.warnings = telemetry.expiryWarnings;
     this.warnOfExpiry();
   }
@@ -67,7 +81,20 @@ export class AgentSecurity {
     return this.internalRpc === 'plain' ? undefined : this.internalRpc.expiryMs;
   }
 
+  /** For each protocol and source, the certificate that expires first. */
+  get certificates(): readonly (HeldCertificate & { readonly protocol: string })[] {
+    return this.all().flatMap(({ protocol, certificates }) => certificates.map((one) => ({ protocol, ...one })));
+  }
+
+  /** Adds a recent failure of a handshake to the reason why the agent is not ready. */
+  explain(readiness: Readiness): Readiness {
+    const { failure } = this;
+    if (readiness.ready || !failure || this.clock.monotonicMs() - failure.atMs > FAILURE_KEPT_MS) return readiness;
+    return { ready: false, reason: `${readiness.reason}; TLS with ${failure.peer}: ${failure.reason}` };
+  }
+
   useIssued(issued: IssuedCertificate): void {
+    this.failure = undefined;
     this.issued = issued;
     for (const security of this.all()) if (security.settings.takesIssued) security.useIssued(issued);
     for (const tell of this.followers) tell(issued);
@@ -92,14 +119,24 @@ export class AgentSecurity {
   warnOfExpiry(): void {
     if (!this.warnings) return;
     const { criticalMs, warningMs } = this.warnings;
-    for (const { protocol, expiryMs = Infinity, settings } of this.all()) {
-      const leftMs = expiryMs - Date.now();
-      if (settings.takesIssued || leftMs > Math.max(warningMs, criticalMs)) continue;
+    for (const { protocol, source, subject, expiryMs } of this.certificates) {
+      const leftMs = expiryMs - this.clock.wallMs();
+      if (source === 'issued' || leftMs > Math.max(warningMs, criticalMs)) continue;
       const message = leftMs <= 0 ? 'the certificate has expired' : 'the certificate expires soon';
-      const fields = { protocol, expires: new Date(expiryMs).toISOString() };
+      const fields = { protocol, source, subject, expires: new Date(expiryMs).toISOString() };
       if (leftMs <= criticalMs) this.logger.error(message, fields);
       else this.logger.warn(message, fields);
     }
+  }
+
+  /** Listeners log the clients that they refuse. */
+  private noteFailure(protocol: string, failure: HandshakeFailure): void {
+    const { refused, peer, reason } = failure;
+    const atMs = this.clock.monotonicMs();
+    this.failure = { ...failure, atMs };
+    if (refused === 'client' || atMs - this.loggedAtMs[refused] < FAILURE_LOG_MS) return;
+    this.loggedAtMs[refused] = atMs;
+    this.logger.error('TLS handshake failed', { protocol, server: peer, reason });
   }
 
   private warnOfRestart(name: keyof Tls, next: TlsSettings): void {

@@ -22,6 +22,9 @@ export interface ReceivedConfig {
 /** Consul's file. */
 const FILE = 'auto-config.json';
 
+const pathOf = ({ keys }: AgentConfig): string | undefined =>
+  keys.data_dir === '' ? undefined : join(keys.data_dir, FILE);
+
 /** `auto_config`: asks the servers for the configuration, unless they gave one before whose certificate is still valid. */
 export async function receiveConfig(
   config: AgentConfig,
@@ -29,7 +32,7 @@ export async function receiveConfig(
   signal: AbortSignal,
 ): Promise<ReceivedConfig> {
   const { clock, logger } = collaborators;
-  const path = config.keys.data_dir === '' ? undefined : join(config.keys.data_dir, FILE);
+  const path = pathOf(config);
   const kept = path === undefined ? undefined : readKept(path);
   if (kept && expiryMs(kept.issued) > clock.wallMs()) return kept;
   const { dnsNames, ipAddresses } = config.autoEncrypt;
@@ -47,13 +50,13 @@ export async function receiveConfig(
     (api, request) => api.configure(introToken(config), request),
   );
   const received = { settings: answer.settings, issued };
-  if (path !== undefined) keep(path, received);
+  keepReceived(config, received);
   logger.info('configuration received from the servers');
   return received;
 }
 
 /** Read at each attempt: an orchestrator may replace the file. */
-function introToken({ autoConfig: { introToken: given, introTokenFile } }: AgentConfig): string {
+export function introToken({ autoConfig: { introToken: given, introTokenFile } }: AgentConfig): string {
   if (given !== '') return given;
   try {
     return readFileSync(introTokenFile, 'utf8').trim();
@@ -79,7 +82,9 @@ function readKept(path: string): ReceivedConfig | undefined {
   }
 }
 
-function keep(path: string, received: ReceivedConfig): void {
+export function keepReceived(config: AgentConfig, received: ReceivedConfig): void {
+  const path = pathOf(config);
+  if (path === undefined) return;
   makeFolder(dirname(path), 0o755);
   replacePrivateFile(path, JSON.stringify(received));
 }

@@ -53,3 +53,43 @@ test('a certificate is renewed between 60 and 80 % of its lifetime, again and ag
   await settled();
   expect(used).toHaveLength(4);
 });
+
+describe('a certificate is renewed before its timer', () => {
+  let suspendedMs: number;
+  let isObsolete: boolean;
+  let requests: number;
+  let renewal: CertificateRenewal;
+  beforeEach(async () => {
+    [suspendedMs, isObsolete, requests] = [0, false, 0];
+    const [first, next] = [await certificate(72 * HOUR_MS), await certificate(500 * HOUR_MS)];
+    renewal = new CertificateRenewal(first, {
+      clock: Object.create(clock, { wallMs: { value: () => clock.wallMs() + suspendedMs } }) as SimClock,
+      ...{ random: seededRandom(1), logger: silentLogger, isObsolete: () => isObsolete },
+      request: async () => {
+        requests++;
+        return next;
+      },
+      use: () => (isObsolete = false),
+    });
+    await renewal.start();
+    await clock.elapse(HOUR_MS);
+  });
+  afterEach(() => renewal.stop());
+
+  test.each([
+    ['after a suspension', () => (suspendedMs = 96 * HOUR_MS)],
+    ['when its authority is gone', () => (isObsolete = true)],
+  ])('%s', async (_, happen) => {
+    happen();
+    await clock.elapse(60_000);
+    expect(requests).toBe(1);
+  });
+
+  test('when it is refused, but only once a minute', async () => {
+    for (let second = 0; second < 90; second++) {
+      renewal.wasRefused();
+      await clock.elapse(1_000);
+    }
+    expect(requests).toBe(2);
+  });
+});

@@ -15,18 +15,24 @@ export interface RenewalCollaborators {
   /** Resolves with the next certificate when a server has answered. */
   readonly request: (signal: AbortSignal, previous?: IssuedCertificate) => Promise<IssuedCertificate>;
   readonly use: (issued: IssuedCertificate) => void;
+  /** Whether a certificate must be replaced before its time. @default never */
+  readonly isObsolete?: (issued: IssuedCertificate) => boolean;
 }
 
 /** Renewed at a random time between these parts of the lifetime, so that the agents do not all ask at once. */
 const EARLIEST = 0.6;
 const LATEST = 0.8;
-/** Timers of Node are no longer than this. */
-const TIMER_MAX_MS = 2 ** 31 - 1;
+/** Timers stand still while a machine is suspended, so the wall clock is read this often. */
+const CHECK_MS = 30_000;
+/** If a new certificate is refused, too, another one would not help so soon. */
+const REFUSAL_PAUSE_MS = 60_000;
 
-/** Gets a certificate from the servers when the agent starts, and a new one long before it expires. */
+/** Gets a certificate from the servers when the agent starts, and a new one long before it expires, or when it is refused. */
 export class CertificateRenewal implements Startable {
   private timer: Timer | undefined;
   private stopping = new AbortController();
+  private isRenewing = false;
+  private refusedAtMs = -Infinity;
 
   /** `issued`: a certificate that the agent has already. */
   constructor(
@@ -46,9 +52,24 @@ export class CertificateRenewal implements Startable {
     this.timer?.cancel();
   }
 
+  /** A server has refused the certificate. */
+  wasRefused(): void {
+    const nowMs = this.collaborators.clock.monotonicMs();
+    if (this.isRenewing || this.stopping.signal.aborted || nowMs - this.refusedAtMs < REFUSAL_PAUSE_MS) return;
+    this.refusedAtMs = nowMs;
+    this.renewInBackground();
+  }
+
+  private renewInBackground(): void {
+    this.timer?.cancel();
+    // It rejects only at the end of the agent.
+    this.renew().catch(() => undefined);
+  }
+
   private async renew(): Promise<void> {
     const { signal } = this.stopping;
-    const issued = await this.collaborators.request(signal, this.issued);
+    this.isRenewing = true;
+    const issued = await this.collaborators.request(signal, this.issued).finally(() => (this.isRenewing = false));
     if (!signal.aborted) this.use(issued);
   }
 
@@ -59,8 +80,15 @@ export class CertificateRenewal implements Startable {
     const expiresMs = expiryMs(issued);
     logger.info('certificate issued by the servers', { expires: new Date(expiresMs).toISOString() });
     const part = EARLIEST + (LATEST - EARLIEST) * random.next();
-    const delayMs = Math.min(Math.max((expiresMs - clock.wallMs()) * part, 0), TIMER_MAX_MS);
-    // Rejects only at the end of the agent.
-    this.timer = clock.setTimer(delayMs, () => void this.renew().catch(() => undefined));
+    const nowMs = clock.wallMs();
+    this.renewAt(nowMs + (expiresMs - nowMs) * part, issued);
+  }
+
+  private renewAt(dueMs: number, issued: IssuedCertificate): void {
+    const { clock, isObsolete } = this.collaborators;
+    this.timer = clock.setTimer(Math.min(Math.max(dueMs - clock.wallMs(), 0), CHECK_MS), () => {
+      if (clock.wallMs() >= dueMs || isObsolete?.(issued)) this.renewInBackground();
+      else this.renewAt(dueMs, issued);
+    });
   }
 }

@@ -45,60 +45,69 @@ export class CertificateRequests {
     private readonly collaborators: RequestCollaborators,
   ) {}
 
-  /** `previous` tells whom to trust besides the configured authorities. */
-  async sign(servers: ServersOf, token: string, signal: AbortSignal, previous?: IssuedCertificate) {
-    const sign = async (api: EnrolmentApi, request: CertificateRequest) => ({
-      certificate: await api.sign(request, token),
-    });
-    return (await this.ask(servers, signal, sign, previous)).issued;
-  }
-
-  /** Repeats `call` until a server has answered. Rejects with the reason of `signal`. */
+  /**
+   * Repeats `call` until a server has answered. Rejects with the reason of `signal`. `previous` tells whom to trust besides the
+   * configured authorities. If it has expired or is refused, the agent asks as it did the first time: without a certificate.
+   */
   async ask<Answer extends { readonly certificate: EnrolmentCertificate }>(
     servers: ServersOf,
     signal: AbortSignal,
-    call: (api: EnrolmentApi, request: CertificateRequest) => Promise<Answer>,
+    call: (api: EnrolmentApi, request: CertificateRequest, hasCertificate: boolean) => Promise<Answer>,
     previous?: IssuedCertificate,
   ): Promise<{ readonly issued: IssuedCertificate; readonly answer: Answer }> {
     const { clock, random } = this.collaborators;
     const { newPrivateKey, publicKeyOf } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
     const privateKey = newPrivateKey();
     const { tls: _tls, ...names } = this.options;
-    const publicKey = publicKeyOf(privateKey);
+    const request = { ...names, publicKey: publicKeyOf(privateKey) };
     for (let waitMs = RETRY_MS; ; waitMs = Math.min(waitMs * 2, RETRY_MAX_MS)) {
-      for (const address of await servers()) {
-        const answer = await this.askOne(address, (api) => call(api, { ...names, publicKey }), previous);
-        if (answer) return { issued: issuedBy(answer.certificate, privateKey), answer };
-      }
+      const answer = await this.askOnce(await servers(), (api, has) => call(api, request, has), previous);
+      if (answer) return { issued: issuedBy(answer.certificate, privateKey), answer };
       await sleep(clock, waitMs * (0.5 + random.next()), signal);
       signal.throwIfAborted();
     }
   }
 
-  private async askOne<Answer>(
-    address: string,
-    call: (api: EnrolmentApi) => Promise<Answer>,
-    previous?: IssuedCertificate,
+  private async askOnce<Answer>(
+    addresses: readonly string[],
+    call: (api: EnrolmentApi, hasCertificate: boolean) => Promise<Answer>,
+    previous: IssuedCertificate | undefined,
   ): Promise<Answer | undefined> {
-    const api = connectEnrolment({ address, security: this.security(previous) });
-    try {
-      return await call(api);
-    } catch (error) {
-      this.collaborators.logger.error('no certificate from a server', { address, reason: reasonOf(error) });
-      return undefined;
-    } finally {
-      api.close();
+    if (previous && expiryMs(previous) > this.collaborators.clock.wallMs()) {
+      const security = this.security(previous);
+      let isRefused = false;
+      security.useIssued(previous);
+      security.followFailures(({ refused }) => (isRefused ||= refused === 'own'));
+      const answer = await this.askInTurn(addresses, security, (api) => call(api, true));
+      if (answer || !isRefused) return answer;
     }
+    return this.askInTurn(addresses, this.security(previous), (api) => call(api, false));
   }
 
-  /** An agent may have no certificate yet, or one that has expired. */
+  private async askInTurn<Answer>(
+    addresses: readonly string[],
+    security: TransportSecurity,
+    call: (api: EnrolmentApi) => Promise<Answer>,
+  ): Promise<Answer | undefined> {
+    for (const address of addresses) {
+      const api = connectEnrolment({ address, security });
+      try {
+        return await call(api);
+      } catch (error) {
+        this.collaborators.logger.error('no certificate from a server', { address, reason: reasonOf(error) });
+      } finally {
+        api.close();
+      }
+    }
+    return undefined;
+  }
+
   private security(previous: IssuedCertificate | undefined): TransportSecurity {
     const { tls } = this.options;
     const verifyServerHostname = tls.verifyServerHostname || previous?.verifyServerHostname === true;
     const settings = { ...tls, certFile: '', keyFile: '', verifyIncoming: false, verifyServerHostname };
     const security = new TransportSecurity('internal_rpc', { ...settings, takesIssued: true });
-    if (previous && expiryMs(previous) > this.collaborators.clock.wallMs()) security.useIssued(previous);
-    else if (previous) security.trust(previous.authorities);
+    if (previous) security.trust(previous.authorities);
     return security;
   }
 }

@@ -1,8 +1,9 @@
 import { parseHostPort, type AgentConfig } from '@tribune/config';
-import { joinHostPort, type IssuedCertificate, type Logger, type Startable } from '@tribune/platform';
+import { joinHostPort, messageOf, type IssuedCertificate, type Logger } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
-import type { MembershipApi } from '@tribune/protocol';
+import type { CertificateRequest, EnrolmentApi, EnrolmentCertificate, MembershipApi } from '@tribune/protocol';
 import { discoverAddresses } from '../host/discovery';
+import { introToken, keepReceived, type ReceivedConfig } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';
 
@@ -11,14 +12,21 @@ export interface IssuedCertificateCollaborators extends RequestCollaborators {
   /** Of the agent. */
   readonly token: () => string;
   readonly use: (issued: IssuedCertificate) => void;
+  /** With `auto_config`: the agent has enrolled again, so it has a new token, too. */
+  readonly received: (received: ReceivedConfig) => void;
 }
 
-/** The certificate of a client agent with `auto_encrypt`. */
+interface Renewed {
+  readonly certificate: EnrolmentCertificate;
+  readonly settings?: string;
+}
+
+/** The certificate of a client agent with `auto_encrypt` or `auto_config`. */
 export function issuedCertificate(
   config: AgentConfig,
-  { membership, token, ...collaborators }: IssuedCertificateCollaborators,
+  { membership, token, received, ...collaborators }: IssuedCertificateCollaborators,
   first?: IssuedCertificate,
-): Startable {
+): CertificateRenewal {
   const { dnsNames, ipAddresses } = config.autoEncrypt;
   const options = {
     datacenter: config.datacenter,
@@ -32,10 +40,33 @@ export function issuedCertificate(
     const known = await liveServers(membership, config.datacenter);
     return known.length > 0 ? known : joinedHosts(config, collaborators.logger);
   };
+  const call = (api: EnrolmentApi, request: CertificateRequest, hasCertificate: boolean): Promise<Renewed> => {
+    const signed = api.sign(request, token()).then((certificate) => ({ certificate }));
+    if (hasCertificate || !config.autoConfig.isEnabled) return signed;
+    return signed.catch(() => api.configure(introToken(config), request));
+  };
   return new CertificateRenewal(first, {
     ...collaborators,
-    request: (signal, previous) => requests.sign(servers, token(), signal, previous),
+    async request(signal, previous) {
+      const {
+        issued,
+        answer: { settings },
+      } = await requests.ask(servers, signal, call, previous);
+      if (settings === undefined) return issued;
+      keep(config, { settings, issued }, collaborators.logger);
+      received({ settings, issued });
+      return issued;
+    },
   });
+}
+
+/** A running agent can use what it has received, even if its disk is full. */
+function keep(config: AgentConfig, received: ReceivedConfig, logger: Logger): void {
+  try {
+    keepReceived(config, received);
+  } catch (error) {
+    logger.error('the configuration from the servers was not saved', { reason: messageOf(error) });
+  }
 }
 
 /** Before gossip runs, there are none. */

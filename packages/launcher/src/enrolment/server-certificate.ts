@@ -23,7 +23,10 @@ export function serverCertificate(
   collaborators: ServerCertificateCollaborators,
 ): Startable {
   const request = (signal: AbortSignal): Promise<IssuedCertificate> => issued(config, collaborators, signal);
-  const renewal = new CertificateRenewal(undefined, { ...collaborators, request });
+  // A restore can bring another authority.
+  const isObsolete = ({ authorities }: IssuedCertificate): boolean =>
+    !rootsOf(collaborators.view).some((root) => authorities.includes(root));
+  const renewal = new CertificateRenewal(undefined, { ...collaborators, request, isObsolete });
   return {
     // The listener refuses connections until then. Rejects only at the end of the agent.
     start: async () => void renewal.start().catch(() => undefined),

@@ -1,4 +1,4 @@
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findFiles } from '@tribune/config';
@@ -36,4 +36,33 @@ test('a changed file is noticed, also when another takes its place; the same con
   while (changes === 0) await noticed();
   await watcher.stop();
   expect(changes).toBe(1);
+});
+
+test('a renewed Secret of Kubernetes is noticed, which replaces a link to a directory', async () => {
+  const clock = new SimClock();
+  const file = join(folder, 'tls.crt');
+  const publish = (version: string): void => {
+    mkdirSync(join(folder, version));
+    writeFileSync(join(folder, version, 'tls.crt'), version);
+    symlinkSync(version, join(folder, '..data_tmp'));
+    renameSync(join(folder, '..data_tmp'), join(folder, '..data'));
+  };
+  publish('..first');
+  symlinkSync('..data/tls.crt', file);
+  const content = (): string => readFileSync(file, 'utf8');
+  const seen: string[] = [];
+  const watcher = new ConfigWatcher(
+    { paths: () => [file], content, changed: () => void seen.push(content()) },
+    { clock, logger: silentLogger },
+  );
+  await watcher.start();
+  for (const version of ['..second', '..third']) {
+    publish(version);
+    while (!seen.includes(version)) {
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      clock.advance(60_000);
+    }
+  }
+  await watcher.stop();
+  expect(seen).toEqual(['..second', '..third']);
 });

@@ -95,7 +95,7 @@ export class ProgramRun implements Startable {
   }
 
   private readiness(): Readiness {
-    return this.isStopping ? { ready: false, reason: 'stopping' } : this.supervisor.readiness();
+    return this.isStopping ? { ready: false, reason: 'stopping' } : this.security.explain(this.supervisor.readiness());
   }
 
   /** At once: acknowledged writes are durable, and nothing may be sent after a failed write. */

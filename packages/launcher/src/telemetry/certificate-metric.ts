@@ -1,10 +1,17 @@
 import type { Metrics } from '@tribune/platform';
+import type { AgentSecurity } from '../composition/security';
 
-/** Absent without a certificate. */
-export function certificateMetric(metrics: Metrics, security: { readonly expiryMs: number | undefined }): void {
+/** The series are absent without a certificate. */
+export function certificateMetric(metrics: Metrics, security: Pick<AgentSecurity, 'expiryMs' | 'certificates'>): void {
   metrics.computed(
     'tribune_launcher_certificate_expiry_timestamp_seconds',
     'When the certificate of this agent expires',
     () => (security.expiryMs === undefined ? [] : [[{}, security.expiryMs / 1000]]),
+  );
+  metrics.computed(
+    'tribune_launcher_certificate_source_expiry_timestamp_seconds',
+    'When the first certificate of a source expires: cert_file, ca_file, or issued by the servers',
+    () => security.certificates.map(({ expiryMs, ...labels }) => [labels, expiryMs / 1000] as const),
+    ['protocol', 'source', 'subject'],
   );
 }

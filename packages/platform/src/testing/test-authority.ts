@@ -28,7 +28,11 @@ export class TestAuthority {
   static async create(): Promise<TestAuthority> {
     const privateKey = newPrivateKey();
     const certificate = await selfSign(
-      { ...valid(`Test CA ${randomBytes(4).toString('hex')}`), isAuthority: true },
+      {
+        ...valid(`Test CA ${randomBytes(4).toString('hex')}`),
+        notAfter: new Date(Date.now() + 365 * DAY_MS),
+        isAuthority: true,
+      },
       privateKey,
     );
     return new TestAuthority({ certificate, privateKey });

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
+import { firstToExpire, type HandshakeFailure, type HeldCertificate } from './certificate-facts';
 import { cipherList } from './cipher-suites';
 import { readTlsFiles, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
@@ -26,6 +27,8 @@ export class TransportSecurity {
   private issued: IssuedCertificate | undefined;
   private trusted: readonly string[] = [];
   private readonly followers = new Set<() => void>();
+  private readonly failureFollowers = new Set<(failure: HandshakeFailure) => void>();
+  private held: readonly HeldCertificate[] | undefined;
 
   /** Throws a TlsError when the files are missing or wrong. */
   constructor(
@@ -79,6 +82,25 @@ export class TransportSecurity {
   follow(listener: () => void): () => void {
     this.followers.add(listener);
     return () => void this.followers.delete(listener);
+  }
+
+  /** Listeners and clients report here when a handshake has failed because of a certificate. */
+  reportFailure(failure: HandshakeFailure): void {
+    for (const listener of this.failureFollowers) listener(failure);
+  }
+
+  followFailures(listener: (failure: HandshakeFailure) => void): void {
+    this.failureFollowers.add(listener);
+  }
+
+  /** For each source of certificates, the one that expires first. */
+  get certificates(): readonly HeldCertificate[] {
+    const { files, issued } = this;
+    return (this.held ??= [
+      ...firstToExpire('cert_file', files.keyPair ? [files.keyPair.certificate] : []),
+      ...firstToExpire('ca_file', files.authorities),
+      ...firstToExpire('issued', issued ? [issued.certificate] : []),
+    ]);
   }
 
   /** Without a certificate, a listener can only accept plain text. */
@@ -176,6 +198,7 @@ export class TransportSecurity {
   }
 
   private changed(): void {
+    this.held = undefined;
     for (const listener of [...this.followers]) listener();
   }
 }

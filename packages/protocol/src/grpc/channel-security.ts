@@ -22,5 +22,5 @@ export function channelCredentials(security: Security, isAmongServers = false): 
     checkServerIdentity: (_host, certificate) =>
       security.verifiesServerName ? checkServerIdentity(security.settings.serverName, certificate) : undefined,
   });
-  return new TlsCredentials(current);
+  return new TlsCredentials(current, security);
 }

@@ -6,7 +6,15 @@ import {
   type Server as TlsServer,
   type TLSSocket,
 } from 'node:tls';
-import { HandshakeQueue, systemClock, tlsReason, type Logger, type TransportSecurity } from '@tribune/platform';
+import {
+  certificateText,
+  HandshakeQueue,
+  systemClock,
+  tlsReason,
+  unmappedAddress,
+  type Logger,
+  type TransportSecurity,
+} from '@tribune/platform';
 import { nameAmongServers } from './channel-security';
 import { holdBytes, peek } from './first-bytes';
 import { RefusalLog } from './refusal-log';
@@ -119,12 +127,14 @@ export class ConnectionGate {
   private newServer(): TlsServer {
     const { security, acceptsStrangers, protocols, peers } = this.options;
     const options = { ...security.serverOptions(), ALPNProtocols: ['h2', ...protocols.keys()] };
-    if (acceptsStrangers || peers) options.rejectUnauthorized = false;
+    // `identify` refuses clients, too, and it can still name their certificates.
+    if (acceptsStrangers || peers || security.protocol === 'internal_rpc') options.rejectUnauthorized = false;
     if (peers) options.SNICallback = (name, done) => done(null, this.contextFor(name, peers));
     const server = createServer(options, (socket) => this.identify(socket));
     server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
+      if (socket.authorizationError) this.refuseCertificate(socket);
       // Load balancers check ports in this way.
-      if (error.code === 'ECONNRESET') socket.destroy();
+      else if (error.code === 'ECONNRESET') socket.destroy();
       else this.refuse(socket, error.message.includes('SSL routines') ? `tls: ${tlsReason(error)}` : error.message);
     });
     return server;
@@ -149,7 +159,19 @@ export class ConnectionGate {
       return this.admit(socket, !security.separatesRoles || security.isServer(socket) ? 'server' : 'agent');
     if (!socket.getPeerX509Certificate())
       return acceptsStrangers ? this.enter(socket, 'stranger') : this.refuse(socket, 'the client has no certificate');
-    this.refuse(socket, `the client's certificate is not valid: ${String(socket.authorizationError)}`);
+    this.refuseCertificate(socket);
+  }
+
+  private refuseCertificate(socket: TLSSocket): void {
+    const presented = socket.destroyed ? undefined : socket.getPeerX509Certificate();
+    const named = presented ? ` (${certificateText(presented.raw)})` : '';
+    const reason = `the client's certificate is not valid: ${String(socket.authorizationError)}${named}`;
+    this.options.security.reportFailure({
+      refused: 'client',
+      peer: unmappedAddress(socket.remoteAddress ?? ''),
+      reason,
+    });
+    this.refuse(socket, reason);
   }
 
   private admit(socket: TLSSocket, caller: Caller): void {

@@ -1,13 +1,18 @@
 import type { Socket } from 'node:net';
 import { connect, type ConnectionOptions } from 'node:tls';
+import type { TransportSecurity } from '@tribune/platform';
 import { AbortableCredentials, type ConnectionAttempt } from './abortable-credentials';
+import { reportFailures } from './handshake-failures';
 
 /**
  * Connects with the TLS options that `current` returns at that moment. The credentials of grpc-js would parse the certificates for
  * every attempt, also at a server that is down, and would send an IP address as server name, which Node 26 refuses.
  */
 export class TlsCredentials extends AbortableCredentials {
-  constructor(private readonly current: () => ConnectionOptions) {
+  constructor(
+    private readonly current: () => ConnectionOptions,
+    private readonly security?: TransportSecurity,
+  ) {
     super();
   }
 
@@ -17,6 +22,7 @@ export class TlsCredentials extends AbortableCredentials {
 
   protected override begin(connection: Socket): ConnectionAttempt {
     const socket = connect({ ...this.current(), ALPNProtocols: ['h2'], socket: connection });
+    if (this.security) reportFailures(socket, connection.remoteAddress ?? '', this.security);
     const ready = new Promise<void>((resolve, reject) => socket.once('secureConnect', resolve).on('error', reject));
     return { socket, ready };
   }

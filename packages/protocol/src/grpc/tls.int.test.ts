@@ -1,7 +1,14 @@
 import { connect as connectPlainly } from 'node:net';
 import { connect } from 'node:tls';
 import type { Client } from '@grpc/grpc-js';
-import { HandshakeQueue, silentLogger, TransportSecurity, type Security, type TlsSettings } from '@tribune/platform';
+import {
+  HandshakeQueue,
+  silentLogger,
+  TransportSecurity,
+  type HandshakeFailure,
+  type Security,
+  type TlsSettings,
+} from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
 import { callUnary, GrpcServer, openClient, refused, type Access, type ServiceName } from '../index';
 
@@ -135,6 +142,44 @@ describe('gRPC with TLS', () => {
     await listen(await security(ca, SERVER, STRICT));
     const expired = await ca.settings('expired', { notAfter: new Date(Date.now() - 1_000) });
     await expect(ask(new TransportSecurity('internal_rpc', { ...expired, ...STRICT }))).rejects.toThrow();
+  });
+
+  describe('both ends of a failed handshake', () => {
+    const expired = { notAfter: new Date(Date.now() - 60_000) };
+    const failureAt = (own: TransportSecurity): Promise<HandshakeFailure> =>
+      new Promise((resolve) => own.followFailures(resolve));
+    const failure = (refused: string, reason: RegExp) => ({ refused, reason: expect.stringMatching(reason) });
+
+    test.each([
+      ['expired', () => ca.settings(CLIENT, expired), /CERT_HAS_EXPIRED \(CN=client/, /it has expired \(CN=client/],
+      ['foreign', () => otherCa.settings(CLIENT), /not valid: .*\(CN=client/, /not trust the issuer \(CN=client/],
+    ])("name a client's %s certificate", async (_, settings, atServer, atClient) => {
+      const own = await security(ca, SERVER, STRICT);
+      await listen(own);
+      const client = new TransportSecurity('internal_rpc', { ...(await settings()), ...STRICT, caFile: ca.caFile });
+      const failures = Promise.all([failureAt(own), failureAt(client)]);
+      await expect(ask(client)).rejects.toThrow();
+      expect(await failures).toMatchObject([failure('client', atServer), failure('own', atClient)]);
+    });
+
+    test("a client names the server's expired certificate", async () => {
+      await listen(new TransportSecurity('internal_rpc', { ...(await ca.settings(SERVER, expired)), ...STRICT }));
+      const client = await security(ca, CLIENT, STRICT);
+      const failed = failureAt(client);
+      await expect(ask(client)).rejects.toThrow();
+      expect(await failed).toMatchObject(failure('server', /certificate has expired \(CN=server.dc1.consul; serial/));
+    });
+
+    test('a server that stops has refused nobody', async () => {
+      await listen(await security(ca, SERVER, STRICT));
+      const client = await security(ca, CLIENT, STRICT);
+      const failures: HandshakeFailure[] = [];
+      client.followFailures((one) => failures.push(one));
+      await ask(client);
+      await server.stop();
+      await expect(ask(client)).rejects.toThrow();
+      expect(failures).toEqual([]);
+    });
   });
 
   test("a server with a client's certificate is not accepted as a server, unless names are not checked", async () => {

@@ -9,6 +9,7 @@ import { spanText } from '../../parts/time';
 import { settings } from '../../settings';
 import { href } from '../../shell/router';
 import { useLastSnapshot } from '../raft/last-snapshot';
+import { certificateExpiries } from './certificates';
 import { olderAgents } from './versions';
 
 const EVERY_MS = 300_000;
@@ -27,6 +28,12 @@ export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {
   if (snapshot) rows.push(['Last snapshot', snapshot, href('raft')]);
   if (root)
     rows.push(['Root certificate expires', `in ${spanText(Date.parse(root.NotAfter) - Date.now())}`, href('services')]);
+  const metrics = useAnswer('GET /v1/agent/metrics', {}, { everyMs: EVERY_MS }).value.data;
+  for (const [title, expiryMs] of certificateExpiries(metrics?.Gauges ?? [])) {
+    const leftMs = expiryMs - Date.now();
+    if (leftMs > 0) rows.push([`${title} expires`, `in ${spanText(leftMs)}`, href('nodes')]);
+    else rows.push([`${title} expired`, `${spanText(-leftMs)} ago`, href('nodes')]);
+  }
   if (older > 0) rows.push(['Agents to update', `${count(older)} of ${count(known)}`, href('nodes')]);
   if (rows.length === 0) return null;
   return (
