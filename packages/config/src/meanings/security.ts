@@ -24,6 +24,8 @@ export const securityTopics: readonly Topic[] = [
         'The token that registers services and checks from files that name none.',
       'acl.tokens.agent_recovery': "A secret that opens this agent's `/v1/agent` even while no server responds.",
       'acl.tokens.replication': 'The token with which a secondary datacenter replicates from the primary.',
+      'acl.token_files.*':
+        'A file with the token of that name in `acl.tokens`, which it overrides. The agent notices a change within two seconds.',
       'audit.enabled': 'Writes an [audit log](../guides/access-control.md#audit-log).',
       'audit.sink':
         'Its files, as named blocks with `path`, and optionally `mode`, `rotate_bytes`, `rotate_duration` and `rotate_max_files`.',

@@ -32,6 +32,7 @@ import { joinPool, rejoinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
 import { ownApi, type ApiAddress } from '../composition/own-api';
 import { AgentSecurity } from '../composition/security';
+import { TokenFiles } from '../composition/token-files';
 
 export interface AgentHooks {
   /** With `auto_config`: what the servers gave this agent before it started. */
@@ -81,6 +82,7 @@ export class Agent {
     const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
     this.security = new AgentSecurity(config, ports.logger.child('tls'), ports.clock);
     this.tokens = tokensOf(config, identity, ports.logger);
+    const tokenFiles = new TokenFiles(config.keys.acl.token_files, this.tokens, ports);
     certificateMetric(ports.metrics, this.security);
     if (config.telemetry.hasHostMetrics && !owner) hostMetrics(ports.metrics, identity.dataPath);
     const telemetry = [ports, telemetryOptionsOf(config)] as const;
@@ -101,6 +103,7 @@ export class Agent {
     });
     this.supervisor = new Supervisor(
       [
+        new InlineComponent('token-files', () => tokenFiles),
         ...(config.autoEncrypt.tls && !owner ? [this.certificate()] : []),
         ...this.composition.components,
         ...this.extras(),

@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AGENT_TOKENS, type AgentTokenSecrets } from '@tribune/protocol';
-import { RecordingLogger } from '@tribune/testkit';
+import { RecordingLogger, SimClock } from '@tribune/testkit';
 import { AgentTokenStore } from './agent-token-store';
+import { TokenFiles } from './token-files';
 
 const NONE = Object.fromEntries(AGENT_TOKENS.map((name) => [name, ''])) as AgentTokenSecrets;
 
@@ -32,6 +33,24 @@ describe('the tokens of an agent', () => {
     expect(logger.records).toMatchObject([
       { level: 'warn', message: expect.stringContaining('"agent" token present') },
     ]);
+  });
+
+  test('follow their files, and outlast a file that is missing or empty', async () => {
+    const clock = new SimClock();
+    const path = join(folder, 'token');
+    writeFileSync(path, 'first\n');
+    const store = open({ agent: 'configured' });
+    const files = new TokenFiles({ agent: path, dns: '' }, store, { clock, logger });
+    const seen = [store.secretOf('agent')];
+    store.follow((name) => seen.push(store.secretOf(name)));
+    await files.start();
+    for (const change of [() => rmSync(path), () => writeFileSync(path, ''), () => writeFileSync(path, 'second')]) {
+      change();
+      clock.advance(10_000);
+    }
+    await files.stop();
+    expect([seen, clock.pending]).toEqual([['first', 'second'], 0]);
+    expect(logger.records).toMatchObject([{ level: 'warn', message: 'the file of a token cannot be used' }]);
   });
 
   test('a file of an older Consul is read, and a damaged one is reported without its content', () => {

@@ -12,10 +12,11 @@ export interface AgentTokenOptions {
 
 type Changed = Partial<Record<AgentTokenName, string>>;
 
-/** The agent's own access tokens: those of the configuration, overruled by those that were set through the API. */
+/** The agent's own access tokens: those of the configuration, overruled by those of files, and then by those set through the API. */
 export class AgentTokenStore implements AgentTokens {
   private readonly path: string | undefined;
   private given: AgentTokenSecrets;
+  private ofFiles: Changed = {};
   private changed: Changed = {};
   private readonly listeners = new Set<(name: AgentTokenName) => void>();
 
@@ -30,11 +31,11 @@ export class AgentTokenStore implements AgentTokens {
   }
 
   secretOf(name: AgentTokenName): string {
-    return this.changed[name] ?? this.given[name];
+    return this.changed[name] ?? this.ofFiles[name] ?? this.given[name];
   }
 
   secrets(): AgentTokenSecrets {
-    return { ...this.given, ...this.changed };
+    return { ...this.given, ...this.ofFiles, ...this.changed };
   }
 
   /** Throws if the token cannot be kept; it is in use nevertheless. */
@@ -43,6 +44,13 @@ export class AgentTokenStore implements AgentTokens {
     this.changed = { ...this.changed, [name]: secret };
     if (isNew) this.tell(name);
     if (this.path !== undefined) this.save(this.path);
+  }
+
+  /** The file of a token was read. */
+  setFromFile(name: AgentTokenName, secret: string): void {
+    const before = this.secretOf(name);
+    this.ofFiles[name] = secret;
+    if (before !== this.secretOf(name)) this.tell(name);
   }
 
   /** The configuration was read again. As in Consul, it replaces tokens of the API that are not persisted. */
