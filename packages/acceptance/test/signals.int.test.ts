@@ -4,6 +4,11 @@ import { join } from 'node:path';
 
 const SIGNALS = join(__dirname, '../../tooling/bundle/signals.cjs');
 
+test('a version of Node without the undocumented `_debugEnd` starts', async () => {
+  const script = `delete process._debugEnd; require(${JSON.stringify(SIGNALS)})`;
+  expect(await once(spawn(process.execPath, ['-e', script]), 'exit')).toEqual([0, null]);
+});
+
 test('signals that Consul survives end no program, and open no debugger', async () => {
   const script = 'setInterval(() => process.stdout.write("."), 20)';
   const child = spawn(process.execPath, ['--require', SIGNALS, '-e', script], { env: { PATH: process.env.PATH } });
