@@ -64,6 +64,10 @@ async function issued(resource: string, given: AzureIdentity, env: Environment):
   const tenant = given.tenant || variable(env, 'TENANT_ID');
   const client = given.client || variable(env, 'CLIENT_ID');
   const proof = await proofOf(given.secret || variable(env, 'CLIENT_SECRET'), env['AZURE_FEDERATED_TOKEN_FILE']);
+  // The machine's identity must not silently replace the intended one.
+  const certificate = ['AZURE_CERTIFICATE_PATH', 'AZURE_CLIENT_CERTIFICATE_PATH'].find((name) => env[name]);
+  if (!proof && certificate)
+    throw new Error(`${certificate} is not supported: use a client secret, a workload identity or a managed identity`);
   if (!proof) return ofManagedIdentity(resource, client, env);
   if (!tenant || !client)
     throw new Error('a client secret or workload identity of Azure needs a tenant and a client ID');

@@ -40,8 +40,9 @@ export async function kubernetesAccess(
 ): Promise<KubernetesAccess> {
   const usual = [...(env['KUBECONFIG']?.split(':') ?? []), join(env['HOME'] || homedir(), '.kube/config')];
   const path = kubeconfig || usual.find((one) => existsSync(one));
-  if (path !== undefined) return ofKubeconfig(path, env);
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = '443' } = env;
+  // As in Consul, a pod uses its own account where the file is missing.
+  if (path !== undefined && (!host || existsSync(path))) return ofKubeconfig(path, env);
   if (!host) throw new Error('there are no credentials for Kubernetes: give kubeconfig=, or run the agent in a pod');
   const [token, ca] = ['token', 'ca.crt'].map((name) => readFileSync(join(serviceAccount, name), 'utf8').trim());
   return { server: `https://${isIPv6(host) ? `[${host}]` : host}:${port}`, headers: bearer(token!), tls: { ca } };

@@ -33,7 +33,6 @@ test.each([
   ],
   ['provider=constructor', 'is not supported'],
   ['provider=aws tag_key=a', 'tag_value is missing'],
-  ['provider=aws tag_key=a tag_value=b addr_type=private', 'addr_type must be one of private_v4, public_v4, public_v6'],
   ['provider=aws tag_key=a tag_value=b endpoint=localhost:5000', 'endpoint must be a URL'],
   ['provider=azure tag_name=a vm_scale_set=b', 'give either'],
   ['provider=gce label_key=a', 'label_value is missing'],
@@ -44,6 +43,16 @@ test.each([
   expect(problem).toContain(reason);
   expect(`${problem} ${withoutSecrets(query)}`).not.toContain('hush');
   await expect(discover(query, {})).rejects.toThrow(reason);
+});
+
+test('an unknown value for AWS is replaced with a warning', () => {
+  expect(inspectQuery('provider=aws tag_key=a tag_value=b addr_type=private service=EC2')).toEqual({
+    problem: undefined,
+    warnings: [
+      'service must be one of ec2, ecs: ec2 is used',
+      'addr_type must be one of private_v4, public_v4, public_v6: private_v4 is used',
+    ],
+  });
 });
 
 test('an unknown argument is ignored with a warning', () => {

@@ -27,7 +27,10 @@ export function inspectQuery(query: string): QueryInspection {
     const unknown = Object.keys(given).filter((name) => name !== 'provider' && !provider.names.includes(name));
     return {
       problem: undefined,
-      warnings: unknown.map((name) => `the argument ${name} is ignored${hint(name, provider.names)}`),
+      warnings: [
+        ...unknown.map((name) => `the argument ${name} is ignored${hint(name, provider.names)}`),
+        ...(provider.warnings?.(given) ?? []),
+      ],
     };
   } catch (error) {
     return { problem: messageOf(error), warnings: [] };

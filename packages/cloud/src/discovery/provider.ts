@@ -6,6 +6,8 @@ export interface Provider {
   readonly names: readonly string[];
   /** Says what is missing or wrong, without sending a request. */
   problem(given: Arguments): string | undefined;
+  /** Says which values are replaced by defaults. */
+  warnings?(given: Arguments): readonly string[];
   /** Returns IP addresses or names, with or without a port. */
   find(given: Arguments, env: Environment): Promise<readonly string[]>;
 }

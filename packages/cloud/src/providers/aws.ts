@@ -5,7 +5,7 @@ import {
   environmentOf,
   findCredentials,
   machineRegion,
-  regionalEndpoint,
+  preferredEndpoint,
 } from '@tribune/platform/aws';
 import { messageOf } from '@tribune/platform/coded-error';
 import { textOf, type Environment } from '@tribune/platform/remote';
@@ -20,23 +20,38 @@ export const aws: Provider = {
     ...'region tag_key tag_value addr_type service ecs_cluster ecs_family endpoint'.split(' '),
     ...'access_key_id secret_access_key session_token'.split(' '),
   ],
-  problem: (given) =>
-    missing(given, 'tag_key', 'tag_value') ??
-    notAmong(given, 'service', ['ec2', 'ecs']) ??
-    notAmong(given, 'addr_type', given['service'] === 'ecs' ? ['private_v4'] : ADDRESS_TYPES),
+  problem: (given) => missing(given, 'tag_key', 'tag_value'),
+  warnings: (given) =>
+    Object.entries(choicesOf(given)).flatMap(([name, choices]) => {
+      const problem = notAmong(given, name, choices);
+      return problem === undefined ? [] : [`${problem}: ${choices[0]} is used`];
+    }),
   async find(given, env) {
-    const service = given['service'] || 'ec2';
-    return (service === 'ecs' ? taskAddresses : instanceAddresses)(await apiOf(service, given, env), given);
+    const chosen = (name: 'service' | 'addr_type'): string => {
+      const choices = choicesOf(given)[name];
+      return choices.find((one) => one === given[name]) ?? choices[0]!;
+    };
+    const service = chosen('service');
+    const api = await apiOf(service, given, env);
+    return (service === 'ecs' ? taskAddresses : instanceAddresses)(api, { ...given, addr_type: chosen('addr_type') });
   },
 };
+
+/** As in Consul, the first choice replaces any other value. */
+const choicesOf = (given: Arguments): Readonly<Record<'service' | 'addr_type', readonly string[]>> => ({
+  service: ['ec2', 'ecs'],
+  addr_type: given['service'] === 'ecs' ? ['private_v4'] : ADDRESS_TYPES,
+});
 
 async function apiOf(service: string, given: Arguments, env: Environment): Promise<AwsApi> {
   const { access_key_id: accessKeyId = '', secret_access_key: secretAccessKey = '', session_token = '' } = given;
   const region = given['region'] || (await regionOf(env));
   const own = { accessKeyId, secretAccessKey, sessionToken: session_token };
-  const credentials = await findCredentials({ ...environmentOf(env, 'tribune'), region, credentials: own }, env);
+  const { role } = environmentOf(env, 'tribune');
+  const endpoint = role.endpoint || preferredEndpoint('sts', region, env);
+  const credentials = await findCredentials({ role: { ...role, endpoint }, region, credentials: own }, env);
   const url = new URL(
-    given['endpoint'] || endpointFrom(env, service.toUpperCase()) || regionalEndpoint(service, region),
+    given['endpoint'] || endpointFrom(env, service.toUpperCase()) || preferredEndpoint(service, region, env),
   );
   return async (headers, body) => textOf(await askSigned({ url, headers, body }, credentials, { region, service }));
 }

@@ -42,6 +42,7 @@ describe('aws', () => {
 
   test.each([
     ['', ['10.0.0.1', '10.0.0.2']],
+    ['addr_type=private service=EC2', ['10.0.0.1', '10.0.0.2']],
     ['addr_type=public_v4', ['192.0.2.1', '192.0.2.2']],
     ['addr_type=public_v6', ['2001:db8::1', '2001:db8::2']],
   ])('finds the running instances of all pages %s', async (more, expected) => {
@@ -78,6 +79,16 @@ describe('aws', () => {
       'x-amz-security-token': 't',
     });
     expect(requestsTo('/web')).toHaveLength(1);
+  });
+
+  test('falls back to IMDSv1, unless that is disabled', async () => {
+    const query = `${QUERY} access_key_id=own secret_access_key=x`;
+    mock.respond = (request) => {
+      if (request.path === '/') return ec2(request);
+      return request.method === 'PUT' ? 405 : { region: 'eu-north-1' };
+    };
+    expect(await discover(query, environment())).toHaveLength(2);
+    await expect(discover(query, { ...environment(), AWS_EC2_METADATA_V1_DISABLED: 'true' })).rejects.toThrow('405');
   });
 
   test('finds ECS tasks in all clusters, with the region and the role of the task', async () => {
@@ -208,6 +219,12 @@ describe('azure', () => {
     };
   });
 
+  test("refuses a client certificate instead of using the machine's identity", async () => {
+    const query = `provider=azure endpoint=${mock.url} tag_name=role tag_value=server subscription_id=s`;
+    const env = { ...environment(), AZURE_CERTIFICATE_PATH: 'client.pfx' };
+    await expect(discover(query, env)).rejects.toThrow('AZURE_CERTIFICATE_PATH is not supported');
+  });
+
   test('finds interfaces by tag with a client secret', async () => {
     const query = `provider=azure endpoint=${mock.url} tag_name=role tag_value=server subscription_id=s tenant_id=t client_id=c secret_access_key=x`;
     expect(await discover(query, environment())).toEqual(['10.0.0.1', '10.0.0.3']);
@@ -302,11 +319,11 @@ clusters:\n- name: c\n  cluster:\n    server: ${mock.url}\nusers:\n- name: u\n  
     expect(mock.requests[0].headers.authorization).toBe('Bearer for-me');
   });
 
-  test("uses the pod's service account", async () => {
+  test.each([undefined, '/missing'])("uses the pod's service account, with the kubeconfig %s", async (path) => {
     file('token', 'of the pod');
     file('ca.crt', 'authority');
     const inPod = { HOME: home, KUBERNETES_SERVICE_HOST: '::1', KUBERNETES_SERVICE_PORT: '6443' };
-    expect(await kubernetesAccess(undefined, inPod, home)).toEqual({
+    expect(await kubernetesAccess(path, inPod, home)).toEqual({
       server: 'https://[::1]:6443',
       headers: { authorization: 'Bearer of the pod' },
       tls: { ca: 'authority' },

@@ -50,3 +50,11 @@ test.each([
     `the AWS profile "${profile}" uses ${setting}, which is not supported`,
   ),
 );
+
+test.each([
+  [{ AWS_ACCESS_KEY: 'older', AWS_SECRET_KEY: 'x' }, 'older'],
+  [{ AWS_DEFAULT_PROFILE: 'shop' }, 'new'],
+])('the older variables %j count', async (variables, accessKeyId) => {
+  const env = { ...files, AWS_EC2_METADATA_DISABLED: 'true', ...variables };
+  expect(await findCredentials(environmentOf(env, 'test'), env)).toMatchObject({ accessKeyId });
+});

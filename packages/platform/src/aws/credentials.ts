@@ -72,7 +72,14 @@ const keysBy = (read: (name: string) => string | undefined): AwsCredentials | un
     sessionToken: read('aws_session_token') ?? '',
   });
 
-const ofEnvironment = (env: Environment): AwsCredentials | undefined => keysBy((name) => env[name.toUpperCase()]);
+/** Go's SDK still reads these older names. */
+const ALIASES: Readonly<Record<string, string>> = {
+  aws_access_key_id: 'AWS_ACCESS_KEY',
+  aws_secret_access_key: 'AWS_SECRET_KEY',
+};
+
+const ofEnvironment = (env: Environment): AwsCredentials | undefined =>
+  keysBy((name) => env[name.toUpperCase()] || env[ALIASES[name] ?? '']);
 
 /** These settings need a person at a browser or a keyboard. */
 const INTERACTIVE_SETTINGS: readonly string[] = ['sso_session', 'sso_start_url', 'mfa_serial'];

@@ -2,7 +2,7 @@
  * Requests to Amazon's services, and to others that speak their protocols.
  * @packageDocumentation
  */
-export { iamEndpoint, isAwsHost, regionalEndpoint } from './partitions';
+export { iamEndpoint, isAwsHost, preferredEndpoint, regionalEndpoint } from './partitions';
 export { configuredRegion, endpointFrom, environmentOf, findCredentials, type AwsSettings } from './credentials';
 export { machineRegion } from './machine';
 export { askAws } from './request';

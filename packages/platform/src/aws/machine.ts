@@ -53,7 +53,11 @@ export async function machineRegion(env: Environment): Promise<string | undefine
   return jsonOf<{ region?: string }>(text, "the instance's identity document").region;
 }
 
-/** Opens a session of IMDSv2, and returns what sends requests within it. */
+/** The service has no sessions, or its response did not arrive: a container can be beyond the instance's hop limit. */
+const lacksSessions = ({ status, isSilent }: { readonly status?: number; readonly isSilent?: boolean }): boolean =>
+  isSilent === true || [403, 404, 405].includes(status ?? 0);
+
+/** Opens a session of IMDSv2, and returns what sends requests within it. As AWS's SDKs do, it falls back to IMDSv1. */
 async function instanceSession(env: Environment): Promise<(path: string) => Promise<string>> {
   if (env['AWS_EC2_METADATA_DISABLED']?.toLowerCase() === 'true') throw new Error('AWS_EC2_METADATA_DISABLED is true');
   const isV6 = env['AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE']?.toLowerCase() === 'ipv6';
@@ -62,6 +66,10 @@ async function instanceSession(env: Environment): Promise<(path: string) => Prom
     override: env['AWS_EC2_METADATA_SERVICE_ENDPOINT'],
   };
   const lifetime = { 'x-aws-ec2-metadata-token-ttl-seconds': '60', 'content-length': '0' };
-  const token = await askMetadata({ ...service, method: 'PUT', path: '/latest/api/token', headers: lifetime });
-  return (path) => askMetadata({ ...service, path, headers: { 'x-aws-ec2-metadata-token': token } });
+  const allowsV1 = env['AWS_EC2_METADATA_V1_DISABLED']?.toLowerCase() !== 'true';
+  const headers = await askMetadata({ ...service, method: 'PUT', path: '/latest/api/token', headers: lifetime }).then(
+    (token) => ({ 'x-aws-ec2-metadata-token': token }),
+    (error: Error) => (allowsV1 && lacksSessions(error as object) ? {} : Promise.reject(error)),
+  );
+  return (path) => askMetadata({ ...service, path, headers });
 }

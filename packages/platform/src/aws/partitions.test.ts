@@ -1,4 +1,4 @@
-import { iamEndpoint, isAwsHost, regionalEndpoint } from './partitions';
+import { iamEndpoint, isAwsHost, preferredEndpoint, regionalEndpoint } from './partitions';
 
 test.each([
   ['eu-west-1', 'sts.eu-west-1.amazonaws.com', 'iam.amazonaws.com', 'us-east-1'],
@@ -20,3 +20,14 @@ test.each([
   ['sts.eu-west-1.amazonaws.com', 'us-east-1'],
   ['sts.amazonaws.com', 'us-east-1'],
 ])('%s is not STS in the region "%s"', (host, region) => expect(isAwsHost(host, 'sts', region)).toBe(false));
+
+test.each([
+  ['eu-west-1', '', '', 'ec2.eu-west-1.amazonaws.com'],
+  ['eu-west-1', 'true', 'false', 'ec2.eu-west-1.api.aws'],
+  ['us-east-1', '', 'TRUE', 'ec2-fips.us-east-1.amazonaws.com'],
+  ['us-east-1', 'true', 'true', 'ec2-fips.us-east-1.api.aws'],
+  ['us-gov-west-1', '', 'true', 'ec2.us-gov-west-1.amazonaws.com'],
+])('EC2 in %s, with dual stack "%s" and FIPS "%s", is at %s', (region, dual, fips, host) => {
+  const env = { AWS_USE_DUALSTACK_ENDPOINT: dual, AWS_USE_FIPS_ENDPOINT: fips };
+  expect(preferredEndpoint('ec2', region, env)).toBe(`https://${host}`);
+});

@@ -1,3 +1,5 @@
+import type { Environment } from '../remote/request';
+
 /** A group of AWS regions with its own domain and its own IAM. */
 interface Partition {
   readonly regionPrefix: string;
@@ -21,6 +23,24 @@ const partitionOf = (region: string): Partition =>
 /** Returns the URL of a regional service, such as `https://sts.eu-west-1.amazonaws.com`. */
 export const regionalEndpoint = (service: string, region: string): string =>
   `https://${service}.${region}.${partitionOf(region).domain}`;
+
+/** The domains whose endpoints have IPv6 addresses, too. */
+const DUAL_STACK_DOMAINS: Readonly<Record<string, string>> = {
+  'amazonaws.com': 'api.aws',
+  'amazonaws.com.cn': 'api.amazonwebservices.com.cn',
+  'amazonaws.eu': 'api.amazonwebservices.eu',
+};
+
+/** Returns the URL of EC2, ECS or STS in the variant that `AWS_USE_DUALSTACK_ENDPOINT` and `AWS_USE_FIPS_ENDPOINT` ask for. */
+export function preferredEndpoint(service: string, region: string, env: Environment): string {
+  const asksFor = (variant: string): boolean => env[`AWS_USE_${variant}_ENDPOINT`]?.toLowerCase() === 'true';
+  const { domain, regionPrefix } = partitionOf(region);
+  const isDual = asksFor('DUALSTACK');
+  // In GovCloud, the usual endpoints of EC2 and STS are those for FIPS.
+  const isFipsAnyway = regionPrefix === 'us-gov-' && !isDual && service !== 'ecs';
+  const name = asksFor('FIPS') && !isFipsAnyway ? `${service}-fips` : service;
+  return `https://${name}.${region}.${isDual ? DUAL_STACK_DOMAINS[domain] : domain}`;
+}
 
 /** Returns the URL of the IAM that serves a region, and the region that its requests are signed for. */
 export function iamEndpoint(region: string): { readonly url: string; readonly region: string } {

@@ -10,7 +10,10 @@ export interface AwsProfile {
 }
 
 /** Reads a profile, by default the one that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
-export function readProfile(env: Environment, name = env['AWS_PROFILE'] || 'default'): AwsProfile {
+export function readProfile(
+  env: Environment,
+  name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default',
+): AwsProfile {
   const config = textOf(env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'));
   const credentials = textOf(env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'));
   const settings = [

@@ -27,7 +27,7 @@ const RESPONSE_BYTES_MAX = 16 << 20;
 const ERROR_TEXT_MAX = 500;
 
 /**
- * Resolves with the successful response of a service outside of the cluster. An error for another response has its `status`. No error
+ * Resolves with the successful response of a service outside of the cluster. An error for another response has its `status`, and one for none `isSilent`. No error
  * repeats the query or the headers, which can hold secrets.
  */
 export async function askRemote(request: RemoteRequest): Promise<IncomingMessage> {
@@ -35,7 +35,9 @@ export async function askRemote(request: RemoteRequest): Promise<IncomingMessage
   const options = { ...urlToHttpOptions(url), ...tls, method, headers, timeout: silenceMs };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = sendRequest(isDirect ? options : throughProxy(options), body, resolve).on('error', reject);
-    sent.on('timeout', () => sent.destroy(new Error(`${url.host} does not respond`)));
+    sent.on('timeout', () =>
+      sent.destroy(Object.assign(new Error(`${url.host} does not respond`), { isSilent: true })),
+    );
   });
   const status = response.statusCode ?? 0;
   if (status >= 200 && status < 300) return response;
