@@ -66,3 +66,23 @@ describe('chosen virtual addresses', () => {
     expect(await choose('db', ...Array.from({ length: 9 }, (_, index) => `10.1.0.${index}`))).toMatch(/more than 8/);
   });
 });
+
+describe('a regular expression that Envoy would reject', () => {
+  const entries = (pattern: string) => [
+    { Kind: 'service-router', Name: 'odd', Routes: [{ Match: { HTTP: { Header: [{ Name: 'a', Regex: pattern }] } } }] },
+    {
+      ...{ Kind: 'http-route', Name: 'odd', Parents: [{ Name: 'door' }], Meta: { Regex: '(' } },
+      Rules: [{ Matches: [{ Path: { Match: 'regex', Value: pattern } }], Services: [{ Name: 'odd' }] }],
+    },
+    {
+      ...{ Kind: 'service-intentions', Name: 'odd' },
+      Sources: [{ Name: 'web', Permissions: [{ Action: 'allow', HTTP: { PathRegex: pattern } }] }],
+    },
+  ];
+  beforeAll(() => ask('PUT /v1/config', { Kind: 'service-defaults', Name: 'odd', Protocol: 'http' }));
+
+  test.each([0, 1, 2])('is refused in entry %i', async (at) => {
+    expect(textOf(await ask('PUT /v1/config', entries('/(?!admin).*')[at]))).toContain('is not valid in RE2');
+    expect((await ask('PUT /v1/config', entries('(?i)/a\\d+')[at])).status).toBe(200);
+  });
+});

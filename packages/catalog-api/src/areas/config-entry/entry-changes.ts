@@ -5,6 +5,7 @@ import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { serverError } from '@tribune/platform/http-error';
 import { EntryWrites, type Requester } from '@tribune/replica';
 import type { StoredName } from '@tribune/tenancy';
+import { patternProblem } from './entry-patterns';
 
 export interface PlannedChange {
   readonly name: StoredName;
@@ -32,7 +33,9 @@ export class EntryChanges {
         enforceEntry(grant, { kind: kind.kind, name, value }, tables);
         if (!holds || tables.entries.get(kind.kind, name)?.value === value) return undefined;
         const change = { kind: kind.kind, name, entry };
-        const problem = inconsistency(change, stored.get(kind, name), new StoredEntries(tables, change));
+        const previous = stored.get(kind, name);
+        const problem =
+          patternProblem(entry, previous) ?? inconsistency(change, previous, new StoredEntries(tables, change));
         if (problem !== undefined) throw serverError(problem);
         return { name, value };
       },

@@ -99,10 +99,10 @@ const hundredths = (weight: number): number => Math.trunc(Math.fround(Math.froun
 /** A negative duration switches the timeout off, which Envoy calls 0. */
 const timeoutOf = (ns: number): string | undefined => (ns === 0 ? undefined : seconds(Math.max(ns, 0)));
 
-/** The prefix that a route matches is replaced. With `/`, there would be two slashes, or none. */
+/** The prefix that a route matches is replaced. With `/`, there would be two slashes, or none, unless the whole path is matched. */
 function rewrite(prefix: string, match: Message): Message {
-  if (prefix !== '/') return { prefixRewrite: prefix || undefined };
-  const matched = literally(String(match.prefix ?? ''));
+  if (prefix !== '/' || match.prefix === undefined) return { prefixRewrite: prefix || undefined };
+  const matched = literally(String(match.prefix));
   const flags = match.caseSensitive === false ? '(?i)' : '';
   return { regexRewrite: { pattern: { regex: `${flags}^${matched}(/?)(.*)` }, substitution: '/\\2' } };
 }

@@ -213,3 +213,15 @@ describe('a named port', () => {
     expect([...endpoints.values()].flatMap((each) => each.endpoints[0].lbEndpoints)).toEqual([]);
   });
 });
+
+test('an exact path is rewritten to the root, too', () => {
+  const Routes = [{ Match: { HTTP: { PathExact: '/old' } }, Destination: { PrefixRewrite: '/' } }];
+  const mesh = new TestMesh()
+    .entry({ Kind: 'service-defaults', Name: 'api', Protocol: 'http' })
+    .entry({ Kind: 'service-router', Name: 'api', Routes })
+    .sidecar('web', web)
+    .sidecar('api');
+  expect(testResources(mesh, 'web-sidecar-proxy').routes.get('api')).toMatchObject({
+    virtualHosts: [{ routes: [{ match: { path: '/old' }, route: { prefixRewrite: '/' } }, {}] }],
+  });
+});
