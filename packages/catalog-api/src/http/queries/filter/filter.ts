@@ -21,9 +21,24 @@ const PREFIX = 'Failed to create boolean expression evaluator: ';
  * @param textMax length limit for matched texts; {@link TextTooLong} is thrown above it
  */
 export function compileFilter(text: string, fields: Selectors, textMax = Infinity): RowTest {
+  return compileText(text, fields, { textMax, matchesMissing: true });
+}
+
+/** Compiles a condition on an identity. Unlike in a filter, a claim that is missing satisfies no `matches`. */
+export function compileSelector(text: string, fields: Selectors, textMax = Infinity): RowTest {
+  return compileText(text, fields, { textMax, matchesMissing: false });
+}
+
+interface Rules {
+  readonly textMax: number;
+  /** As in Consul, `matches` selects a row whose map lacks the key. */
+  readonly matchesMissing: boolean;
+}
+
+function compileText(text: string, fields: Selectors, rules: Rules): RowTest {
   const parsed = parseFilter(text);
   if ('problem' in parsed) throw new FilterError(PREFIX + parsed.problem);
-  return compile(parsed.expression, fields, textMax);
+  return compile(parsed.expression, fields, rules);
 }
 
 /** What is wrong with the syntax of a filter for rows that are not known yet. */
@@ -32,19 +47,19 @@ export function filterProblem(text: string): string | undefined {
   return 'problem' in parsed ? parsed.problem : undefined;
 }
 
-function compile(expression: Expression, fields: Selectors, textMax: number): RowTest {
-  if (expression.kind === 'match') return compileMatch(expression, fields, textMax);
+function compile(expression: Expression, fields: Selectors, rules: Rules): RowTest {
+  if (expression.kind === 'match') return compileMatch(expression, fields, rules);
   if (expression.kind === 'not') {
-    const operand = compile(expression.operand, fields, textMax);
+    const operand = compile(expression.operand, fields, rules);
     return (row) => !operand(row);
   }
-  const operands = expression.operands.map((operand) => compile(operand, fields, textMax));
+  const operands = expression.operands.map((operand) => compile(operand, fields, rules));
   return expression.kind === 'and'
     ? (row) => operands.every((matches) => matches(row))
     : (row) => operands.some((matches) => matches(row));
 }
 
-function compileMatch(match: Match, fields: Selectors, textMax: number): RowTest {
+function compileMatch(match: Match, fields: Selectors, rules: Rules): RowTest {
   const field = fieldAt(match.selector, fields);
   if (!operatorsOf(field).includes(match.operator)) {
     throw new FilterError(
@@ -52,12 +67,14 @@ function compileMatch(match: Match, fields: Selectors, textMax: number): RowTest
     );
   }
   const isNegative = ['Is Empty', 'Not Equal', 'Not In', 'Not Matches'].includes(match.operator);
+  const { textMax, matchesMissing } = rules;
+  const holdsIfMissing = isNegative || (matchesMissing && match.operator === 'Matches');
   const test = testOf(match, field);
   const bounded = (value: unknown): boolean => {
     if (typeof value === 'string' && value.length > textMax) throw new TextTooLong();
     return test(value);
   };
-  const condition: Condition = { test: textMax === Infinity ? test : bounded, isNegative };
+  const condition: Condition = { test: textMax === Infinity ? test : bounded, holdsIfMissing };
   const root: Selector = { kind: 'struct', members: fields };
   return (row) => follow(row, root, match.selector, 0, condition);
 }
@@ -76,7 +93,7 @@ function fieldAt(path: readonly string[], fields: Selectors): Selector {
 }
 
 /**
- * A list matches when one of its elements does. A missing map key matches negative operators only. An omitted struct
+ * A list matches when one of its elements does. The condition decides about a missing map key. An omitted struct
  * member has its zero value.
  */
 function follow(
@@ -96,7 +113,7 @@ function follow(
   if (field.kind === 'map') {
     return Object.hasOwn(inner, name)
       ? follow(inner[name], field.item, path, depth + 1, condition)
-      : condition.isNegative;
+      : condition.holdsIfMissing;
   }
   return follow(inner[name], (field as Selector & { kind: 'struct' }).members[name]!, path, depth + 1, condition);
 }
@@ -104,7 +121,7 @@ function follow(
 interface Condition {
   readonly test: (value: unknown) => boolean;
   /** Matches a missing map key. */
-  readonly isNegative: boolean;
+  readonly holdsIfMissing: boolean;
 }
 
 function testOf(match: Match, field: Selector): (value: unknown) => boolean {
