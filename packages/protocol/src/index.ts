@@ -89,6 +89,7 @@ export {
   type InDatacenter,
   type InstancesQuery,
   type QueryExecution,
+  type QueryResponse,
   type QueryResult,
   type NodesWatchEvent,
   type ReadConsistency,

@@ -1,13 +1,7 @@
 import type { CheckServiceNode } from '@tribune/model';
-import {
-  ApiError,
-  type CatalogApi,
-  type InstancesQuery,
-  type QueryResult,
-  type Watch,
-  type WatchCollaborators,
-} from '@tribune/protocol';
+import { ApiError, type CatalogApi, type InstancesQuery, type Watch, type WatchCollaborators } from '@tribune/protocol';
 import { decodedName } from '@tribune/tenancy';
+import { outcomeOf, type QueryOutcome } from '../resolvers/query/outcome';
 import { CatalogFetch, type FetchLookup } from '../cache/catalog-fetch';
 import type { CatalogReader, Lookup } from '../catalog/catalog-reader';
 import { OnDemandMirror } from '../catalog/on-demand-mirror';
@@ -18,7 +12,7 @@ import { Contact } from './contact';
 export interface DatacenterData {
   readonly catalog: CatalogReader;
   /** The result of a prepared query; undefined if there is none with this name. */
-  readonly preparedQuery: FetchLookup<QueryResult | undefined>;
+  readonly preparedQuery: FetchLookup<QueryOutcome>;
   /** Instances of the gateways that lead to a service, by `<kind>/<service>`. */
   readonly gatewayInstances: FetchLookup<readonly CheckServiceNode[]>;
 }
@@ -64,7 +58,7 @@ export class RemoteDatacenter implements DatacenterData {
       const fetch = new CatalogFetch((key) => this.heardIn(() => ask(key)), collaborators);
       return (key) => this.find(() => fetch.lookup(key), { kind: 'failed', reason: 'the datacenter does not answer' });
     };
-    this.preparedQuery = fetched((query) => catalog.executeQuery({ ...at, query }));
+    this.preparedQuery = fetched((query) => catalog.executeQuery({ ...at, query }).then(outcomeOf));
     this.gatewayInstances = fetched((key) => catalog.instances({ ...at, ...behindGateway(key) }));
     this.catalog = this.reader();
   }

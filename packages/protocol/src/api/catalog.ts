@@ -101,6 +101,11 @@ export interface QueryResult {
   readonly failovers: number;
 }
 
+export interface QueryResponse extends Revisioned<QueryResult | undefined> {
+  /** There is no instance, but the name of another query ends with a dot and this name. */
+  readonly hasNamesBelow?: true;
+}
+
 /** Identifies an instance: a service id is only unique on its node. */
 export interface InstanceKey {
   readonly node: StoredName;
@@ -169,7 +174,7 @@ export interface CatalogApi {
   listNodes(options?: ReadOptions & InDatacenter & InTenant): Promise<Revisioned<readonly Node[]>>;
   instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>>;
   /** Undefined: there is no such query. */
-  executeQuery(execution: QueryExecution): Promise<Revisioned<QueryResult | undefined>>;
+  executeQuery(execution: QueryExecution): Promise<QueryResponse>;
   /** Where transparent proxies accept connections to a service, also to one that a peered cluster exports; '' if it has no address. */
   virtualAddress(service: StoredName, peer?: string): Promise<string>;
   /** Names of all datacenters: the own one first, then the nearest. */

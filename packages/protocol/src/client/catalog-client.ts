@@ -55,7 +55,12 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
     async executeQuery(execution) {
       const request = wire.executionToWire(execution);
       const response = await caller.read('executeQuery', request);
-      return { revision: revisionOf(response), value: wire.queryResultFromWire(response) };
+      const { hasNamesBelow } = response;
+      return {
+        revision: revisionOf(response),
+        value: wire.queryResultFromWire(response),
+        ...(hasNamesBelow && { hasNamesBelow }),
+      };
     },
     async virtualAddress(service, peer) {
       return (await caller.read('virtualAddress', { service, peer })).address;

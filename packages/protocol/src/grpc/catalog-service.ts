@@ -43,8 +43,12 @@ export function catalogService(
       return { revision, instances: value.map(wire.instanceToWire) };
     }),
     executeQuery: apiUnary(async (request, token, sender) => {
-      const { revision, value } = await apiFor(token, sender).executeQuery(wire.executionFromWire(request));
-      return { revision, ...wire.queryResultToWire(value) };
+      const {
+        revision,
+        value,
+        hasNamesBelow = false,
+      } = await apiFor(token, sender).executeQuery(wire.executionFromWire(request));
+      return { revision, hasNamesBelow, ...wire.queryResultToWire(value) };
     }),
     virtualAddress: apiUnary(async ({ service, peer }, token, sender) => ({
       address: await apiFor(token, sender).virtualAddress(service, peer),

@@ -229,7 +229,7 @@ export const executionFromWire = (wire: Received<CatalogProto['ExecuteQueryReque
 
 export const queryResultToWire = (
   result: QueryResult | undefined,
-): Omit<Sent<CatalogProto['ExecuteQueryResponse']>, 'revision'> => ({
+): Omit<Sent<CatalogProto['ExecuteQueryResponse']>, 'revision' | 'hasNamesBelow'> => ({
   found: result !== undefined,
   service: result?.service ?? '',
   instances: (result?.instances ?? []).map(instanceToWire),

@@ -50,6 +50,8 @@ export function findQuery(tables: ReadTables, idOrName: string, segment = ''): S
 interface Names {
   readonly index: number;
   readonly byName: ReadonlyMap<string, EntryRow>;
+  /** What follows a dot in a name: `b.c` and `c` for `a.b.c`. */
+  readonly above: ReadonlySet<string>;
   /** Longest name first. */
   readonly templates: readonly (readonly [name: string, row: EntryRow])[];
 }
@@ -63,10 +65,21 @@ function namesIn(tables: ReadTables): Names {
   const named = rows.map((row) => [parsed(row).query.Name.toLowerCase(), row] as const);
   const templates = named.filter(([, row]) => isTemplate(parsed(row).query));
   templates.sort(([a], [b]) => b.length - a.length);
-  const names: Names = { index, byName: new Map(named.filter(([name]) => name !== '')), templates };
+  const above = new Set(named.flatMap(([name]) => suffixesOf(name)));
+  const names: Names = { index, byName: new Map(named.filter(([name]) => name !== '')), above, templates };
   namesOf.set(tables, names);
   return names;
 }
+
+/** DNS cannot ask for a longer name. */
+const DNS_NAME_MAX = 255;
+
+const suffixesOf = (name: string): readonly string[] =>
+  name.length > DNS_NAME_MAX ? [] : Array.from(name.matchAll(/\./g), ({ index }) => name.slice(index + 1));
+
+/** Whether the name of a query ends with a dot and this name. */
+export const isAboveQuery = (tables: ReadTables, name: string): boolean =>
+  namesIn(tables).above.has(name.toLowerCase());
 
 function rowNamed(tables: ReadTables, name: string): EntryRow | undefined {
   const wanted = name.toLowerCase();

@@ -14,6 +14,7 @@ import {
   compileTemplate,
   conflictOf,
   findQuery,
+  isAboveQuery,
   isTemplate,
   stored,
   type StoredQuery,
@@ -203,6 +204,11 @@ export class PreparedQueryService {
     if (isHealthy) return { index, query, ...here, isSorted, isFiltered };
     const elsewhere = await this.failover.search(request, here);
     return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
+  }
+
+  /** Call it after `run`, which has waited for the view. */
+  async hasNamesBelow(name: string): Promise<boolean> {
+    return (await this.fence.read(QUERIES, true, (tables) => isAboveQuery(tables, name))).value;
   }
 
   private async inGroup(request: FailoverRequest, isStale: boolean): Promise<Located> {

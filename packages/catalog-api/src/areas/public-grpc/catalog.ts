@@ -24,6 +24,7 @@ import {
   type InTenant,
   type NodesWatchEvent,
   type QueryExecution,
+  type QueryResponse,
   type QueryResult,
   type ReadOptions,
   type Revisioned,
@@ -152,7 +153,7 @@ export class PublicCatalog implements CatalogApi {
     return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
   }
 
-  async executeQuery(given: QueryExecution): Promise<Revisioned<QueryResult | undefined>> {
+  async executeQuery(given: QueryExecution): Promise<QueryResponse> {
     const { query, serviceJson, limit = 0, connect = false } = given;
     const isStale = given.consistency === 'stale';
     const { queries, state, view } = this.collaborators;
@@ -168,11 +169,13 @@ export class PublicCatalog implements CatalogApi {
     }
     if (query === '') throw invalidArgument('query', 'is empty');
     const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.caller));
-    if (!executed) return { revision: view.revision, value: undefined };
+    const hasNamesBelow = !executed?.instances.length && (await withApiErrors(() => queries.hasNamesBelow(query)));
+    const response = { revision: view.revision, ...(hasNamesBelow && { hasNamesBelow }) };
+    if (!executed) return { ...response, value: undefined };
     const { instances, isSorted, datacenter, failovers } = executed;
     const { Service, DNS } = executed.query;
     const found = { isSorted, dnsTtl: DNS.TTL, datacenter, failovers };
-    return { revision: view.revision, value: { ...this.result(Service.Service, instances), ...found } };
+    return { ...response, value: { ...this.result(Service.Service, instances), ...found } };
   }
 
   async virtualAddress(service: StoredName, peer = ''): Promise<string> {

@@ -244,6 +244,8 @@ export interface ExecuteQueryResponse {
   readonly datacenter: string;
   /** Other datacenters and peers that were asked, because there was no healthy instance. */
   readonly failovers: number;
+  /** There is no instance, but the name of another query ends with a dot and this name. */
+  readonly hasNamesBelow: boolean;
 }
 
 export interface VirtualAddressRequest {

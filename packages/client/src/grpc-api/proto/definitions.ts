@@ -189,6 +189,7 @@ export const DEFINITIONS: object = {
                     dnsTtl: { type: 'string', id: 6 },
                     datacenter: { type: 'string', id: 7 },
                     failovers: { type: 'uint32', id: 8 },
+                    hasNamesBelow: { type: 'bool', id: 9 },
                   },
                 },
                 VirtualAddressRequest: {

@@ -1,6 +1,7 @@
 import { parseGoDuration } from '@tribune/http-api';
 import { serviceTtl } from '../../options';
 import { soaRecord, type ResolveName, type ResolverContext } from '../context';
+import { onlyNamesBelow } from '../places';
 import type { DomainQuestion } from '../question';
 import { nameError, type Resolution } from '../resolution';
 import { answerOf } from '../service/instance-records';
@@ -23,6 +24,7 @@ export function resolveQuery(
   if (lookup.kind !== 'known') return lookup;
   const soa = soaRecord(context, question.domain);
   const result = lookup.value;
+  if (result === 'namesBelow') return onlyNamesBelow(question, context);
   if (!result) return nameError(soa, 'no such prepared query');
   if (result.instances.length === 0) return nameError(soa, 'the prepared query found no healthy instance');
 
