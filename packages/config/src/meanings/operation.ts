@@ -43,7 +43,8 @@ export const operationTopics: readonly Topic[] = [
       'telemetry.statsite_address': 'The same for statsite, over TCP.',
       'telemetry.dogstatsd_addr': 'The same for DogStatsD, with labels as tags.',
       'telemetry.dogstatsd_tags': 'Tags for every metric sent there, as `name:value`.',
-      'telemetry.certificate.enabled': 'Logs certificates that expire soon: at startup, on reload and daily.',
+      'telemetry.certificate.enabled':
+        'Logs certificates that expire soon: at startup, on reload, daily and when they expire.',
       'telemetry.certificate.warning_threshold_days': 'The days before expiry at which warnings begin.',
       'telemetry.certificate.critical_threshold_days': 'The days before expiry at which they become errors.',
     },

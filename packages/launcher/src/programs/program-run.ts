@@ -21,6 +21,7 @@ import { AgentSecurity } from '../composition/security';
 import { connectPieces } from '../pieces/connect-pieces';
 import { securityAt } from '../pieces/piece-channel';
 import { Supervisor } from '../supervisor/supervisor';
+import { certificateMetric } from '../telemetry/certificate-metric';
 import type { ProgramPorts } from './program';
 
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
@@ -47,6 +48,7 @@ export class ProgramRun implements Startable {
     const telemetry = new Telemetry(ports, api?.telemetry ?? TELEMETRY_DEFAULTS);
     const control = program!.controlAt === '' ? this.ownControl() : this.controlAt(program!.controlAt);
     this.security = new AgentSecurity(config, logger);
+    certificateMetric(ports.metrics, this.security);
     this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
     this.composition = connectPieces({
       ...{ config, security: this.security, tokens: this.tokens, control },
