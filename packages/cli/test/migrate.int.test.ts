@@ -60,11 +60,34 @@ test('verify names what has changed in the cluster, and shows no values', async 
   await agent.run('kv', 'put', 'app/color', 'secret');
   await agent.run('kv', 'put', 'load/1', 'x');
   await agent.run('kv', 'put', 'new', 'x');
-  const { code, stdout } = await agent.run('migrate', 'verify', '-ignore-prefix=load/', file);
+  const { code, stdout } = await agent.run('migrate', 'verify', '-strict', '-ignore-prefix=load/', file);
   expect([code, ...stdout.split('\n').slice(0, -2)]).toEqual([
     2,
     'key app/color: differs in value, flags',
     'key new: only in the cluster',
+  ]);
+});
+
+test('verify tells new writes from differences', async () => {
+  for (const key of ['gone', 'tree/gone']) await agent.run('kv', 'put', key, 'x');
+  await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"lost"}');
+  const file = agent.path('live.snap');
+  await agent.run('snapshot', 'save', file);
+  await agent.run('kv', 'put', 'app/color', 'blue');
+  await agent.run('kv', 'delete', 'gone');
+  await agent.run('kv', 'delete', '-recurse', 'tree/');
+  await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"web","Protocol":"http"}');
+  const written = [expect.stringMatching(/^Written since index \d+:$/), '  keys: 3', '  service-defaults web'];
+  const verify = async (): Promise<unknown[]> => {
+    const { code, stdout } = await agent.run('migrate', 'verify', file);
+    return [code, ...stdout.split('\n').slice(0, -2)];
+  };
+  expect(await verify()).toEqual([0, ...written]);
+  await agent.run('config', 'delete', '-kind=service-defaults', '-name=lost');
+  expect(await verify()).toEqual([
+    2,
+    ...written,
+    ...['service-defaults', 'virtual address'].map((kind) => `${kind} lost: only in ${file}`),
   ]);
 });
 

@@ -86,7 +86,7 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   await expectUnnoticed('the last server is replaced');
   const ignored = ['-ignore-prefix=load/', '-ignore-prefix=vault/'];
   // The node of the last server lacks its tagged addresses until that server has synchronized it.
-  const compare = () => client.tribuneCommand('migrate', 'verify', ...ignored, before);
+  const compare = () => client.tribuneCommand('migrate', 'verify', '-strict', ...ignored, before);
   expect(await eventually('an equal state', compare)).toContain('no differences');
 
   await client.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'later', Protocol: 'grpc' });
@@ -104,7 +104,7 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   expect(await applications.lostWrites(client)).toEqual([]);
   expect(await client.api('GET', '/v1/config/service-defaults/later')).toMatchObject({ Protocol: 'grpc' });
   // A server of Consul sometimes resets the connection on which another one has forwarded a request for a snapshot.
-  const verify = () => first.tribuneCommand('migrate', 'verify', after);
+  const verify = () => first.tribuneCommand('migrate', 'verify', '-strict', after);
   expect(await eventually("Consul's snapshot", verify)).toContain('no differences');
 });
 
@@ -123,6 +123,21 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
   await second.leave();
   await expectMigrated(added);
   await expectUnnoticed('the last old server has left');
+});
+
+test('a write that Consul has rejected just before the cutover has no effect', async () => {
+  cluster = await ProductionCluster.create();
+  await cluster.start(0);
+  const [first, second, last] = await cluster.leaderLast();
+  await replace(first, second);
+  const router = { Kind: 'service-router', Name: 'db', Routes: [{ Destination: { Service: 'db' } }] };
+  await eventually('the readiness', () => last.tribuneCommand('migrate', 'cutover', '-dry-run'));
+  await expect(last.api('PUT', '/v1/config', router)).rejects.toThrow('does not permit advanced routing');
+  await transfer(last, first);
+  await first.isReady();
+  await expect(first.api('GET', '/v1/config/service-router/db')).rejects.toThrow('404');
+  expect(first.output).toContain("the state is the same as in Consul's snapshot");
+  expect(first.output).not.toContain('repaired');
 });
 
 test('an abort before the cutover leaves Consul with every write', async () => {

@@ -115,7 +115,9 @@ describe.each(SEEDS)('the random writes of seed %d', (seed) => {
     try {
       await serves(restored);
       await restored.consulCommand('snapshot', 'restore', exported);
-      const report = await restored.tribuneCommand('migrate', 'verify', original).catch(({ message }) => message);
+      const report = await restored
+        .tribuneCommand('migrate', 'verify', '-strict', original)
+        .catch(({ message }) => message);
       // The new server registers its own node again.
       const isOwn = (line) => new RegExp(`^(node|check) ${restored.name}\\b`).test(line);
       const isNamed = (line) =>

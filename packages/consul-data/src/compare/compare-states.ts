@@ -1,4 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
+import { readable } from '@tribune/tenancy';
 import { comparedRecords, type ComparedRecord } from './compared-records';
 import { differingFields } from './differing-fields';
 
@@ -8,6 +9,8 @@ export interface Difference {
   /** The only state that has the record. It is absent if both have it. */
   readonly onlyIn?: 'first' | 'second';
   readonly fields: readonly string[];
+  /** The index at which the second state has last written the record, or deleted the key; 0 if that is not known. */
+  readonly writtenAt: number;
 }
 
 export interface Comparison {
@@ -20,7 +23,22 @@ const idOf = ({ kind, name }: ComparedRecord): string => `${kind}\0${name}`;
 /** Compares two states record by record. With `withIndexes`, `CreateIndex` and `ModifyIndex` count, too. */
 export function compareStates(first: ReadTables, second: ReadTables, withIndexes: boolean): Comparison {
   const steps = comparing(comparedRecords(first), comparedRecords(second), withIndexes);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  const deletions = deletionsOfKeys(first, second);
+  const dated = (one: Difference): Difference =>
+    one.kind === 'key' && one.onlyIn === 'first' ? { ...one, writtenAt: deletions.get(one.name) ?? 0 } : one;
+  return { ...step.value, differences: step.value.differences.map(dated) };
+}
+
+/** The indexes at which the second state has deleted keys of the first, by their readable names. Only keys leave tombstones. */
+function deletionsOfKeys(first: ReadTables, { kv, tombstones }: ReadTables): ReadonlyMap<string, number> {
+  const deletions = new Map<string, number>();
+  for (const { key } of first.kv.rows()) {
+    const rows = kv.get(key) ? [] : [tombstones.get(key) ?? [], tombstones.treesAbove(key)].flat();
+    if (rows.length > 0) deletions.set(readable(key), Math.max(...rows.map(({ index }) => index)));
+  }
+  return deletions;
 }
 
 /** The same in steps of one record, for a process that has other work to do. */
@@ -42,9 +60,10 @@ export function* comparing(
     unmatched.delete(idOf(record));
     records++;
     const fields = other ? differingFields(fieldsOf(record), fieldsOf(other)) : [];
-    if (!other) differences.push({ kind, name, onlyIn: 'first', fields });
-    else if (fields.length > 0) differences.push({ kind, name, fields });
+    if (!other) differences.push({ kind, name, onlyIn: 'first', fields, writtenAt: 0 });
+    else if (fields.length > 0) differences.push({ kind, name, fields, writtenAt: other.modifyIndex });
   }
-  for (const { kind, name } of unmatched.values()) differences.push({ kind, name, onlyIn: 'second', fields: [] });
+  for (const { kind, name, modifyIndex } of unmatched.values())
+    differences.push({ kind, name, onlyIn: 'second', fields: [], writtenAt: modifyIndex });
   return { records: records + unmatched.size, differences };
 }

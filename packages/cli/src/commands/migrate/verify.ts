@@ -20,6 +20,10 @@ export const migrateVerify = command({
     $ tribune migrate verify before.snap
     $ tribune migrate verify https://consul:8501 https://tribune:8501
 
+  Without SECOND, FIRST is taken for an earlier state of the cluster. What the
+  cluster has written since is listed apart, and is no difference. It knows of
+  a deleted key for 15 minutes; other deletions count as differences.
+
   It does not compare the output of checks, coordinates, built-in policies, the
   servers' own service and services that were imported from peers.
 
@@ -27,6 +31,7 @@ export const migrateVerify = command({
   api: 'server',
   flags: {
     indexes: toggle('Compare CreateIndex and ModifyIndex, too.'),
+    strict: toggle('Count what the cluster has written since FIRST as differences, too.'),
     'ignore-prefix': texts(
       'Skip keys with this prefix, such as those that are being written. Can be repeated.',
       'prefix',
@@ -45,8 +50,12 @@ export const migrateVerify = command({
     const { records, differences } = compareStates(first.tables, second.tables, flags.indexes);
     const isIgnored = ({ kind, name }: Difference): boolean =>
       kind === 'key' && flags['ignore-prefix'].some((prefix) => name.startsWith(prefix));
+    const isNew = ({ writtenAt }: Difference): boolean => args.length === 1 && !flags.strict && writtenAt > first.index;
+    const compared = differences.filter((one) => !isIgnored(one));
+    const written = compared.filter(isNew);
+    if (written.length > 0) terminal.print(linesOf([`Written since index ${first.index}:`, ...writtenLines(written)]));
     const lines = [
-      ...differences.filter((one) => !isIgnored(one)).map((one) => differenceLine(one, names)),
+      ...compared.filter((one) => !isNew(one)).map((one) => differenceLine(one, names)),
       ...unreadLines(first, names.first),
       ...unreadLines(second, names.second),
     ];
@@ -59,6 +68,12 @@ export const migrateVerify = command({
 
 function differenceLine({ kind, name, onlyIn, fields }: Difference, names: Record<'first' | 'second', string>): string {
   return `${kind} ${name}: ${onlyIn ? `only in ${names[onlyIn]}` : `differs in ${fields.join(', ')}`}`;
+}
+
+/** Applications write keys all the time, so those are only counted. */
+function writtenLines(written: readonly Difference[]): readonly string[] {
+  const others = written.filter(({ kind }) => kind !== 'key').map(({ kind, name }) => `  ${kind} ${name}`);
+  return others.length === written.length ? others : [`  keys: ${written.length - others.length}`, ...others];
 }
 
 /** What Tribune cannot read is not known to be the same, so it counts as a difference. */
