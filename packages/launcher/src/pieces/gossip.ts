@@ -25,7 +25,10 @@ export function gossipPiece({ config, identity, ports, onFatal }: CompositionInp
       (gossip = createGossip(program?.options.gossip ?? gossipOptionsOf(config, identity), {
         ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
         far,
-        tenancyOff: (server) => onFatal(new TenancyOffError(server)),
+        tenancyOff(server) {
+          // Servers are in the pools of all partitions, and leave them a moment apart when tenancy ends.
+          if (config.mode !== 'server') onFatal(new TenancyOffError(server));
+        },
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
           const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);
