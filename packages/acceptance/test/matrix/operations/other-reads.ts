@@ -33,7 +33,8 @@ export const sendGrpc = (
   method: string,
   request: object,
   { world, agent, caller, naming }: Sending,
-): Promise<Response> => world.grpc.send(agent, method, { ...headersOf(caller), ...asHeaders(naming) }, request);
+): Promise<Response> =>
+  withinTimeLimits(() => world.grpc.send(agent, method, { ...headersOf(caller), ...asHeaders(naming) }, request));
 
 export const sendRpc = (method: string, request: object, { world, agent, caller }: Sending): Promise<Response> =>
   withinTimeLimits(() => world.rpc.send(agent, method, caller.token, request));

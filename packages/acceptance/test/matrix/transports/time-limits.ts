@@ -2,15 +2,18 @@ import type { Response } from './messages';
 
 /** A search returns a short page when its time is up, and a keyring operation stops waiting for the members. */
 const CUT_SHORT = /"(Next|Cursor)":("[^"]|\d)|nodes reported success/;
+/** A write that has lost against others of its kind too often is refused, and was not executed. */
+const CROWDED_OUT = /too many writes of .* at the same time/;
 const SHORTEST_LIMIT_MS = 200;
 const ATTEMPTS = 10;
 
-/** Sends a request again only if the program says that a time limit has cut it short, which happens on a busy machine. */
+/** Sends a request again only if the program says that a limit of time or attempts has ended it, which happens on a busy machine. */
 export async function withinTimeLimits(send: () => Promise<Response>): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     const startMs = performance.now();
     const response = await send();
     const isCutShort = performance.now() - startMs >= SHORTEST_LIMIT_MS && CUT_SHORT.test(response.body);
-    if (!isCutShort || attempt === ATTEMPTS) return response;
+    const isCrowdedOut = response.status !== 200 && CROWDED_OUT.test(response.body);
+    if (!(isCutShort || isCrowdedOut) || attempt === ATTEMPTS) return response;
   }
 }
