@@ -12,6 +12,7 @@ import {
   type Security,
   type Startable,
 } from '@tribune/platform';
+import { RefusalLog } from '@tribune/protocol';
 import type { HttpAddress, HttpLimits } from './options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';
@@ -190,7 +191,7 @@ export class HttpServer implements Startable {
     // The event of a connection on which requests can be read.
     const connected = security === 'plain' ? 'connection' : 'secureConnection';
     const { headersMs = HEADERS_MS, requestMs = REQUEST_MS } = this.limits;
-    const server = newServer(security, {
+    const server = newServer(security, this.logger, {
       requireHostHeader: false,
       headersTimeout: headersMs,
       requestTimeout: requestMs,
@@ -288,12 +289,16 @@ export class HttpServer implements Startable {
 }
 
 /** With TLS, changed certificates are used for new connections. */
-function newServer(security: Security, options: ServerOptions): Server {
+function newServer(security: Security, logger: Logger, options: ServerOptions): Server {
   if (security === 'plain') return createServer(options);
   const server = createSecureServer({ ...options, ...security.serverOptions(), ALPNProtocols: ['h2', 'http/1.1'] });
   const unfollow = security.follow(() => server.setSecureContext(security.contextOptions()));
   server.once('close', unfollow);
-  server.on('tlsClientError', (_error, socket) => socket.destroy());
+  const refusals = new RefusalLog(logger);
+  server.on('tlsClientError', (_error, socket) => {
+    if (!socket.authorizationError) socket.destroy();
+    else refusals.refuse(socket, `the client's certificate is not valid: ${String(socket.authorizationError)}`);
+  });
   return server as unknown as Server;
 }
 

@@ -1,8 +1,9 @@
 import { Agent, get } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { readFileSync } from 'node:fs';
-import { silentLogger, TransportSecurity, type TlsSettings } from '@tribune/platform';
+import { TransportSecurity, type TlsSettings } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
+import { eventually, RecordingLogger } from '@tribune/testkit';
 import { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';
 import { HttpServer } from './http-server';
@@ -16,6 +17,7 @@ describe('HTTPS', () => {
   let ca: TestAuthority;
   let security: TransportSecurity;
   let server: HttpServer;
+  const logger = new RecordingLogger();
 
   beforeAll(async () => {
     ca = await TestAuthority.create();
@@ -33,7 +35,7 @@ describe('HTTPS', () => {
         () => 100,
         () => undefined,
       ),
-      silentLogger,
+      logger,
     );
     await server.start();
   };
@@ -59,6 +61,14 @@ describe('HTTPS', () => {
     await listen({ verifyIncoming: true });
     await expect(fetched({ agent: false })).rejects.toThrow();
     await expect(fetched({ agent: false, ...(await certificate('cli.dc1.consul')) })).resolves.toBe('hello');
+  });
+
+  test("the log says why a client's certificate was refused", async () => {
+    await listen({ verifyIncoming: true });
+    await ca.write('old', { notAfter: new Date(Date.now() - 60_000) });
+    const [cert, key] = [readFileSync(ca.certFile('old')), readFileSync(ca.keyFile('old'))];
+    await expect(fetched({ agent: false, cert, key })).rejects.toThrow();
+    await eventually('the reason', async () => JSON.stringify(logger.records).includes('CERT_HAS_EXPIRED'));
   });
 
   test('a new certificate is used for new connections, and no request fails', async () => {
