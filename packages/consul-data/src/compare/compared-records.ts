@@ -67,7 +67,9 @@ function* catalogRecords({ nodes, services, checks }: ReadTables): Generator<Com
   }
   for (const row of services.rows())
     if (row.service !== CONSUL_SERVICE_NAME) yield onNode(nodes, 'service', row.id, row, 'isProtected');
-  for (const row of checks.rows()) yield onNode(nodes, 'check', row.checkId, row, 'output');
+  // A check has a copy of its service's name and tags, which Consul renews when it restores a snapshot.
+  for (const row of checks.rows())
+    yield onNode(nodes, 'check', row.checkId, row, 'output', 'serviceName', 'serviceTags');
 }
 
 /** A registration can spell the name of its node in any letter case, and Consul's snapshots do not keep that spelling. */
@@ -158,8 +160,7 @@ export function* convertedRecords(tables: ReadTables): Generator<ComparedRecord>
   for (const record of comparedRecords(tables))
     yield 'Status' in record.fields ? { ...record, fields: { ...record.fields, Status: null } } : record;
   for (const row of services.named(CONSUL_SERVICE_NAME)) yield onNode(nodes, 'service', row.id, row);
-  for (const row of checks.rows())
-    yield { ...onNode(nodes, 'check output', row.checkId, row), fields: { output: row.output } };
+  for (const row of checks.rows()) yield onNode(nodes, 'check with its output', row.checkId, row);
   for (const row of entries.ofKind(PEER_ADDRESS))
     yield compared('virtual address of a peer', row.name, row, { address: row.value });
   for (const { name, value } of entries.ofKind(VIRTUAL_ADDRESS_POOL.kind))

@@ -49,7 +49,8 @@ const KINDS: Readonly<Record<string, (dice: Dice) => object>> = {
   }),
   'terminating-gateway': (dice) => ({
     Name: gateway(dice),
-    Services: dice.some(3, () => ({ Name: serviceOrAll(dice) })),
+    // Behind a wildcard, whether Consul releases an address depends on a table that is in none of its snapshots.
+    Services: dice.some(3, () => ({ Name: dice.service() })),
   }),
   'exported-services': (dice) => ({
     Name: 'default',
