@@ -50,7 +50,7 @@ export const clusterTopics: readonly Topic[] = [
       server_rejoin_age_max:
         'A server that was down for longer does not start, because the cluster may have been replaced. The only voter of a cluster always starts.',
       max_cluster_level:
-        'A server holds the cluster at this level, so that an upgrade [can be undone](../guides/upgrade.md#keep-the-way-back).',
+        'A server holds the cluster at this level, so that an upgrade [can be undone](../guides/upgrade.md#roll-back-an-upgrade).',
       raft_snapshot_threshold: 'The number of log entries after which a server takes a snapshot and compacts its log.',
       raft_trailing_logs: 'The number of entries kept after compaction, so that a lagging follower needs no snapshot.',
       'performance.raft_multiplier':

@@ -7,11 +7,11 @@ import { hasKeyRules } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** Releases below level 3 cannot be returned to. */
-const describeWayBack = hasKeyRules && PREVIOUS !== TRIBUNE ? describe : describe.skip;
+const describeRollback = hasKeyRules && PREVIOUS !== TRIBUNE ? describe : describe.skip;
 const UNNUMBERED_LEVEL = 3;
 const SNAPSHOT_THRESHOLD = 40;
 
-describeWayBack('three servers of the previous release', () => {
+describeRollback('three servers of the previous release', () => {
   let cluster: ServerCluster;
   let previousLevel: number;
   const written: string[] = [];
