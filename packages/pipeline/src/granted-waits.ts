@@ -37,6 +37,19 @@ export class GrantedWaits {
     return () => this.waits.delete(wait);
   }
 
+  /** Ends the waits that applied changes concern. A stream calls it before it sends, because that may precede the next turn. */
+  endOutdated(): void {
+    if (!this.isScheduled) return;
+    this.isScheduled = false;
+    const changed = [...this.changedKeys];
+    this.changedKeys.clear();
+    const sees = ({ keys }: Wait): boolean => keys.some((start) => changed.some((key) => coversKey(start, key)));
+    for (const wait of this.waits) {
+      const hasOtherValues = sees(wait);
+      if (hasOtherValues || !wait.grant.isCurrent) wait.end(hasOtherValues);
+    }
+  }
+
   private observe(deltas: readonly Delta[]): void {
     if (this.waits.size === 0) return;
     let isChanged = false;
@@ -52,15 +65,6 @@ export class GrantedWaits {
   private schedule(): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
-    setImmediate(() => {
-      this.isScheduled = false;
-      const changed = [...this.changedKeys];
-      this.changedKeys.clear();
-      const sees = ({ keys }: Wait): boolean => keys.some((start) => changed.some((key) => coversKey(start, key)));
-      for (const wait of this.waits) {
-        const hasOtherValues = sees(wait);
-        if (hasOtherValues || !wait.grant.isCurrent) wait.end(hasOtherValues);
-      }
-    });
+    setImmediate(() => this.endOutdated());
   }
 }

@@ -170,7 +170,11 @@ export class PublicState {
       const { subject, release } = await withApiErrors(() => open(grant));
       try {
         if (fromRevision > 0) await subject.recall(fromRevision);
-        for await (const event of watchSubject(subject, fromRevision, either)) yield { ...event, history };
+        for await (const event of watchSubject(subject, fromRevision, either)) {
+          waits.endOutdated();
+          if (changed.signal.aborted) break;
+          yield { ...event, history };
+        }
         if (failure) throw new ApiError({ code: 'UNAVAILABLE' }, failure.message, { cause: failure });
       } finally {
         release();
