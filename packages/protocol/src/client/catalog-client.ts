@@ -71,19 +71,21 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
     },
     watch(service, { connect = false, kind = '', datacenter = '', ...options }, signal) {
       const request = { service, connect, kind, datacenter, ...watchOptionsToWire(options) };
-      const open = () => stub.watch(request, caller.metadata());
+      const open = () => caller.limited(stub.watch(request, caller.metadata()));
       const fromWire = (event: Received<CatalogProto['WatchEvent']>) =>
         withRemovals(partFromWire(event, 'instances', wire.instanceFromWire), instanceKeyFromWire);
       return caller.watch(() => readWatch(open, fromWire, signal));
     },
     watchServices({ datacenter = '', ...options }, signal) {
-      const open = () => stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata());
+      const open = () =>
+        caller.limited(stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
       return caller.watch(() =>
         readWatch(open, (event) => withRemovals(listPartFromWire(event, sentName), sentName), signal),
       );
     },
     watchNodes({ node = '', datacenter = '', ...options }, signal) {
-      const open = () => stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata());
+      const open = () =>
+        caller.limited(stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
       return caller.watch(() =>
         readWatch(open, (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName), signal),
       );

@@ -1,4 +1,12 @@
-import { Metadata, type Client, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
+import {
+  connectivityState,
+  Metadata,
+  status,
+  type Client,
+  type ClientReadableStream,
+  type ServerUnaryCall,
+  type sendUnaryData,
+} from '@grpc/grpc-js';
 import type { Tenant } from '@tribune/tenancy';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { callUnary } from './channel';
@@ -54,6 +62,16 @@ export class ApiCaller<Service> {
       await confirm();
       yield* open();
     })();
+  }
+
+  /** A stream has no deadline, so it would wait for as long as TCP tries to connect. This one fails like a call. */
+  limited<Wire>(call: ClientReadableStream<Wire>): ClientReadableStream<Wire> {
+    const timer = setTimeout(() => {
+      if (this.client.getChannel().getConnectivityState(false) === connectivityState.CONNECTING)
+        call.emit('error', { code: status.UNAVAILABLE, details: 'no connection was established in time' });
+    }, this.timeoutMs).unref();
+    for (const event of ['metadata', 'status']) call.once(event, () => clearTimeout(timer));
+    return call;
   }
 
   private async call<Response>(method: string, request: unknown, isWrite: boolean): Promise<Response> {

@@ -1,3 +1,4 @@
+import type { SimAgent } from './agent';
 import type { Cluster } from './cluster';
 import { NAMESPACE, TOKENS, withCluster } from './outside-jest';
 
@@ -59,4 +60,55 @@ test('a server that has lost its disk does not conclude that there are no namesp
     const read = clients.http(follower, { path: '/kv/missing', token: TOKENS.application });
     for (const repair of repairs) repair();
     expect((await read).status).toBe(404);
+  }));
+
+/** Returns the text of each message of a gRPC watch of keys, and its final status. */
+function watchKeys({ clients }: Cluster, agent: SimAgent, token: string) {
+  const messages: string[] = [];
+  const call = { service: 'tribune.kv.v1.KV', method: 'Watch', token, request: { prefix: '' } } as const;
+  const ended = clients.stream(agent, call, AbortSignal.any([]), (stream) =>
+    stream.on('data', (message) => messages.push(JSON.stringify(message))),
+  );
+  return { messages, ended };
+}
+
+test('a watch or a stream gets nothing that was written after the deletion of its token, even if its server applies both at once', () =>
+  withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
+    const { leader, follower } = await rolesOf(cluster);
+    const repairs = cluster.servers.map(({ machine }) => cluster.network.cut(machine, follower.machine));
+    // Once the leader has given up the connection, it keeps all entries for one message.
+    await cluster.timeline.sleep(15_000);
+    const watch = watchKeys(cluster, follower, TOKENS.application);
+    let events = '';
+    const received = (text: string) => (events += text);
+    const stream = cluster.clients.http(follower, { path: '/watch?topic=kv:', token: TOKENS.application, received });
+    await cluster.insist({ method: 'PUT', path: '/kv/before', token: TOKENS.application }, leader);
+    const path = `/acl/token/a${TOKENS.application.slice(1)}?ns=shop`;
+    await cluster.insist({ method: 'DELETE', path, token: TOKENS.operator }, leader);
+    await cluster.insist({ method: 'PUT', path: '/kv/secret?ns=shop', token: TOKENS.operator }, leader);
+    await cluster.timeline.sleep(100);
+    for (const repair of repairs) repair();
+    expect((await watch.ended).code).toBe(0);
+    expect(watch.messages[0]).toContain('snapshot');
+    expect(watch.messages.join()).not.toContain('secret');
+    await stream;
+    expect(events).toMatch(/^event: snapshot/m);
+    expect(events).not.toContain('secret');
+  }));
+
+test('a new watch fails in time at a client agent whose packets to its server are dropped', () =>
+  withCluster({ seed: 1, servers: 1 }, async (cluster) => {
+    const { clients, network, timeline } = cluster;
+    const [server, agent] = cluster.agents;
+    await timeline.sleep(3_000);
+    await clients.call(agent, { service: 'tribune.kv.v1.KV', method: 'List', token: TOKENS.application, request: {} });
+    // Gossip goes on through the other client agent, so the server stays known.
+    network.cut(agent.machine, server.machine);
+    network.cut(server.machine, agent.machine);
+    // The open connection is given up during this watch, and the next one never gets through.
+    await watchKeys(cluster, agent, TOKENS.application).ended;
+    await timeline.sleep(2_000);
+    const { ended } = watchKeys(cluster, agent, TOKENS.application);
+    const result = await Promise.race([ended, timeline.sleep(30_000)]);
+    expect(result).toEqual({ code: 14, text: 'no connection was established in time' });
   }));
