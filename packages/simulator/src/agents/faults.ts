@@ -119,10 +119,12 @@ export async function injectFaults(
   endMs: number,
 ): Promise<void> {
   const { timeline } = cluster;
+  // Even a short run has a fault.
+  const calmMsMax = Math.min(20_000, (endMs - timeline.nowMs) / 2);
   const struck = new Set<SimAgent>();
   const strikeAgain = async (): Promise<void> => {
     for (;;) {
-      await timeline.sleep(timeline.between(0, 20_000));
+      await timeline.sleep(timeline.between(0, calmMsMax));
       const hasLostDisk = history.outages.some(({ kind }) => kind === 'lost disk');
       const left = kinds.filter((kind) => kind !== 'lost-disk' || !hasLostDisk);
       if (timeline.nowMs >= endMs || left.length === 0) return;

@@ -1,7 +1,7 @@
 import { simulateAgents } from './outside-jest';
 
 test('whole agents keep every promise amid faults, on every interface, and a seed gives the same trace twice', async () => {
-  const run = { seed: 3, seconds: 15 };
+  const run = { seed: 3, seconds: 15, faults: ['crash', 'restart', 'pause', 'broken-link'] as const };
   const lines: string[] = [];
   const first = await simulateAgents({ ...run, print: (line) => lines.push(line) });
   expect(first.problems).toEqual([]);
