@@ -18,6 +18,8 @@ const NOT_RUN = [
   ['kubernetes', '', 'needs Kubernetes'],
   ['migrate', 'helm upgrade', 'needs Kubernetes'],
   ['migrate', 'consul peering', 'needs Consul'],
+  ['migrate', '/etc/tribune.d', 'needs the installed packages of both programs'],
+  ['migrate', 'systemctl', 'needs systemd'],
   ['access-control', '-type oidc', 'needs an identity provider'],
   ['applications', 'grpcurl', 'needs grpcurl'],
   ['datacenters', 'connect envoy', 'needs Envoy'],
