@@ -99,7 +99,13 @@ export const results = {
   name: 'results',
   setup(context) {
     context.onLoad({ filter: /[\\/]http-api[\\/]src[\\/]operations[\\/]reaches\.ts$/ }, async ({ path }) => {
-      const { outputFiles } = await build({ entryPoints: [path], bundle: true, format: 'cjs', write: false });
+      const { outputFiles } = await build({
+        entryPoints: [path],
+        bundle: true,
+        format: 'cjs',
+        write: false,
+        conditions: ['@tribune/source'],
+      });
       const module = { exports: {} };
       new Function('module', outputFiles[0].text)(module);
       return { contents: codeOf(module.exports) };
