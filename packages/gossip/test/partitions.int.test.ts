@@ -67,3 +67,13 @@ test('an agent learns that tenancy is off only from a server that is certain of 
   await server.servePartitions([], true);
   expect(await refusal()).toContain('namespaces and admin partitions are not enabled');
 });
+
+test('a keyring operation ends when the pool for which it waits is removed', async () => {
+  const [server, client] = [await startServer('s1', ['a']), await startClient('n', 'a')];
+  await client.join('lan', [addressOf(server)]);
+  await sees(server, [inPartition('a', 'n'), 's1']);
+  await client.stop();
+  const listed = server.keyring('list', '');
+  await server.servePartitions([]);
+  expect((await listed).map(({ segment, error }) => [segment, error])).toEqual([[undefined, undefined]]);
+});

@@ -247,7 +247,10 @@ export class Gossip implements MembershipApi, Startable {
 
   async keyring(operation: KeyOperation, key: string, relayFactor = 0): Promise<readonly KeyringResponse[]> {
     const request = { operation, key, relayFactor };
-    return Promise.all(this.everyPool.map((pool) => requestKeyring(pool, request)));
+    const pools = this.everyPool;
+    const responses = await Promise.all(pools.map((pool) => requestKeyring(pool, request)));
+    // The pool of a partition that was deleted meanwhile has no members left to report.
+    return responses.filter((_, at) => this.everyPool.includes(pools[at]!));
   }
 
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {

@@ -95,6 +95,7 @@ export class PoolNode implements Startable {
     this.state = 'stopped';
     this.stopping.abort();
     this.wakeUp.cancel();
+    this.serf.queries.closeAll();
     await this.transport.close();
     await this.snapshot?.close();
   }

@@ -64,6 +64,10 @@ export class QueryBuffer {
     else query.listener.responded?.(from, payload);
   }
 
+  closeAll(): void {
+    for (const ltime of this.open.keys()) this.close(ltime);
+  }
+
   close(ltime: number): void {
     const query = this.open.get(ltime);
     if (!query) return;

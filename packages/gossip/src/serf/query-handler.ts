@@ -86,6 +86,11 @@ export class QueryHandler {
     return undefined;
   }
 
+  /** Ends this member's own queries, whose timers no longer fire once it has stopped. */
+  closeAll(): void {
+    this.buffer.closeAll();
+  }
+
   answered(response: QueryResponse): void {
     this.buffer.answered(response);
   }
