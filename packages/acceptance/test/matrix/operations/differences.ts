@@ -17,6 +17,11 @@ const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: s
     'content',
     'It has times of last contact.',
   ],
+  [
+    /raft\/configuration|RaftGetConfiguration/,
+    /"LastIndex":"?\d+/g,
+    'It reports how far each log reaches at this moment.',
+  ],
   [/coordinate\/(datacenters|nodes)|Coordinate\.List/, 'content', 'Each server keeps measuring its distances.'],
   [
     /namespace-usage/,
