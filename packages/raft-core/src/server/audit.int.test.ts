@@ -89,7 +89,7 @@ describe('the state audit of three servers', () => {
     const result = await server.state.propose(encodeCommand({ type: 'from-the-future' } as never), '', ORIGIN);
     expect(result.kind).toBe('unknown');
     expect(failures.map(({ message }) => message)).toEqual([
-      'unknown command from-the-future (written by a newer version)',
+      expect.stringMatching(/^unknown command from-the-future \(written by a newer version\): log entry \d+ cannot be/),
     ]);
     expect((await server.state.propose(encodeCommand(setKey('a', '1')), '', ORIGIN)).kind).not.toBe('applied');
     // It does not skip it after a restart either.
