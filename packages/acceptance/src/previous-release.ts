@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { PREVIOUS } from './child';
+import { PREVIOUS, TRIBUNE } from './child';
 import type { HttpClient } from './http';
 
 /** The first release has no configuration entries, prepared queries, leases or access control. Its servers stop at such a command. */
@@ -11,6 +11,14 @@ export const hasKeyRules = existsSync(resolve(PREVIOUS, '../../../config-entry/s
 
 /** Builds that can follow Consul's leader already use all commands of this build, so their upgrade holds none back. */
 export const hasNewCommands = existsSync(resolve(PREVIOUS, '../../../consul-data/src/follower'));
+
+function levelOfBuild(program: string): string | undefined {
+  const source = resolve(program, '../../../model/src/cluster-level.ts');
+  return existsSync(source) ? /^export const LEVEL = (\d+);$/m.exec(readFileSync(source, 'utf8'))?.[1] : undefined;
+}
+
+/** An upgrade from a release with the level of this build does not raise the cluster level. */
+export const hasCurrentLevel = levelOfBuild(PREVIOUS) === levelOfBuild(TRIBUNE);
 
 let asked = 0;
 

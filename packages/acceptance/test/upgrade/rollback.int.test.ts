@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { hasKeyRules } from '../../src/previous-release';
+import { hasCurrentLevel, hasKeyRules } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
-/** Releases below level 3 cannot be returned to. */
-const describeRollback = hasKeyRules && PREVIOUS !== TRIBUNE ? describe : describe.skip;
+/** Releases below level 3 cannot be returned to, and a release of the current level has no level to hold. */
+const describeRollback = hasKeyRules && !hasCurrentLevel ? describe : describe.skip;
 const UNNUMBERED_LEVEL = 3;
 const SNAPSHOT_THRESHOLD = 40;
 
