@@ -19,7 +19,7 @@ const RELEASES = [
   // This is the last release of level 5. Later ones store the level in a form at which older servers stop.
   'aaa7f7a89d39b982876314d2a020f30df672be96',
   // From here on, the cluster level is 6, partitions have IDs, and agents keep the registrations of tenants in a separate directory.
-  '2d340ab979d07c70b747b52d72cea3cd3c8c7ee4',
+  'c178e1872af4ada1371620d3eb008de0b98ef893',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
