@@ -10,6 +10,8 @@ import { sendRead } from './reads';
 import { isSelected, type Report } from './report';
 
 const SERVERS = 3;
+/** After a pause, a server accepts ten seconds' worth of requests at once. */
+const BURST = 10;
 const PATHS: readonly HttpPath[] = [{}, { framing: 'HTTP/2' }, { query: 'stale' }];
 
 /** The reads of a namespace's data, which a server counts. Streams count only when they begin. */
@@ -22,15 +24,15 @@ const isCounted = ({ name, route: { reach }, needs, sample }: HttpRead): boolean
   needs.some((need) => /^(key|service|session):/.test(need));
 
 /**
- * Repeats a read until it is refused. Each server allows one read per second, and has saved up for one more, so this returns the last
- * response once more have passed than the elapsed time explains.
+ * Repeats a read until it is refused. Each server allows its burst and one read per second, so this returns the last response once
+ * more have passed than that explains.
  */
 async function escapeOf(send: () => Promise<Response>): Promise<Response | undefined> {
   const startMs = performance.now();
   for (let passed = 1; ; passed++) {
     const response = await send();
     if (response.status === 429) return undefined;
-    if (passed > SERVERS * (2 + (performance.now() - startMs) / 1_000)) return response;
+    if (passed > SERVERS * (BURST + (performance.now() - startMs) / 1_000)) return response;
   }
 }
 
