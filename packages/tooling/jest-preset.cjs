@@ -5,6 +5,9 @@ const swc = require('./swc.cjs');
 // No test may reach the metadata service of the machine that runs it, and neither may the programs that tests start.
 process.env.TRIBUNE_CLOUD_METADATA = 'off';
 
+/** These packages have only ES modules, which Jest cannot require. */
+const ES_MODULES = '/node_modules/(jose|age-encryption|@noble|@scure)/';
+
 module.exports = (packageDir) => ({
   displayName: path.basename(packageDir),
   // The same for all, so that they share compiled files.
@@ -16,12 +19,11 @@ module.exports = (packageDir) => ({
   testTimeout: 240_000,
   testMatch: ['<rootDir>/src/**/*.test.ts', '<rootDir>/test/**/*.test.ts'],
   transform: {
-    '\\.ts$|/node_modules/jose/.+\\.js$': [
+    [`\\.ts$|${ES_MODULES}.+\\.js$`]: [
       require.resolve('./jest-transformer.cjs'),
       { ...swc, module: { type: 'commonjs' } },
     ],
   },
-  // jose has only ES modules, which Jest cannot require.
-  transformIgnorePatterns: ['^(?!.*/node_modules/jose/).*/node_modules/'],
+  transformIgnorePatterns: [`^(?!.*${ES_MODULES}).*/node_modules/`],
   testEnvironmentOptions: { customExportConditions: ['@tribune/source', 'node', 'node-addons'] },
 });

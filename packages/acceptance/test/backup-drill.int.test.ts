@@ -7,6 +7,9 @@ import { AgentProcess } from '../src/agent-process';
 import { TRIBUNE } from '../src/child';
 
 const SERVER = { server: true, bootstrap: true };
+/** This key pair protects nothing else. */
+const RECIPIENT = 'age1cnafljhdayya2za0wtgsqa759e4sa2t63t2ej6p409544nn4tves66u9gz';
+const IDENTITY = 'AGE-SECRET-KEY-14Q054QXFQ9H5QCKRHRAMH5AV478GYP0AELLSASC058U8VZQ9LZ9SDYY0C0';
 const backups = mkdtempSync(join(tmpdir(), 'backups-'));
 const agents = [];
 afterAll(async () => {
@@ -63,6 +66,25 @@ test('after the loss of all disks, the steps of the manual bring the data back',
     stderr: expect.stringMatching(/^Chose .* keys: 20.*\nPassed over .* keys: 0/),
   });
   expect(await rebuilt.http.json('/v1/kv/app/?recurse')).toMatchObject(data.map(({ Key, Value }) => ({ Key, Value })));
+  await rebuilt.kill();
+});
+
+test('a server encrypts its scheduled snapshots, and a new cluster restores them with the private key', async () => {
+  const path = join(backups, 'encrypted');
+  const encryption = { recipients: [RECIPIENT] };
+  const lost = await server({ snapshot_agent: { encryption, snapshot: { interval: '1s' }, local_storage: { path } } });
+  await lost.http.send('PUT', '/v1/kv/color', 'blue');
+  const count = () => lost.process.output.split('Saved snapshot').length;
+  // The next snapshot can have begun before the write.
+  const before = count();
+  await eventually('a snapshot with the key', async () => count() >= before + 2);
+  await lost.kill();
+  const rebuilt = await server({});
+  const refused = await shell(rebuilt, 'tribune snapshot restore encrypted');
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('-identity=FILE') });
+  const restore = `echo ${IDENTITY} > key.txt && tribune snapshot restore -identity=key.txt encrypted`;
+  expect(await shell(rebuilt, restore)).toMatchObject({ code: 0 });
+  expect(await rebuilt.http.json('/v1/kv/color')).toMatchObject([{ Value: btoa('blue') }]);
   await rebuilt.kill();
 });
 

@@ -28,7 +28,7 @@ export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } fr
 export type { AnyLeaf } from './schema/field';
 export { PIECES, type PieceName } from './schema/pieces';
 export { ConfigError, problemLine } from './schema/problem';
-export { snapshotAgentProblems, snapshotAgentSettings } from './snapshot-agent';
+export { snapshotAgentProblems, snapshotAgentSettings, snapshotRecipients } from './snapshot-agent';
 export { expandAddress } from './sockaddr/expand-address';
 export { systemInterfaces } from './sockaddr/interfaces';
 export { telemetryOptionsOf } from './telemetry-settings';

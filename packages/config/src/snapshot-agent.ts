@@ -6,6 +6,8 @@ export interface SnapshotAgentProblem {
   readonly message: string;
   /** The schedule runs all the same, without this key. */
   readonly isUnknown: boolean;
+  /** The schedule must not run, because it could save snapshots in plain text that were meant to be encrypted. */
+  readonly concernsEncryption?: boolean;
 }
 
 /** Returns what is wrong with a value. */
@@ -24,7 +26,9 @@ const azureCloud: Check = (text) =>
 const group = (name: string, check: Check, keys: string): (readonly [string, Check])[] =>
   keys.split(/\s+/).map((key) => [name === '' ? key : `${name}.${key}`, check]);
 
-/** The keys of Consul's snapshot agent. */
+const RECIPIENTS = 'encryption.recipients';
+
+/** The keys of Consul's snapshot agent, and Tribune's own for encryption. */
 const KEYS = new Map([
   ...group('', any, 'http_addr token datacenter ca_file ca_path cert_file key_file tls_server_name license_path'),
   ...group('log', any, 'level enable_syslog syslog_facility'),
@@ -41,12 +45,33 @@ const KEYS = new Map([
   ...group('azure_blob_storage', any, 'account_name account_key container_name'),
   ...group('azure_blob_storage', azureCloud, 'environment'),
   ...group('google_storage', any, 'bucket'),
+  [RECIPIENTS, any],
 ]);
 
 /** Checks the block `snapshot_agent`. */
 export function snapshotAgentProblems(block: unknown): readonly SnapshotAgentProblem[] {
   const settings = snapshotAgentSettings(block);
-  return [...keyProblems(settings), ...storeProblems(settings)];
+  return [...keyProblems(settings), ...storeProblems(settings), ...recipientProblems(block)];
+}
+
+/** Returns the public keys that the block encrypts snapshots to, or undefined if it has no such setting. */
+export function snapshotRecipients(block: unknown): readonly string[] | undefined {
+  const encryption = memberOf(block, 'encryption');
+  if (encryption === undefined || encryption === null) return undefined;
+  return [memberOf(encryption, 'recipients') ?? []].flat().map((key) => String(key).trim());
+}
+
+const memberOf = (block: unknown, name: string): unknown =>
+  ((Array.isArray(block) ? block[0] : block) as Readonly<Record<string, unknown>> | null | undefined)?.[name];
+
+const PUBLIC_KEY = /^age1([a-z]+1[02-9ac-hj-np-z]{58,}|[02-9ac-hj-np-z]{58})$/;
+
+/** The message does not repeat a wrong key, which could be a private one. */
+function recipientProblems(block: unknown): readonly SnapshotAgentProblem[] {
+  const keys = snapshotRecipients(block);
+  if (!keys || (keys.length > 0 && keys.every((key) => PUBLIC_KEY.test(key)))) return [];
+  const message = 'expected a list of public keys of age (age1...), as "age-keygen -y FILE" prints them';
+  return [{ key: `snapshot_agent.${RECIPIENTS}`, message, isUnknown: false, concernsEncryption: true }];
 }
 
 /** These settings each choose a store. */
@@ -65,7 +90,10 @@ function keyProblems(settings: ReadonlyMap<string, string>): readonly SnapshotAg
   return [...settings].flatMap(([place, text]): SnapshotAgentProblem[] => {
     const key = `snapshot_agent.${place}`;
     const check = place.startsWith('login.meta.') ? any : KEYS.get(place);
-    if (!check) return [{ key, message: unknown(place), isUnknown: true }];
+    if (!check) {
+      const concernsEncryption = /^encr|recip/i.test(place) || text.startsWith('age1');
+      return [{ key, message: unknown(place), isUnknown: !concernsEncryption, concernsEncryption }];
+    }
     const problem = check(text);
     return problem === undefined ? [] : [{ key, message: `${problem}, got ${JSON.stringify(text)}`, isUnknown: false }];
   });

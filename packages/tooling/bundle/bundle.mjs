@@ -138,7 +138,6 @@ async function bundle(folder) {
   const { plugin, buildParts } = parts();
   const plugins = [plugin, usedExports(packages), messages(join(root, 'proto'), folder), ...options.plugins];
   await build({ ...options, ...AS_FUNCTION, stdin, outfile: join(folder, 'services.js'), plugins });
-  await buildParts(options, folder);
   // The npm package has a `start.js` of its own.
   const command = { command: join(packages, 'cli/src/main.ts'), startup: join(packages, 'cli/src/start.ts') };
   await build({
@@ -146,8 +145,9 @@ async function bundle(folder) {
     ...AS_FUNCTION,
     entryPoints: command,
     outdir: folder,
-    plugins: [sharedPackages(exported), ownFile, commandFile, koffi],
+    plugins: [sharedPackages(exported), ownFile, commandFile, koffi, plugin],
   });
+  await buildParts(options, folder);
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });
   for (const name of ['services', 'command', 'startup']) prepareForLoading(join(folder, `${name}.js`));

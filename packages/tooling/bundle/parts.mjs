@@ -6,6 +6,7 @@ import { build } from 'esbuild';
 const PARTS = {
   re2: /^re2js$/,
   jose: /^jose$/,
+  age: /^age-encryption$/,
   cloud: /^@tribune\/cloud$/,
   asn1: /^asn1js$/,
   pprof: /^pprof-format$/,

@@ -4,7 +4,8 @@ import { CommandError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
-import { checkReadable, fileOf } from './snapshot';
+import { fileOf } from './snapshot';
+import { checkReadable } from './snapshots/snapshot-file';
 
 export const importConsul = command({
   usage: 'import [options] FILE|DATA_DIR',

@@ -1,6 +1,7 @@
 import { printJson, type Json } from '../json/exact-json';
 import { command } from './command';
 import { withSnapshotOf } from './snapshot';
+import { identityFlags } from './snapshots/encryption-flags';
 import { leftOutText, readSnapshot } from './snapshots/snapshot-file';
 import { rowJson, rowsOf } from './snapshot-rows';
 
@@ -13,14 +14,14 @@ export const snapshotDecode = command({
       {"Type": "<type name>", "Data": {<row>}}
       {"Type": "<type name>", "Data": {<row>}}`,
   api: 'none',
-  flags: {},
-  run: ({ args, terminal }) =>
-    withSnapshotOf(args, terminal, async (path) => {
+  flags: identityFlags,
+  run: ({ flags, args, terminal }) =>
+    withSnapshotOf(args, flags.identity, terminal, async (file) => {
       // First without output: the header comes first, and nothing of a damaged file is printed.
-      const read = await readSnapshot('Error reading snapshot', path);
+      const read = await readSnapshot('Error reading snapshot', file);
       const print = (Type: string, Data: Json): void => terminal.print(printJson({ Data, Type }));
       print('SnapshotHeader', read.meta as unknown as Json);
-      await readSnapshot('Error extracting snapshot data', path, (chunk) => {
+      await readSnapshot('Error extracting snapshot data', file, (chunk) => {
         for (const { type, row } of rowsOf(chunk)) print(type, rowJson(row));
       });
       const leftOut = leftOutText(read);

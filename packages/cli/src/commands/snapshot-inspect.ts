@@ -4,6 +4,7 @@ import { CommandError } from '../errors/command-error';
 import { readableBytes } from '../output/readable-bytes';
 import { command } from './command';
 import { withSnapshotOf } from './snapshot';
+import { identityFlags } from './snapshots/encryption-flags';
 import { leftOutText, readSnapshot } from './snapshots/snapshot-file';
 import { rowsOf } from './snapshot-rows';
 import { oneLine } from '../output/printable';
@@ -23,6 +24,7 @@ export const snapshotInspect = command({
     $ tribune snapshot inspect -kvdetails backup.snap`,
   api: 'none',
   flags: {
+    ...identityFlags,
     format: text('Output format {pretty|json}', 'pretty'),
     kvdepth: int(
       'Can only be used with -kvdetails. The key prefix depth used to breakdown KV store data. Defaults to 2.',
@@ -41,7 +43,9 @@ export const snapshotInspect = command({
           keys.add(key.split('/').slice(0, flags.kvdepth).join('/'), bytes);
       }
     };
-    const read = await withSnapshotOf(args, terminal, (path) => readSnapshot('Error reading snapshot', path, count));
+    const read = await withSnapshotOf(args, flags.identity, terminal, (file) =>
+      readSnapshot('Error reading snapshot', file, count),
+    );
     const { ID, Size, Index, Term, Version } = read.meta;
     const leftOut = leftOutText(read);
     if (leftOut) terminal.printError(leftOut);

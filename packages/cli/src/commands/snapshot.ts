@@ -1,8 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { access, rename, rm, stat } from 'node:fs/promises';
+import { rename, rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, parse } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ArchiveMeta } from '@tribune/consul-data';
 import { addressOf } from '@tribune/http-api/address';
@@ -15,6 +16,10 @@ import type { HttpClient } from '../http/http-client';
 import { command } from './command';
 import { counting, withProgress, type Advance } from '../terminal/progress';
 import type { Terminal } from '../terminal/terminal';
+import { identitiesIn, recipientsOf } from './snapshots/age-keys';
+import { writeEncrypted } from './snapshots/encrypted-snapshot';
+import { identityFlags, recipientFlags } from './snapshots/encryption-flags';
+import { openSnapshot, type SnapshotFile } from './snapshots/snapshot-file';
 
 export const snapshotSave = command({
   usage: 'snapshot save [options] FILE',
@@ -28,9 +33,14 @@ export const snapshotSave = command({
   To create a potentially stale snapshot from any available server (useful if no
   leader is available):
 
-    $ tribune snapshot save -stale backup.snap`,
+    $ tribune snapshot save -stale backup.snap
+
+  To encrypt it to a public key of "age-keygen":
+
+    $ tribune snapshot save -recipient=age1... backup.snap`,
   api: 'server',
   flags: {
+    ...recipientFlags,
     'append-filename': text(
       'Append filename flag supports the following comma-separated arguments. 1. version, 2. dc. It appends these values to the filename provided in the command',
       '',
@@ -38,14 +48,14 @@ export const snapshotSave = command({
     ),
   },
   async run({ flags, args, terminal, client }) {
+    const recipients = recipientsOf(flags);
     const path = await withSuffixes(client(), fileOf(args), flags['append-filename'].split(','));
     // The file gets its name when it is complete and verified.
     const unverified = `${path}.unverified.tmp${randomInt(1e9)}`;
     try {
-      const { Index } = await withProgress(terminal, { title: 'Saving', unit: 'bytes' }, async (advance) => {
-        await download(client(), unverified, false, advance);
-        return readVerified('Error verifying snapshot', unverified);
-      });
+      const { Index } = await withProgress(terminal, { title: 'Saving', unit: 'bytes' }, (advance) =>
+        saveVerified(client(), unverified, { recipients, advance }),
+      );
       await withContext('Error renaming snapshot', () => rename(unverified, path));
       terminal.print(`Saved and verified snapshot to index ${Index}`);
     } finally {
@@ -78,24 +88,57 @@ async function datacenterOf(client: HttpClient): Promise<string> {
   return Config.Datacenter;
 }
 
-export async function download(
+interface Download {
+  /** The snapshot counts as saved only after `PUT /v1/snapshot/stored`. */
+  readonly pending?: boolean;
+  readonly advance?: Advance;
+}
+
+/** Saves a snapshot, encrypted if there are recipients, and verifies its checksums. */
+export async function saveVerified(
   client: HttpClient,
   path: string,
-  pending = false,
-  advance: Advance = () => undefined,
-): Promise<void> {
+  { recipients, ...how }: Download & { readonly recipients: readonly string[] },
+): Promise<SnapshotSummary> {
+  const context = 'Error verifying snapshot';
+  if (recipients.length === 0) {
+    const { readArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
+    await download(client, path, how);
+    return withContext(context, () => readArchive(createReadStream(path)));
+  }
+  const archive = await requested(client, how);
+  return withContext(context, () =>
+    writeEncrypted(archive, recipients, () => createFile(path))
+      .catch((error: NodeJS.ErrnoException) => Promise.reject(error.syscall ? writeError(path, error) : error))
+      .finally(() => archive.destroy()),
+  );
+}
+
+export async function download(client: HttpClient, path: string, how: Download = {}): Promise<void> {
+  const archive = await requested(client, how);
+  await pipeline(archive, createFile(path)).catch((error: Error) => Promise.reject(writeError(path, error)));
+}
+
+async function requested(client: HttpClient, { pending, advance = () => undefined }: Download): Promise<Readable> {
   const answer = await withContext('Error saving snapshot', async () => {
     const message = await client.stream(addressOf('GET /v1/snapshot', pending ? { pending } : {}));
     if (message.statusCode === 200) return message;
     throw unexpectedStatus(message.statusCode ?? 0, await textOf(message));
   });
-  try {
-    await pipeline(answer, counting(advance), createWriteStream(path, { flags: 'wx', mode: 0o600 }));
-  } catch (error) {
-    const { syscall = 'write' } = error as NodeJS.ErrnoException;
-    throw new CommandError(`Error writing unverified snapshot file: ${fileErrorText(syscall, path, error)}`);
-  }
+  return counted(answer, advance);
 }
+
+/** A failure of the source destroys the returned stream with the same error. */
+function counted(source: AsyncIterable<Uint8Array>, advance: Advance): Readable {
+  const stream = counting(advance);
+  pipeline(source, stream).catch(() => undefined);
+  return stream;
+}
+
+const createFile = (path: string): Writable => createWriteStream(path, { flags: 'wx', mode: 0o600 });
+
+const writeError = (path: string, error: NodeJS.ErrnoException): CommandError =>
+  new CommandError(`Error writing unverified snapshot file: ${fileErrorText(error.syscall ?? 'write', path, error)}`);
 
 async function textOf(message: IncomingMessage): Promise<string> {
   let text = '';
@@ -122,13 +165,16 @@ export const snapshotRestore = command({
     $ tribune snapshot restore s3://bucket/consul-snapshot
 
   The variables AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and
-  AWS_S3_ENDPOINT say how to reach the bucket.`,
+  AWS_S3_ENDPOINT say how to reach the bucket.
+
+  This command decrypts an encrypted snapshot, so the servers never get the key:
+
+    $ tribune snapshot restore -identity=key.txt backup.snap`,
   api: 'server',
-  flags: messageFlag,
-  async run({ args, terminal, client }) {
-    const name = await withSnapshotOf(args, terminal, async (path, chosen) => {
-      await checkReadable(path);
-      await withContext('Error restoring snapshot', () => upload(client(), path, terminal));
+  flags: { ...messageFlag, ...identityFlags },
+  async run({ flags, args, terminal, client }) {
+    const name = await withSnapshotOf(args, flags.identity, terminal, async (file, chosen) => {
+      await withContext('Error restoring snapshot', () => upload(client(), file, terminal));
       return chosen;
     });
     terminal.print(name === undefined ? 'Restored snapshot' : `Restored snapshot ${name}`);
@@ -136,24 +182,29 @@ export const snapshotRestore = command({
   },
 });
 
-async function upload(client: HttpClient, path: string, terminal: Terminal): Promise<void> {
-  const { size: total } = await stat(path);
-  await withProgress(terminal, { title: 'Restoring', unit: 'bytes', total }, (advance) => {
-    const body = counting(advance);
-    // An error of the file destroys the body, and so fails the request.
-    pipeline(createReadStream(path), body).catch(() => undefined);
-    return client.tell('PUT /v1/snapshot', {}, { body });
-  });
+async function upload(client: HttpClient, file: SnapshotFile, terminal: Terminal): Promise<void> {
+  const { read, isEncrypted } = await openSnapshot(file);
+  const { size: total } = await stat(file.path);
+  // Damage is found before the servers hear of the restore.
+  if (isEncrypted) for await (const piece of read()) void piece;
+  await withProgress(terminal, { title: 'Restoring', unit: 'bytes', total }, (advance) =>
+    client.tell('PUT /v1/snapshot', {}, { body: counted(read(), advance) }),
+  );
 }
 
 /** Gives `use` the snapshot that the command's argument means, as a local file. */
 export function withSnapshotOf<T>(
   args: readonly string[],
+  identityFiles: readonly string[],
   terminal: Terminal,
-  use: (path: string, name: string | undefined) => Promise<T>,
+  use: (file: SnapshotFile, name: string | undefined) => Promise<T>,
 ): Promise<T> {
   const { withSavedSnapshot } = require('./snapshots/saved-snapshot') as typeof import('./snapshots/saved-snapshot');
-  return withSavedSnapshot({ place: fileOf(args), env: terminal.env, tell: (line) => terminal.printError(line) }, use);
+  const [place, identities] = [fileOf(args), identitiesIn(identityFiles)];
+  const tell = (line: string): void => terminal.printError(line);
+  return withSavedSnapshot({ place, identities, env: terminal.env, tell }, (path, name) =>
+    use({ path, identities }, name),
+  );
 }
 
 export interface SnapshotSummary {
@@ -171,18 +222,4 @@ export function fileOf(args: readonly string[]): string {
   if (args.length === 0) throw new CommandError('Missing FILE argument');
   if (args.length > 1) throw new CommandError(`Too many arguments (expected 1, got ${args.length})`);
   return args[0]!;
-}
-
-export async function checkReadable(path: string): Promise<void> {
-  try {
-    await access(path);
-  } catch (error) {
-    throw new CommandError(`Error opening snapshot file: ${fileErrorText('open', path, error)}`);
-  }
-}
-
-/** Reads the whole file and verifies its checksums. */
-export function readVerified(context: string, path: string): Promise<SnapshotSummary> {
-  const { readArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-  return withContext(context, () => readArchive(createReadStream(path)));
 }

@@ -19,6 +19,8 @@ export const operationTopics: readonly Topic[] = [
         'Lets the servers [save snapshots regularly](../guides/backup.md#scheduled-snapshots). [`tribune snapshot agent`](commands.md#tribune-snapshot-agent) has the same settings as flags. The main ones are:',
       'snapshot_agent.snapshot.interval': 'The time between snapshots; one hour by default.',
       'snapshot_agent.snapshot.retain': 'The number of snapshots to keep; 30 by default.',
+      'snapshot_agent.encryption.recipients':
+        'The public keys that they are [encrypted](../guides/backup.md#encrypt-snapshots) to.',
       'snapshot_agent.local_storage.path': 'Their directory; by default `data_dir/saved-snapshots`.',
       'snapshot_agent.aws_storage': 'An [S3 bucket](../guides/cloud.md#snapshots) instead.',
       'snapshot_agent.google_storage': 'A Google Cloud Storage bucket instead.',

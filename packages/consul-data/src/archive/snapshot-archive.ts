@@ -199,11 +199,14 @@ function metaOf(text: Buffer): ArchiveMeta {
 }
 
 const NOT_GZIP = 'failed to decompress snapshot';
+const ENCRYPTED = 'it is encrypted: use "tribune snapshot restore -identity=FILE", or decrypt it with "age -d"';
 
 /** The most frequent error has Consul's text. */
 async function* startingAsGzip(file: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let first = true;
   for await (const piece of file) {
+    if (first && /^(age-encryption|-----BEGIN AGE)/.test(Buffer.from(piece.subarray(0, 14)).toString()))
+      throw new ArchiveError(`${NOT_GZIP}: ${ENCRYPTED}`);
     if (first && piece.length > 0 && piece[0] !== 0x1f) throw new ArchiveError(`${NOT_GZIP}: gzip: invalid header`);
     first &&= piece.length === 0;
     yield piece;

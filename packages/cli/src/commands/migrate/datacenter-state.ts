@@ -18,7 +18,7 @@ export interface DatacenterState {
 export async function stateOfFile(path: string, name = path): Promise<DatacenterState> {
   const machine = new StateMachine();
   const builder = machine.restore(0);
-  const { meta, unsupported } = await readSnapshot(`Error reading ${name}`, path, (chunk) => builder.push(chunk));
+  const { meta, unsupported } = await readSnapshot(`Error reading ${name}`, { path }, (chunk) => builder.push(chunk));
   builder.finish();
   return { index: meta.Index, tables: machine.view.tables, configuration: meta.Configuration, unsupported };
 }

@@ -56,7 +56,7 @@ const omissionLine = ({ what, name }: Omission): string => (name === undefined ?
 const saveFile = (exported: ConsulExport, path: string): Promise<void> =>
   save(path, async (unverified) => {
     await pipeline(exported.archive(), createWriteStream(unverified, { flags: 'wx', mode: 0o600, flush: true }));
-    await readSnapshot('Error verifying the export', unverified);
+    await readSnapshot('Error verifying the export', { path: unverified });
   });
 
 function saveDirectory(

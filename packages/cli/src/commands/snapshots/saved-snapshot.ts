@@ -21,18 +21,21 @@ const BUCKET = /^(s3|gs|azure):\/\//;
 export interface SnapshotSource {
   /** A file, a pipe, a directory, or a bucket (`s3://`, `gs://`, `azure://`) with or without the name of a snapshot. */
   readonly place: string;
+  /** The private keys that may open it. */
+  readonly identities: readonly string[];
   readonly env: Environment;
   /** Is told which snapshot of a store was chosen, and why. */
   readonly tell: (line: string) => void;
 }
 
-export async function withSavedSnapshot<T>({ place, env, tell }: SnapshotSource, use: Use<T>): Promise<T> {
+export async function withSavedSnapshot<T>(source: SnapshotSource, use: Use<T>): Promise<T> {
+  const { place, env } = source;
   if (BUCKET.test(place) && place.endsWith('.snap')) {
     const name = decodeURIComponent(posix.basename(place));
     return withStored(await bucketAt(posix.dirname(place), env), name, (path) => use(path, name));
   }
   const store = await storeAt(place, env);
-  if (store) return withChosen(store, { place, env, tell }, use);
+  if (store) return withChosen(store, source, use);
   const isPipe = await stat(place).then(
     (found) => !found.isFile(),
     () => false,
@@ -80,11 +83,17 @@ interface Candidate extends SnapshotContents {
  * A cluster that is being rebuilt saves snapshots of its empty state, which are then the newest. So where a store has those of several
  * clusters, one without keys is passed over, and one with less than half of an earlier cluster's data is not chosen at all.
  */
-async function withChosen<T>(store: SnapshotStore, { place, tell }: SnapshotSource, use: Use<T>): Promise<T> {
+async function withChosen<T>(
+  store: SnapshotStore,
+  { place, identities, tell }: SnapshotSource,
+  use: Use<T>,
+): Promise<T> {
   const candidates: Candidate[] = [];
   for (const { name: cluster, snapshots } of (await clustersAt(store)).toReversed()) {
     const name = snapshots.at(-1)!;
-    const contents = await withStored(store, name, (path) => contentsOf(`Error reading snapshot ${name}`, path));
+    const contents = await withStored(store, name, (path) =>
+      contentsOf(`Error reading snapshot ${name}`, { path, identities }),
+    );
     candidates.push({ ...contents, name, cluster });
   }
   const chosen = candidates.find(({ keys }) => keys > 0) ?? candidates[0];

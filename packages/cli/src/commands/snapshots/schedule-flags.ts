@@ -1,4 +1,5 @@
 import { optionalText, optionalToggle, pairs, texts, type Flag } from '../../flags/flag';
+import { recipientFlags } from './encryption-flags';
 
 /** A flag with the place of the same setting in a configuration file. */
 type Placed<T> = Flag<T> & { readonly place: string };
@@ -107,6 +108,7 @@ export const settingFlags = {
 
 export const scheduleFlags = {
   ...settingFlags,
+  ...recipientFlags,
   'config-dir': texts('Directory with JSON files. Can be given several times.', 'path'),
   'config-file': texts('JSON file with an object "snapshot_agent". Can be given several times.', 'path'),
   'login-meta': pairs('Metadata for the description of the new token. Can be given several times.'),

@@ -5,6 +5,7 @@ import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError } from '../../errors/command-error';
 import type { FlagValues } from '../../flags/flag';
+import { recipientsOf } from './age-keys';
 import type { BucketSettings } from './bucket-store';
 import { settingFlags, type scheduleFlags } from './schedule-flags';
 import { s3Environment, type S3Settings } from './s3-store';
@@ -23,6 +24,8 @@ export interface ScheduleSettings {
   readonly maxFailures: number;
   readonly scratchPath: string;
   readonly localPath: string;
+  /** The public keys that snapshots are encrypted to. */
+  readonly recipients: readonly string[];
   readonly s3: S3Settings | undefined;
   readonly bucket: BucketSettings | undefined;
   readonly login: { readonly method: string; readonly token: string; readonly file: string; readonly meta: Given };
@@ -50,8 +53,9 @@ export function readScheduleSettings(
   env: Readonly<Record<string, string | undefined>>,
   warn: (line: string) => void,
 ): ScheduleSettings {
-  const { snapshotAgentProblems } = require('@tribune/config') as typeof import('@tribune/config');
+  const { snapshotAgentProblems, snapshotRecipients } = require('@tribune/config') as typeof import('@tribune/config');
   const given = new Map<string, unknown>();
+  let recipients: readonly string[] | undefined;
   const files = [...flags['config-file'], ...flags['config-dir'].flatMap(jsonFilesIn)];
   // The variable comes from a server that has the settings in its own configuration.
   const texts = [
@@ -60,8 +64,10 @@ export function readScheduleSettings(
   ];
   for (const [source, text] of texts) {
     const block = snapshotAgentIn(source!, text!);
-    for (const { key, message, isUnknown } of snapshotAgentProblems(block))
+    for (const { key, message, isUnknown, concernsEncryption } of snapshotAgentProblems(block))
       if (isUnknown) warn(`${source}: ${key}: ${message}`);
+      else if (concernsEncryption) throw new CommandError(`${source}: ${key}: ${message}`);
+    recipients = snapshotRecipients(block) ?? recipients;
     for (const [place, value] of membersOf(block)) given.set(place, value);
   }
   for (const [name, { place }] of Object.entries(settingFlags)) {
@@ -83,6 +89,7 @@ export function readScheduleSettings(
     maxFailures: Math.max(1, count('snapshot.max_failures', 3)),
     scratchPath: text('snapshot.local_scratch_path'),
     localPath: text('local_storage.path', '.'),
+    recipients: recipientsOf(flags, recipients),
     s3: text('aws_storage.s3_bucket') === '' ? undefined : s3Settings(text, isOn, env),
     bucket: bucketSettings(text),
     login: {

@@ -1,5 +1,5 @@
-import type { ArchiveMeta } from '@tribune/consul-data';
 import type * as ConsulDataModule from '@tribune/consul-data';
+import { readLabel, type SnapshotLabel } from './encrypted-snapshot';
 import type { SnapshotStore } from './snapshot-store';
 
 /** The snapshots in a store that one cluster has made. */
@@ -8,7 +8,7 @@ export interface SnapshotCluster {
   readonly name: string;
   /** The oldest is first. */
   readonly snapshots: string[];
-  newest: ArchiveMeta | undefined;
+  newest: SnapshotLabel | undefined;
 }
 
 /** Only the beginnings of this many of the newest files are read. */
@@ -31,24 +31,22 @@ export async function clustersIn(store: SnapshotStore, names: readonly string[])
   return clusters;
 }
 
-const serversOf = (meta: ArchiveMeta | undefined): string[] => meta?.Configuration?.Servers?.map(({ ID }) => ID) ?? [];
-
 /** A stale snapshot can be a little behind the one before it. */
-const continues = (earlier: ArchiveMeta, later: ArchiveMeta): boolean =>
-  later.Index >= earlier.Index / 2 && serversOf(later).some((id) => serversOf(earlier).includes(id));
+const continues = (earlier: SnapshotLabel, later: SnapshotLabel): boolean =>
+  later.index >= earlier.index / 2 && later.servers.some((id) => earlier.servers.includes(id));
 
-const newCluster = (meta: ArchiveMeta | undefined): SnapshotCluster => ({
-  name: serversOf(meta).sort()[0]?.slice(0, 8) ?? 'unknown',
+const newCluster = (meta: SnapshotLabel | undefined): SnapshotCluster => ({
+  name: meta?.servers.toSorted()[0]?.slice(0, 8) ?? 'unknown',
   snapshots: [],
   newest: meta,
 });
 
 /** Undefined for a damaged file, and in a bucket that may be written but not read. Such a file counts for the cluster before it. */
-async function metaOf(store: SnapshotStore, name: string): Promise<ArchiveMeta | undefined> {
-  const { ArchiveError, readArchiveMeta } = require('@tribune/consul-data') as typeof ConsulDataModule;
+async function metaOf(store: SnapshotStore, name: string): Promise<SnapshotLabel | undefined> {
+  const { ArchiveError } = require('@tribune/consul-data') as typeof ConsulDataModule;
   try {
     const content = await store.read(name);
-    return await readArchiveMeta(content).finally(() => content.destroy());
+    return await readLabel(content).finally(() => content.destroy());
   } catch (error) {
     if (error instanceof ArchiveError || (error as { readonly status?: number }).status === 403) return undefined;
     throw error;

@@ -1,5 +1,5 @@
 import type * as StateStoreModule from '@tribune/state-store';
-import { readSnapshot } from './snapshot-file';
+import { readSnapshot, type SnapshotFile } from './snapshot-file';
 
 export interface SnapshotContents {
   readonly index: number;
@@ -11,10 +11,10 @@ export interface SnapshotContents {
 }
 
 /** Verifies a snapshot file, and counts what it holds. */
-export async function contentsOf(context: string, path: string): Promise<SnapshotContents> {
+export async function contentsOf(context: string, file: SnapshotFile): Promise<SnapshotContents> {
   const { decodeDeltas } = require('@tribune/state-store') as typeof StateStoreModule;
   const counts = { keys: 0, entries: 0, instances: 0 };
-  const { meta } = await readSnapshot(context, path, (chunk) => {
+  const { meta } = await readSnapshot(context, file, (chunk) => {
     for (const delta of decodeDeltas(chunk)) {
       if (delta.table === 'kv' && !('session' in delta.row && delta.row.session)) counts.keys++;
       else if (delta.table === 'entries') counts.entries++;

@@ -1,12 +1,47 @@
 import { createReadStream } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
+import { access, open, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type * as ConsulDataModule from '@tribune/consul-data';
 import type * as LauncherModule from '@tribune/launcher';
-import { withContext } from '../../errors/command-error';
-import { checkReadable, type SnapshotSummary } from '../snapshot';
+import { fileErrorText } from '@tribune/platform/file-error';
+import { CommandError, withContext } from '../../errors/command-error';
+import type { SnapshotSummary } from '../snapshot';
+import { decrypted, isEncrypted } from './encrypted-snapshot';
 
 type Use = (chunk: Uint8Array) => void;
+
+export interface SnapshotFile {
+  readonly path: string;
+  /** The private keys that may open it. Undefined for a command that takes none. */
+  readonly identities?: readonly string[];
+}
+
+interface OpenSnapshot {
+  readonly isEncrypted: boolean;
+  /** Each call reads the plain text from its beginning. */
+  readonly read: () => AsyncIterable<Uint8Array>;
+}
+
+export async function checkReadable(path: string): Promise<void> {
+  await access(path).catch((error: unknown) => {
+    throw new CommandError(`Error opening snapshot file: ${fileErrorText('open', path, error)}`);
+  });
+}
+
+export async function openSnapshot({ path, identities }: SnapshotFile): Promise<OpenSnapshot> {
+  await checkReadable(path);
+  if (!identities || !isEncrypted(await firstBytes(path, 32)))
+    return { isEncrypted: false, read: () => createReadStream(path) };
+  async function* read(): AsyncGenerator<Uint8Array> {
+    const file = createReadStream(path);
+    try {
+      yield* await decrypted(file, identities!);
+    } finally {
+      file.destroy();
+    }
+  }
+  return { isEncrypted: true, read };
+}
 
 export interface ReadSnapshot {
   readonly meta: SnapshotSummary;
@@ -15,12 +50,15 @@ export interface ReadSnapshot {
 }
 
 /** Reads and verifies a saved snapshot, or a server's own file, of Tribune or of Consul. `use` gets the state as Tribune's rows. */
-export async function readSnapshot(context: string, path: string, use: Use = () => undefined): Promise<ReadSnapshot> {
-  await checkReadable(path);
+export async function readSnapshot(
+  context: string,
+  file: SnapshotFile,
+  use: Use = () => undefined,
+): Promise<ReadSnapshot> {
   const data = require('@tribune/consul-data') as typeof ConsulDataModule;
   const rows = new data.ConsulRows(use);
   return withContext(context, async () => {
-    const meta = await readByKind(data, path, use, rows);
+    const meta = await readByKind(data, file, use, rows);
     await rows.flush();
     return { meta, unsupported: rows.unsupported };
   });
@@ -28,10 +66,12 @@ export async function readSnapshot(context: string, path: string, use: Use = () 
 
 async function readByKind(
   data: typeof ConsulDataModule,
-  path: string,
+  file: SnapshotFile,
   use: Use,
   rows: ConsulDataModule.ConsulRows,
 ): Promise<SnapshotSummary> {
+  const { path } = file;
+  const { read } = await openSnapshot(file);
   const start = await firstBytes(path, Math.max(4, data.CONSUL_STATE_START.length));
   if (start.toString('latin1', 0, 4) === 'TRSN') {
     const { readServerSnapshot } = require('@tribune/launcher') as typeof LauncherModule;
@@ -49,8 +89,8 @@ async function readByKind(
     for await (const record of data.consulRecords(createReadStream(path))) await rows.add(record);
     return meta;
   }
-  if (!(await data.isConsulArchive(createReadStream(path)))) return data.readArchive(createReadStream(path), use);
-  return data.readConsulArchive(createReadStream(path), (record) => rows.add(record));
+  if (!(await data.isConsulArchive(read()))) return data.readArchive(read(), use);
+  return data.readConsulArchive(read(), (record) => rows.add(record));
 }
 
 async function firstBytes(path: string, count: number): Promise<Buffer> {

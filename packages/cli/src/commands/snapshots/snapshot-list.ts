@@ -4,6 +4,8 @@ import { int } from '../../flags/flag';
 import { columns } from '../../output/columns';
 import { command } from '../command';
 import { fileOf } from '../snapshot';
+import { identitiesIn } from './age-keys';
+import { identityFlags } from './encryption-flags';
 import { clustersAt, storeAt, withStored } from './saved-snapshot';
 import { ageText, contentsOf } from './snapshot-contents';
 import { savedAtMs } from './snapshot-store';
@@ -12,14 +14,19 @@ export const snapshotList = command({
   usage: 'snapshot list [options] PLACE',
   about: `  Lists the snapshots that "tribune snapshot agent" has saved, the newest first,
   with their age, the cluster that saved them, and what they hold. Each one is
-  read and verified; the exit code is 1 if one is damaged.
+  read and verified; the exit code is 1 if one is damaged, or is encrypted and
+  -identity does not open it.
 
     $ tribune snapshot list /backups
     $ tribune snapshot list s3://bucket/consul-snapshot`,
   api: 'none',
-  flags: { limit: int('How many snapshots are listed. With 0, all are. The default value is 50.', 50) },
+  flags: {
+    ...identityFlags,
+    limit: int('How many snapshots are listed. With 0, all are. The default value is 50.', 50),
+  },
   async run({ flags, args, terminal }) {
     const place = fileOf(args);
+    const identities = identitiesIn(flags.identity);
     const store = await storeAt(place, terminal.env);
     if (!store) throw new CommandError(`${place} is neither a directory nor a bucket (s3://, gs://, azure://)`);
     const all = (await clustersAt(store))
@@ -29,7 +36,7 @@ export const snapshotList = command({
     const rows = [['Name', 'Age', 'Cluster', 'Index', 'Keys', 'Entries', 'Instances']];
     let code = 0;
     for (const { name, cluster } of flags.limit > 0 ? all.slice(0, flags.limit) : all) {
-      const counts = await withStored(store, name, (path) => contentsOf(name, path)).then(
+      const counts = await withStored(store, name, (path) => contentsOf(name, { path, identities })).then(
         ({ index, keys, entries, instances }) => [index, keys, entries, instances].map(String),
         (error: unknown) => {
           terminal.printError(messageOf(error));

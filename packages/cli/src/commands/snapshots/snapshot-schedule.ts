@@ -7,7 +7,7 @@ import type { HttpClient } from '../../http/http-client';
 import { foregroundClock } from '../../terminal/foreground-clock';
 import { LockStore } from '../lock/lock-store';
 import { Mutex } from '../lock/mutex';
-import { download, readVerified } from '../snapshot';
+import { saveVerified } from '../snapshot';
 import { bucketPlace } from './bucket-store';
 import type { ScheduleSettings } from './schedule-settings';
 import { clustersIn } from './snapshot-clusters';
@@ -32,8 +32,7 @@ export async function saveSnapshot({ settings, client, store, log }: SnapshotSch
   const name = newSnapshotName();
   const path = join(store.folder, `${name}.unverified.tmp${randomInt(1e9)}`);
   try {
-    await download(client, path, true);
-    await readVerified('Error verifying snapshot', path);
+    await saveVerified(client, path, { pending: true, recipients: settings.recipients });
     const { size } = await stat(path);
     await store.keep(path, name);
     // Earlier servers lack this call, and have recorded the download.
