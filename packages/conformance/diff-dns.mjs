@@ -148,7 +148,7 @@ export async function main(argv) {
     const asked = name.replace(/^ID\(.+?\)/, uuid);
     const msg = encodeQuery({ name: side.isInNamespace ? namespace.namesInNamespace(asked) : asked, type, ...opts });
     // an agent that answered nothing ten times running is no longer waited for as long
-    const timeout = opts.noreply || side.silent >= 10 ? 700 : 4000;
+    const timeout = opts.noreply || side.silent >= 10 ? 700 : 20000;
     const reply = opts.tcp
       ? await tcp(host, Number(port), msg, timeout, opts.twice ? 2 : 1)
       : await udp(host, Number(port), msg, timeout);

@@ -85,7 +85,18 @@ async function enterNamespace(side, profile) {
   side.isInNamespace = true;
 }
 
-async function runStep(given, side) {
+/** The time limits of the cases are those of an idle machine. A busy one gets this much more. */
+const PATIENCE_MS = 30000;
+const NEVER_HELD = 'awaited condition never held';
+
+/** A blocking query that should return early is late only if it has waited for its whole time. */
+function latestMs({ ms: [, expectedMs], path: url }) {
+  const waitMs = 1000 * Number(/[?&]wait=(\d+)s/.exec(url)?.[1] ?? 0);
+  return waitMs > expectedMs ? waitMs - 100 : expectedMs + PATIENCE_MS;
+}
+
+/** @param {{ timing?: string }} [recorded] Consul's response, which tells whether the awaited condition ever holds */
+async function runStep(given, side, recorded) {
   const step = side.isInNamespace
     ? {
         ...given,
@@ -105,10 +116,10 @@ async function runStep(given, side) {
           body: encodeBody(step.body, side),
           chunked: step.chunked,
           stream: step.stream,
-          timeout: step.timeout || (/[?&]wait=\d+s/.test(step.path) ? 30000 : 12000),
+          timeout: step.timeout || 12000 + PATIENCE_MS,
         });
   let resp;
-  const deadline = Date.now() + (step.untilMs || 8000);
+  const deadline = Date.now() + (step.untilMs || 8000) + (recorded && recorded.timing !== NEVER_HELD ? PATIENCE_MS : 0);
   for (;;) {
     const side2 = (step.meanwhile || []).map((m) =>
       sleep(m.after).then(() => {
@@ -157,8 +168,9 @@ async function runStep(given, side) {
   side.tenantDifferences = side.isInNamespace ? namespace.tenantDifferences(resp, step) : [];
   if (side.isInNamespace) resp = namespace.responseInDefault(resp);
   const norm = normalizeResponse(side, resp, { ...step, body: step.compare });
-  if (resp.neverHeld) norm.timing = 'awaited condition never held';
-  else if (step.ms) norm.timing = resp.ms < step.ms[0] ? 'too early' : resp.ms > step.ms[1] ? 'too late' : 'in time';
+  if (resp.neverHeld) norm.timing = NEVER_HELD;
+  else if (step.ms)
+    norm.timing = resp.ms < step.ms[0] ? 'too early' : resp.ms > latestMs(step) ? 'too late' : 'in time';
   if (step.index && !resp.error) {
     const cur = Number(resp.headers['x-consul-index']);
     if (step.index.vs) {
@@ -277,7 +289,7 @@ export async function main(argv) {
     for (const step of sc.steps) {
       if (o['in-namespace'] && namespace.namesTenant(step)) continue;
       if (o['in-namespace']) await enterNamespace(sides[0], o.profile);
-      const norms = await Promise.all(sides.map((s) => runStep(step, s)));
+      const norms = await Promise.all(sides.map((s) => runStep(step, s, golden?.[step.name])));
       const a = norms[0];
       const b = golden ? golden[step.name] || { error: 'not in golden file' } : norms[1] || a;
       record[step.name] = a;

@@ -46,6 +46,8 @@ export class AgentProcess {
       bind_addr: '127.0.0.1',
       client_addr: '127.0.0.1',
       data_dir: join(folder, 'data'),
+      // An agent that starts before the one that it joins would wait for half a minute.
+      retry_interval: '1s',
     };
     const complete = { ...defaults, ports: chosen, ...configuration };
     writeFileSync(join(folder, 'agent.json'), JSON.stringify(complete));

@@ -51,9 +51,12 @@ export class Child {
     return this.printed;
   }
 
-  /** Output can arrive later than a response that was sent after it. */
+  /** Output can arrive later than a response that was sent after it. Fails at once if the process ends without it. */
   async prints(pattern: RegExp): Promise<void> {
-    await eventually(`${this.name} prints ${pattern}`, async () => pattern.test(this.printed));
+    let hasEnded = false;
+    void this.ended.then(() => (hasEnded = true));
+    await eventually(`${this.name} prints ${pattern}`, async () => hasEnded || pattern.test(this.printed));
+    if (!pattern.test(this.printed)) throw new Error(`${this.name} ended without ${pattern}:\n${this.printed}`);
   }
 
   get running(): boolean {

@@ -42,10 +42,10 @@ export class HttpClient {
   }
 
   /** Repeats requests that failed without a leader. They were not executed, and an overloaded machine can elect at any time. */
-  async decided(method: string, path: string, body?: string | Buffer): Promise<Answer> {
+  async decided(...request: Parameters<HttpClient['send']>): Promise<Answer> {
     const endMs = performance.now() + this.timeoutMs;
     for (;;) {
-      const answer = await this.send(method, path, body);
+      const answer = await this.send(...request);
       if (answer.status !== 500 || answer.text !== 'No cluster leader' || performance.now() > endMs) return answer;
     }
   }

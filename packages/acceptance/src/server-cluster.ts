@@ -57,6 +57,7 @@ export class ServerCluster {
     for (const agent of agents) agent.start();
     await cluster.ready();
     await Promise.all(cluster.clients.map((client) => client.ready()));
+    await managementTokenExists(servers[0]!, configuration);
     return cluster;
   }
 
@@ -97,6 +98,16 @@ export class ServerCluster {
     const address = answer?.status === 200 ? (JSON.parse(answer.text) as string) : '';
     return this.servers.find(({ ports }) => address.endsWith(`:${ports.server}`));
   }
+}
+
+/** The first leader serves reads before it has created that token. */
+async function managementTokenExists({ http }: AgentProcess, configuration: object): Promise<void> {
+  const token = (configuration as { acl?: { tokens?: { initial_management?: string } } }).acl?.tokens
+    ?.initial_management;
+  if (token === undefined) return;
+  await eventually('the management token', async () => {
+    return (await http.send('GET', '/v1/acl/token/self', undefined, { 'X-Consul-Token': token })).status === 200;
+  });
 }
 
 function pidOf(server: AgentProcess): number | undefined {

@@ -55,11 +55,12 @@ export class ServiceProcesses {
 
   async ready(service: ServiceName): Promise<void> {
     const admin = new HttpClient(this.adminPort(service));
-    await eventually(`${service} is ready`, async () => {
-      const child = this.children.get(service)!;
-      if (!child.running) throw new Error(`${service} ended:\n${child.output}`);
-      return (await admin.send('GET', '/readyz')).status === 200;
-    }).finally(() => admin.close());
+    const child = this.child(service);
+    await eventually(
+      `${service} is ready`,
+      async () => !child.running || (await admin.send('GET', '/readyz')).status === 200,
+    ).finally(() => admin.close());
+    if (!child.running) throw new Error(`${service} ended:\n${child.output}`);
   }
 
   async kill(service: ServiceName): Promise<void> {

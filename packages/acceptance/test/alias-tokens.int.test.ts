@@ -50,7 +50,7 @@ beforeAll(async () => {
   const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT } };
   cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl } });
   const NodeIdentities = [{ NodeName: 'c0', Datacenter: 'dc1' }];
-  const { SecretID } = await eventually('the bootstrap', () => manage('PUT', '/acl/token', { NodeIdentities }));
+  const { SecretID } = await manage('PUT', '/acl/token', { NodeIdentities });
   await ask(cluster.clients[0], 'PUT', '/agent/token/agent', { Token: SecretID });
 });
 afterAll(() => cluster.dispose());

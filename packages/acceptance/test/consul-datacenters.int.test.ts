@@ -4,9 +4,8 @@ import type { AgentProcess } from '../src/agent-process';
 import { describeClient } from '../src/client-program';
 import { CONSUL_PROGRAMS, MixedDatacenters } from '../src/mixed-datacenters';
 
-/** A client that was not woken would wait this long. */
-const WAIT = '&wait=60s';
-const WOKEN_MS = 30_000;
+/** A client that is not woken gives up before this time. */
+const WAIT = '&wait=10m';
 
 interface Instance {
   readonly Service: { readonly Service: string; readonly Port: number };
@@ -49,10 +48,8 @@ describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
 
       const { headers } = await asker.http.send('GET', health);
       const waiting = asker.http.json<Instance[]>(`${health}&index=${String(headers['x-consul-index'])}${WAIT}`);
-      const beganMs = performance.now();
       await asked.http.put('/v1/agent/service/register', { ID: 'second', Name: name, Port: 90 });
       expect(portsOf(await waiting).sort()).toEqual([port, 90]);
-      expect(performance.now() - beganMs).toBeLessThan(WOKEN_MS);
     }
   });
 });

@@ -115,6 +115,6 @@ describe('a growing mesh moves to a process of its own', () => {
     expect(agent.process.output).not.toContain('xds started');
     await register(80, 101);
     await eventually('the new cluster', async () => count() === 102);
-    expect(agent.process.output).toContain('xds started');
+    await agent.process.prints(/xds started/);
   });
 });

@@ -15,16 +15,13 @@ const KEYS = 6_400;
 const send = (agent, line, body, token = ROOT) => {
   const [method, path] = line.split(' ');
   const text = typeof body === 'object' ? JSON.stringify(body) : body;
-  return agent.http.send(method, `/v1/${path}`, text, { 'X-Consul-Token': token });
+  return agent.http.decided(method, `/v1/${path}`, text, { 'X-Consul-Token': token });
 };
 
-/** Repeats a request until it succeeds, because agents restart and leaders change in these tests. */
 async function ok(...request) {
-  let last;
-  await eventually(request[1], async () => (last = await send(...request)).status === 200).catch((error) => {
-    throw new Error(`${error.message}: ${last?.status} ${last?.text}`);
-  });
-  return last.text && JSON.parse(last.text);
+  const { status, text } = await send(...request);
+  if (status !== 200) throw new Error(`${request[1]}: ${status} ${text}`);
+  return text && JSON.parse(text);
 }
 
 /** Three servers with ACLs, TLS and encrypted gossip, and a client agent in the partition `shop`. */
@@ -85,7 +82,7 @@ describe('a cluster with tenants', () => {
       tls: { defaults: { ca_file, verify_outgoing: true } },
     };
     client = await AgentProcess.create('c', settings, ports);
-    client.start();
+    await client.start().ready();
   });
   afterAll(async () => {
     await client?.dispose();
@@ -155,13 +152,16 @@ describe('a cluster with tenants', () => {
     expect(await ok(server, 'GET kv/old')).toEqual([expect.not.objectContaining({ Namespace: 'default' })]);
     expect(await ok(server, 'GET catalog/services')).not.toHaveProperty('web');
     await tribune('snapshot restore tenants.snap', server);
+    await eventually('tenants are on', async () => (await send(server, 'GET namespaces')).status === 200);
     expect(await ok(server, 'GET namespace-usage')).toMatchObject([{ Name: 'big', Usage: { Keys: KEYS } }, {}]);
   });
 
   it('an agent that restarts without a leader still knows that there are tenants', async () => {
     await Promise.all(cluster.servers.map((one) => one.kill()));
     server.start();
-    const answer = await eventually('an answer', () => send(server, 'GET agent/version').catch(() => undefined));
+    const answer = await eventually('an answer', () =>
+      server.http.send('GET', '/v1/agent/version', undefined, { 'X-Consul-Token': ROOT }),
+    );
     expect(answer.text).toContain('+ent');
   });
 });

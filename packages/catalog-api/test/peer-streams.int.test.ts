@@ -2,9 +2,6 @@ import { eventually } from '@tribune/testkit';
 import { jsonOf } from './harness/ask';
 import { Cluster } from './harness/peered-cluster';
 
-/** The clusters ask each other every ten seconds whether both know the protocol. */
-const CHANGE_MS = 30_000;
-
 let east: Cluster;
 let west: Cluster;
 beforeAll(async () => void ([east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')]));
@@ -48,11 +45,10 @@ test('peers of earlier versions change to the stream as soon as both know it, an
   west.useStreams();
   expect(await nodes()).toEqual(['n1']);
   east.useStreams();
-  const change = async (): Promise<boolean> => {
-    expect(await nodes()).toEqual(['n1']);
-    return isStored();
-  };
-  await eventually('the stream', change, CHANGE_MS);
+  const seen = new Set<string>();
+  // The clusters ask each other every ten seconds whether both know the protocol.
+  await eventually('the stream', async () => seen.add((await nodes()).join()) && isStored());
+  expect([...seen]).toEqual(['n1']);
 });
 
 test('changes arrive by themselves, also those from the time of a cut', async () => {

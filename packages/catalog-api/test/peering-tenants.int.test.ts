@@ -40,7 +40,7 @@ beforeAll(async () => {
       async () => (await get(west, `health/service/web?peer=east&partition=us&ns=${ns}`)).length > 0,
       30_000,
     );
-}, 60_000);
+});
 afterAll(async () => {
   await west.stop();
   await east.stop();

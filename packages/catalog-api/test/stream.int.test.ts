@@ -85,7 +85,7 @@ describe('an event stream', () => {
     const reader = await open(harness, 'topic=kv:back/&since=999999999');
     expect(await reader.next()).toMatchObject({ event: 'reset', data: { Since: 999_999_999 } });
     expect(await reader.next()).toMatchObject({ event: 'snapshot' });
-  }, 20_000);
+  });
 
   it('follows many things, and has all changes of a revision in one event', async () => {
     const reader = await open(harness, 'topic=services,nodes&topic=service:web&topic=node:n7');

@@ -39,16 +39,17 @@ describe('an agent that takes part', () => {
     expect(terminal.stdout).toContain('    here: from 2\n');
   });
 
-  test.each([
-    [['-node=^he'], 1],
-    [['-node=^er'], 0],
-    [['-service=web', '-tag=v1'], 1],
-    [['-service=web', '-tag=v2'], 0],
-  ])('%j chooses %i agents', async (filters, count) => {
+  test('filters choose the agents', async () => {
     await agent.put('/v1/agent/service/register', '{"Name":"web","Tags":["v1"]}');
-    const { code, stdout } = await agent.run('exec', WAIT, ...filters, 'true');
-    expect(code).toBe(0);
-    expect(stdout.trimEnd().split('\n').at(-1)).toBe(`${count} / ${count} node(s) completed / acknowledged`);
+    const chosen = { '-node=^he': 1, '-node=^er': 0, '-service=web -tag=v1': 1, '-service=web -tag=v2': 0 };
+    // Each command waits for further agents, so they run together.
+    await Promise.all(
+      Object.entries(chosen).map(async ([filters, count]) => {
+        const { code, stdout } = await agent.run('exec', WAIT, ...filters.split(' '), 'true');
+        const last = `${count} / ${count} node(s) completed / acknowledged`;
+        expect([filters, code, stdout.trimEnd().split('\n').at(-1)]).toEqual([filters, 0, last]);
+      }),
+    );
   });
 });
 

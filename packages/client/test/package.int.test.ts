@@ -148,14 +148,14 @@ test('a process ends by itself when all that it has begun is ended', async () =>
      ending.abort();
      for (const one of [balancer, client, grpc, server]) one.close();
      await Promise.all([web.release(), lock.release(), election.stop()]);
-     console.log('ended');`,
+     const ended = performance.eventLoopUtilization();
+     process.on('exit', () => console.log(performance.eventLoopUtilization(ended).idle));`,
   );
   const child = spawn(process.execPath, ['ending.mjs'], { cwd: project, stdio: ['ignore', 'pipe', 'inherit'] });
   const exit = once(child, 'exit');
-  await once(child.stdout, 'data');
-  const startMs = performance.now();
+  const [idleMs] = await once(child.stdout, 'data');
   expect(await exit).toEqual([0, null]);
-  // Less than the time for which Node keeps idle connections.
-  expect(performance.now() - startMs).toBeLessThan(3_000);
+  // It has not waited for the time for which Node keeps idle connections.
+  expect(Number(String(idleMs))).toBeLessThan(3_000);
   await agent.stop();
 });

@@ -7,7 +7,7 @@ import { freePort } from './free-port';
 const ROOT = resolve(__dirname, '..');
 const TRIBUNE = resolve(ROOT, '../../node_modules/.bin/tribune');
 
-const SLOW_AREAS = ['session', 'check-kinds', 'blocking', 'lock'];
+const SLOW_AREAS = ['session', 'check-kinds', 'blocking', 'lock', 'coordinate', 'alias'];
 
 interface Difference {
   readonly kind: string;

@@ -53,7 +53,7 @@ beforeAll(async () => {
   await write('/kv/app/large', 'x'.repeat(100_000));
   for (let first = 0; first < 1_500; first += 50)
     await Promise.all(Array.from({ length: 50 }, (_, i) => send(client, READER, `/kv/app/scan/${first + i}.`)));
-}, 60_000);
+});
 
 afterAll(async () => {
   await client.stop();

@@ -72,4 +72,4 @@ test('an application in the mesh gets its roots and current decisions from its a
     await client.stop();
     await server.stop();
   }
-}, 60_000);
+});

@@ -6,7 +6,7 @@ import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { flipByte } from '../../src/faults/flip';
 import { ServerCluster } from '../../src/server-cluster';
-import { IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
+import { bound, IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 
 interface RaftServer {
@@ -20,7 +20,9 @@ describe('three servers and their disks', () => {
   let cluster: ServerCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { prepare: IS_SOAK ? mountSmallDisks : undefined });
+    // A new server becomes a voter after this time: ten seconds by default.
+    const configuration = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
+    cluster = await ServerCluster.start(3, { configuration, prepare: IS_SOAK ? mountSmallDisks : undefined });
   });
   afterAll(async () => {
     await Promise.all(cluster.servers.map((server) => server.kill()));

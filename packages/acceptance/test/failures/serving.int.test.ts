@@ -32,7 +32,7 @@ describe('three servers', () => {
   it(
     'wake every blocking query for the last change, also when the leader is killed, and no index decreases',
     async () => {
-      await eventually('a first value', () => cluster.servers[0]!.http.put('/v1/kv/watched', 'begin'));
+      await cluster.servers[0]!.http.put('/v1/kv/watched', 'begin');
       const watchers = cluster.servers.flatMap((server) => [
         new Watcher(server, '/v1/kv/watched'),
         new Watcher(server, '/v1/kv/watched'),
@@ -103,7 +103,7 @@ describe('three servers', () => {
     'are restarted one after another under load, lose no write, and keep answering stale reads',
     async () => {
       const away = new Set<number>();
-      await eventually('a value', () => cluster.servers[0]!.http.put('/v1/kv/stale', 'value'));
+      await cluster.servers[0]!.http.put('/v1/kv/stale', 'value');
       await expectAll(['stale'], 'stale');
       const reader = new StaleReader(cluster.servers, 'stale', (server) => !away.has(server)).start(100);
       const writer = new SteadyWriter(cluster.servers, 'rolling/', (server) => !away.has(server));

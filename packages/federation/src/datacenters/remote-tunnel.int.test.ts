@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom, type Logger } from '@tribune/platform';
 import { GrpcServer, tunnelService } from '@tribune/protocol';
 import { eventually, freePort } from '@tribune/testkit';
@@ -27,10 +28,8 @@ test('without a server requests fail at once, and pass again as soon as one is b
   );
   const text = `rpc error getting client: failed to get conn: dial tcp ${server}: connect: connection refused`;
   await expect(tunnel.open()).rejects.toThrow(text);
-  const beganMs = performance.now();
-  for (let i = 0; i < 100; i++) await expect(tunnel.open()).rejects.toThrow(text);
-  // One that looks for a server takes longer than this.
-  expect(performance.now() - beganMs).toBeLessThan(2_500);
+  // A request that looked for a server would need a turn of the event loop.
+  for (let i = 0; i < 100; i++) await expect(Promise.race([tunnel.open(), setImmediate()])).rejects.toThrow(text);
   const grpc = await serve(port);
   const connection = await eventually('a connection', () => tunnel.open().catch(() => undefined));
   connection.destroy();

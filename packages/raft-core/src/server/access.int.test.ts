@@ -245,7 +245,9 @@ describe('three servers that deny by default', () => {
     await Promise.all(servers.map((server) => server.start()));
     await until(() => servers.some((server) => server.isLeader));
     while (!(await write(client, setKey('restarted', '1'), OTHER))) await new Promise(setImmediate);
-    expect(serverSecret(follower().running.view.tables)).toBe('the others');
+    const { state, view } = follower().running;
+    await view.atLeast(((await state.readFence()) as { revision: number }).revision);
+    expect(serverSecret(view.tables)).toBe('the others');
   });
 });
 

@@ -1,5 +1,6 @@
 import type { RaftConfigurationInfo } from '@tribune/protocol';
 import { setting } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { autopilotDefaults } from '../leader-duties/autopilot-settings';
 import { FakePool } from '../testing/fake-membership';
 import { TestServer, until } from '../testing/test-server';
@@ -61,9 +62,12 @@ describe('operators of a cluster of three servers', () => {
           .join() === others.join(),
     );
     expect(after.find(({ id }) => id === stopped.id)!.health!.healthy).toBe(false);
-    const exposed = await leader()!.metrics.expose();
+    // On a busy machine the other follower can be unhealthy for a moment, too.
+    const exposed = await eventually('one unhealthy server', async () => {
+      const text = await leader()!.metrics.expose();
+      return /^tribune_raft_core_unhealthy_servers 1$/m.test(text) && text;
+    });
     expect(exposed).toMatch(/^tribune_raft_core_voters 3$/m);
-    expect(exposed).toMatch(/^tribune_raft_core_unhealthy_servers 1$/m);
     expect(exposed).toMatch(/^tribune_raft_core_log_incomplete 0$/m);
     expect(Number(/^tribune_raft_disk_free_bytes (.*)$/m.exec(exposed)![1])).toBeGreaterThan(0);
   });

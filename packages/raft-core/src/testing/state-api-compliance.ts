@@ -46,7 +46,7 @@ async function applied(state: StateApi, key: string): Promise<number> {
   return result.revision;
 }
 
-/** The contract of every {@link StateApi}. `open` returns one that has a leader and an empty KV store. */
+/** The contract of every {@link StateApi}. `open` returns one that has a leader. Each test begins with an empty KV store. */
 export function stateApiCompliance(
   name: string,
   open: () => Promise<{ readonly state: StateApi; close(): Promise<void> }>,
@@ -56,15 +56,18 @@ export function stateApiCompliance(
     let close: () => Promise<void>;
     let abort: AbortController;
 
-    beforeEach(async () => {
-      ({ state, close } = await open());
-      abort = new AbortController();
-    });
-    afterEach(async () => {
-      abort.abort();
-      await close();
-    });
     const feed = (): FeedProbe => new FeedProbe(state.feed(abort.signal));
+    /** A follower acknowledges a write when the leader has applied it, which can be before it has done so itself. */
+    const caughtUp = (revision: number): Promise<unknown> => feed().subscribe(1, ALL).upTo(revision);
+
+    beforeAll(async () => void ({ state, close } = await open()));
+    afterAll(() => close());
+    beforeEach(async () => {
+      abort = new AbortController();
+      await write(state, { type: 'kv', operation: { verb: 'delete-tree', key: inDefaultTenant('') } });
+      await caughtUp(((await state.readFence()) as { revision: number }).revision);
+    });
+    afterEach(() => abort.abort());
 
     describe('propose', () => {
       it('resolves with revision and outcome of the command', async () => {
@@ -125,6 +128,7 @@ export function stateApiCompliance(
         const known = await applied(state, 'a');
         await applied(state, 'b');
         const last = await applied(state, 'c');
+        await caughtUp(last);
         const probe = feed().subscribe(1, ALL, known);
         expect(await probe.upTo(last)).toEqual(['b', 'c']);
         expect(probe.events.some(({ kind }) => kind === 'snapshot')).toBe(false);
@@ -179,8 +183,7 @@ export function stateApiCompliance(
 
     describe('status and operator requests', () => {
       it('return the leader and the voters', async () => {
-        const revision = await applied(state, 'a');
-        await feed().subscribe(1, ALL).upTo(revision);
+        await caughtUp(await applied(state, 'a'));
         const status = await state.status();
         expect(status.leaderAddress).toMatch(/:\d+$/);
         expect(status.peers).toContain(status.leaderAddress);

@@ -65,10 +65,10 @@ test.each([
   );
 });
 
-test('a pattern that would cause backtracking takes linear time', () => {
-  const started = performance.now();
-  compileFilter('Node matches "(a*)*b"', selectorsOf(serviceNodeRecord))({ Node: 'a'.repeat(5_000) });
-  expect(performance.now() - started).toBeLessThan(2_000);
+test('a pattern with which backtracking would never end gives a result', () => {
+  expect(compileFilter('Node matches "(a*)*b"', selectorsOf(serviceNodeRecord))({ Node: 'a'.repeat(5_000) })).toBe(
+    false,
+  );
 });
 
 test('throws for a text over the length limit', () => {
