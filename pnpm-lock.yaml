@@ -890,6 +890,9 @@ importers:
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
 
   packages/nestjs:
     dependencies:

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
@@ -97,6 +97,27 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     ],
   ])('%s', (_, script, expected) => {
     expect(paste(web, script)).toMatch(expected);
+  });
+
+  const [expectation, report] = ['demo.hcl', 'mailer-alive'].map((text) => blocks.claim('health-checks', text));
+  test('a check names the expectation that failed', async () => {
+    paste(web, expectation!);
+    const output = await eventually(
+      'the first result',
+      async () => (await web.http.json<{ Output: string }[]>('/v1/health/checks/demo'))[0]?.Output || undefined,
+    );
+    expect(output).toContain('/v1/status/leader: 200 OK (expected the body to match `ready`) Output: ');
+  });
+
+  test('the files of the health checks are valid, and a TTL check takes a report', () => {
+    const guide = readFileSync(join(ROOT, 'docs/guides/health-checks.md'), 'utf8');
+    mkdirSync(join(web.folder, 'examples'));
+    writeFileSync(join(web.folder, 'examples/agent.hcl'), 'data_dir = "data"\nbind_addr = "127.0.0.1"\n');
+    for (const [, file, name] of guide.matchAll(/```hcl\n(# \/etc\/tribune.d\/(\S+).*?)```/gs))
+      writeFileSync(join(web.folder, 'examples', name!), file!);
+    // These examples send no requests.
+    const register = 'tribune services register examples/cache.hcl examples/mailer.hcl';
+    expect(paste(web, `tribune validate examples\n${register}\n${report}`)).toMatch(/is valid.*cache.*mailer/s);
   });
 
   const stream = blocks.claim('applications', '/v1/watch');

@@ -1,5 +1,6 @@
 import type { PlainObject } from '@tribune/platform';
 import { readDefinitions, serviceBody } from './build/definitions';
+import { isObject } from './schema/kinds';
 import { findFiles } from './load/find-files';
 import { withLines } from './load/line-numbers';
 import { readSource, type Source } from './load/read-source';
@@ -40,10 +41,29 @@ function servicesOf(source: Source, problems: Problem[]): readonly ServiceInFile
   const decoded = decode(reading.tree, agentFields);
   for (const { key, message } of decoded.problems) report(key, message);
   const given = complete(decoded.given, agentFields);
-  const bodies = [...given.service, ...given.services].map(serviceBody);
+  const bodies = [...given.service, ...given.services].map(serviceBody).map(withApiCheckNames);
   return readDefinitions(given, report).services.map(({ service }, at) => ({
     id: service.id,
     name: service.service,
     body: bodies[at]!,
   }));
+}
+
+/** The HTTP API calls the `id` of a service's check `CheckID`, and knows only some of its other members in snake case. */
+function withApiCheckNames(service: PlainObject): PlainObject {
+  const members = Object.entries(service).map(([key, value]) => {
+    if (/^checks?$/i.test(key)) return [key, mapObjects(value, renamedCheck)];
+    return [key, /^(connect|sidecar_?service)$/i.test(key) ? mapObjects(value, withApiCheckNames) : value];
+  });
+  return Object.fromEntries(members) as PlainObject;
+}
+
+const renamedCheck = (check: PlainObject): PlainObject =>
+  Object.fromEntries(
+    Object.entries(check).map(([key, value]) => [/^id$/i.test(key) ? 'CheckID' : key.replaceAll('_', ''), value]),
+  );
+
+function mapObjects(value: unknown, change: (one: PlainObject) => PlainObject): unknown {
+  if (Array.isArray(value)) return value.map((one) => mapObjects(one, change));
+  return isObject(value) ? change(value) : value;
 }

@@ -191,6 +191,7 @@ export {
   type ServerTags,
 } from './member';
 export { EMPTY_CHECK_DEFINITION } from './check-definition';
+export { bodyPattern, expectationProblems, statusTest, type BodyPattern } from './definitions/check-expectations';
 export {
   leaseRegistrationIn,
   LEASE_TTL_MAX_MS,
@@ -228,6 +229,7 @@ export {
   leasedCheckKind,
   leasedDefinitionFrom,
   leasedDefinitionJson,
+  needsLevel6,
 } from './definitions/leased-check';
 export { type DecodedDefinition, type DefinitionProblem } from './definitions/definition-problem';
 export { exactJson, parseExactJson } from './definitions/exact-json';

@@ -39,6 +39,12 @@ export interface CheckDefinition {
   readonly failuresBeforeWarning: number;
   readonly failuresBeforeCritical: number;
   readonly outputMaxSize: number;
+  /** The HTTP status codes that pass instead of 2xx, such as `200-299,401`. */
+  readonly expectedStatus?: string | undefined;
+  /** A regular expression that the body of the HTTP response must contain. */
+  readonly expectedBody?: string | undefined;
+  /** Failures before the first success do not count for this long. */
+  readonly startPeriodNs?: number | undefined;
 }
 
 /** A service as registered with this agent: what the catalog gets, and the checks to run for it. */

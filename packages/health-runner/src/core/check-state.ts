@@ -10,6 +10,8 @@
  *
  * `criticalSinceMs` is the time since which the published status is critical; the reaper compares it with
  * `deregister_critical_service_after`. A change of output does not reset it.
+ *
+ * In the start period, a failure changes only the output. The first success ends the period.
  */
 export interface Thresholds {
   /** Successive successes before passing or warning is published; 0 and 1 both mean the first. */
@@ -18,6 +20,8 @@ export interface Thresholds {
   readonly failuresBeforeWarning: number;
   /** Successive failures before critical is published; 0 and 1 both mean the first. */
   readonly failuresBeforeCritical: number;
+  /** Failures before the first success do not count for this long. */
+  readonly startPeriodNs?: number | undefined;
 }
 
 export interface CheckState {
@@ -28,6 +32,8 @@ export interface CheckState {
   readonly failures: number;
   /** Monotonic milliseconds; undefined while the status is not critical. */
   readonly criticalSinceMs: number | undefined;
+  /** The end of the start period; undefined without one, and after the first result that counts. */
+  readonly startsUntilMs?: number | undefined;
 }
 
 export interface Observation {
@@ -41,18 +47,40 @@ export const NO_THRESHOLDS: Thresholds = {
   failuresBeforeCritical: 0,
 };
 
-export function initialState(published: Observation, thresholds: Thresholds, nowMs: number): CheckState {
+const STARTING = 'In the start period, this failure does not count: ';
+
+/** Whether an output is that of a failure in the start period. */
+export const isStarting = (output: string): boolean => output.startsWith(STARTING);
+
+/**
+ * @param hasResult whether the status is the result of an earlier run. A check that has succeeded there gets no start period,
+ * which would hide that its service has died meanwhile.
+ */
+export function initialState(
+  { status, output }: Observation,
+  thresholds: Thresholds,
+  nowMs: number,
+  hasResult = output !== '',
+): CheckState {
+  const hasSucceeded = hasResult && status !== 'critical' && !isStarting(output);
+  const { startPeriodNs } = thresholds;
+  const startsUntilMs = startPeriodNs && !hasSucceeded ? nowMs + startPeriodNs / 1e6 : undefined;
   return {
-    ...published,
+    status,
+    output,
     successes: thresholds.successBeforePassing,
     failures: thresholds.failuresBeforeCritical,
-    criticalSinceMs: published.status === 'critical' ? nowMs : undefined,
+    criticalSinceMs: status === 'critical' ? (startsUntilMs ?? nowMs) : undefined,
+    startsUntilMs,
   };
 }
 
 /** Applies the result of a probe. If the published status and output stay the same, the catalog is not updated. */
 export function observe(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {
-  return seen.status === 'critical' ? fail(state, thresholds, seen, nowMs) : succeed(state, thresholds, seen, nowMs);
+  const isFailure = seen.status === 'critical';
+  if (isFailure && nowMs < (state.startsUntilMs ?? -Infinity))
+    return { ...state, output: seen.output && STARTING + seen.output };
+  return (isFailure ? fail : succeed)({ ...state, startsUntilMs: undefined }, thresholds, seen, nowMs);
 }
 
 function succeed(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {

@@ -16,7 +16,7 @@ import { ownChange, type StateApi, type Topic } from '@tribune/protocol';
 import { encodeCommand, type Delta, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
 import type { CheckRunners } from '../checks/check-runners';
-import { initialState, observe, type CheckState, type Observation } from '../core/check-state';
+import { initialState, isStarting, observe, type CheckState, type Observation } from '../core/check-state';
 import { aliveServers, ownerOf } from './check-owner';
 
 const TOPICS: readonly Topic[] = [
@@ -189,8 +189,9 @@ export class LeasedChecks {
     if (!running || !row) return;
     running.state = observe(running.state, running.definition, seen, this.collaborators.clock.monotonicMs());
     const { status, output } = running.state;
-    // Changes of output alone are not worth an entry in the log, except for the first.
-    const isNew = status !== row.status || (row.output === '' && output !== '');
+    // Changes of output alone are not worth an entry in the log, except for the first and the end of the start period.
+    const isNew =
+      status !== row.status || (row.output === '' && output !== '') || isStarting(output) !== isStarting(row.output);
     if (isNew && !running.isWriting && this.writes < WRITES_MAX) void this.write(running, { ...row, status, output });
   };
 

@@ -1,20 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Logger } from '@tribune/platform';
-import type { CheckDefinition } from '@tribune/model';
+import { EMPTY_CHECK_DEFINITION, type CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
 import { localName, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
-import {
-  initialState,
-  NO_THRESHOLDS,
-  observe,
-  publish,
-  type CheckState,
-  type Observation,
-  type Thresholds,
-} from '../core/check-state';
+import { initialState, NO_THRESHOLDS, observe, publish, type CheckState, type Observation } from '../core/check-state';
 import type { AgentStore, StoredTtl } from '../persistence/agent-store';
 import type { PortRange } from '../options';
 import { ExposedChecks } from './exposed-checks';
@@ -76,7 +68,7 @@ export class CheckRegistry {
     const route = this.exposed.route(definition, exposingProxy(definition.serviceId));
     const record: LocalCheckRecord = {
       id: definition.checkId,
-      definition: before && isDeepStrictEqual(before.definition, definition) ? before.definition : definition,
+      definition: isSame(before?.definition, definition) ? before!.definition : definition,
       name: definition.name,
       notes: definition.notes,
       serviceId: definition.serviceId,
@@ -140,10 +132,9 @@ export class CheckRegistry {
     const record = local.check(checkId);
     if (!record?.definition) return;
     const observation = discardOutput() ? { ...seen, output: '' } : seen;
-    const thresholds = thresholdsOf(record.definition);
     const state = direct
       ? publish(record.state, observation, this.nowMs)
-      : observe(record.state, thresholds, observation, this.nowMs);
+      : observe(record.state, record.definition, observation, this.nowMs);
     local.putCheck({ ...record, state });
     if (state.status !== record.state.status) this.logStatus(checkId, state.status);
   }
@@ -170,17 +161,17 @@ export class CheckRegistry {
   }
 
   private startingState(definition: CheckDefinition, before: LocalCheckRecord | undefined): CheckState {
-    const thresholds = thresholdsOf(definition);
-    if (before && isDeepStrictEqual(before.definition, definition)) return before.state;
+    if (before && isSame(before.definition, definition)) return before.state;
     if (before) {
-      const fresh = initialState(before.state, thresholds, this.nowMs);
+      const fresh = initialState(before.state, definition, this.nowMs, before.state.startsUntilMs === undefined);
+      if (fresh.startsUntilMs !== undefined) return fresh;
       return { ...fresh, criticalSinceMs: before.state.criticalSinceMs };
     }
     const stored = definition.ttlNs > 0 ? this.storedTtls.get(definition.checkId) : undefined;
     const isFresh = stored !== undefined && stored.expiresAtMs > this.collaborators.clock.wallMs();
     const last = isFresh ? stored : this.collaborators.results.of(definition)?.result;
     const start = last ?? { status: definition.status || 'critical', output: '' };
-    return initialState({ status: start.status, output: start.output }, thresholds, this.nowMs);
+    return initialState(start, definition, this.nowMs, last !== undefined);
   }
 
   private get nowMs(): number {
@@ -188,15 +179,9 @@ export class CheckRegistry {
   }
 }
 
-const thresholdsOf = ({
-  successBeforePassing,
-  failuresBeforeWarning,
-  failuresBeforeCritical,
-}: CheckDefinition): Thresholds => ({
-  successBeforePassing,
-  failuresBeforeWarning,
-  failuresBeforeCritical,
-});
+/** A stored definition lacks the members that are undefined. */
+const isSame = (a: CheckDefinition | undefined, b: CheckDefinition): boolean =>
+  a !== undefined && isDeepStrictEqual({ ...EMPTY_CHECK_DEFINITION, ...a }, { ...EMPTY_CHECK_DEFINITION, ...b });
 
 const isSameRun = (a: LocalCheckRecord, b: LocalCheckRecord): boolean =>
   a.definition === b.definition && a.exposedPort === b.exposedPort;

@@ -40,7 +40,7 @@ export function checkForConsul({ definition, name, notes, serviceId, type, token
       ...displayed(definition, type),
       ...tenantMembers(decodedName(id)),
     },
-    ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(definition), false) : null,
+    ChkType: definition ? serviceCheckRecord.http.print(withLocalNames(knownToConsul(definition)), false) : null,
     Token: token ?? definition?.token ?? '',
     Source: 'remote',
   };
@@ -51,6 +51,12 @@ function tenantMembers(id: StoredName): object {
   const { partition, namespace } = isQualified(id) ? tenantOf(id) : {};
   return { Partition: partition, Namespace: namespace };
 }
+
+/** Consul skips a stored check that has a member which it does not know. */
+const knownToConsul = (check: CheckDefinition): CheckDefinition => ({
+  ...check,
+  ...{ expectedStatus: undefined, expectedBody: undefined, startPeriodNs: undefined },
+});
 
 const withLocalNames = (check: CheckDefinition): Local<CheckDefinition> => ({
   ...check,

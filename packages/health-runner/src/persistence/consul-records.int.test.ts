@@ -103,6 +103,15 @@ describe('a data directory that both programs use', () => {
     expect(readdirSync(join(folder, 'checks'))).toEqual(['state']);
   });
 
+  test('keeps the expectations of a check, but not where Consul would refuse them', async () => {
+    const added = { ExpectedStatus: '401', ExpectedBody: 'up', StartPeriod: '1m' };
+    const { definition } = checkDefinitionFromJson({ ID: 'a', Name: 'a', HTTP: 'http://a/', Interval: '5s', ...added });
+    const value = { definition, name: 'a', notes: '', serviceId: '', type: '' };
+    await openAgentStore(folder, logger).checks.put('a', value);
+    expect((await openAgentStore(folder, logger).checks.load()).get('a')).toEqual(value);
+    expect(Object.keys(read('checks', 'a').ChkType).filter((name) => name in added)).toEqual([]);
+  });
+
   test("opens the files of released versions whole, and adds Consul's members to them", async () => {
     const { service } = serviceDefinitionFromJson({ Name: 'web', ID: 'web', Port: 80 }).definition;
     const { definition } = checkDefinitionFromJson({ ID: 'web', Name: 'alive', Args: ['true'], Interval: '5s' });

@@ -1,5 +1,6 @@
 import { as, bool, int, list, map, preset, readableDuration, record, text, titled, type RecordOptions } from '../type';
 import { tenantFields } from '../tenancy/fields';
+import { added, statusCodes } from './check-expectations';
 
 const texts = preset(list(text), []);
 
@@ -36,6 +37,10 @@ const fields = {
   FailuresBeforeWarning: as('failuresBeforeWarning', int),
   FailuresBeforeCritical: as('failuresBeforeCritical', int),
   OutputMaxSize: as('outputMaxSize', int),
+  // Consul does not have these.
+  ExpectedStatus: as('expectedStatus', added(statusCodes)),
+  ExpectedBody: as('expectedBody', added(text)),
+  StartPeriod: as('startPeriodNs', added(readableDuration)),
 };
 const id = as('checkId', text);
 const token = { Token: as('token', text) };
@@ -54,6 +59,9 @@ const ALIASES = {
   tls_server_name: 'TLSServerName',
   tls_skip_verify: 'TLSSkipVerify',
   deregister_critical_service_after: 'DeregisterCriticalServiceAfter',
+  expected_status: 'ExpectedStatus',
+  expected_body: 'ExpectedBody',
+  start_period: 'StartPeriod',
 };
 const PROXY_TARGETS = ['ProxyHTTP', 'ProxyGRPC'];
 /** A check inside of a service definition has the tenant of the service. */

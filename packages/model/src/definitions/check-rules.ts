@@ -1,5 +1,6 @@
 import type { Local } from '@tribune/tenancy';
 import type { CheckDefinition } from '../service-definition';
+import { expectationProblems } from './check-expectations';
 import type { DefinitionProblem } from './definition-problem';
 
 /** The fields that say how a check is run, with the name to show. Each needs an interval. */
@@ -17,9 +18,10 @@ const isAlias = (check: Local<CheckDefinition>): boolean => check.aliasNode !== 
 
 export const isCheckStatus = (status: string): boolean => ['', 'passing', 'warning', 'critical'].includes(status);
 
-/** The rules of Consul's `CheckType.Validate`, in its order; returns all problems, not only the first. */
+/** The rules of Consul's `CheckType.Validate`, in its order, and then those of the further fields; returns all problems, not only the first. */
 export function checkTypeProblems(check: Local<CheckDefinition>, path: string, prefix: string): DefinitionProblem[] {
   const runs = TARGETS.some(([, isSet]) => isSet(check));
+  const { startPeriodNs = 0 } = check;
   const rules: [broken: boolean, field: string, text: string][] = [
     [check.intervalNs > 0 && check.ttlNs > 0, 'Interval', 'Interval and TTL cannot both be specified'],
     [
@@ -36,8 +38,13 @@ export function checkTypeProblems(check: Local<CheckDefinition>, path: string, p
       'FailuresBeforeWarning',
       "FailuresBeforeWarning can't be higher than FailuresBeforeCritical",
     ],
+    [startPeriodNs < 0, 'StartPeriod', 'StartPeriod must not be negative'],
+    [startPeriodNs > 0 && !runs, 'StartPeriod', 'StartPeriod cannot be set for TTL or Alias checks'],
   ];
-  return rules
-    .filter(([broken]) => broken)
-    .map(([, field, text]) => ({ kind: 'invalid', field: path + field, text: prefix + text }));
+  const broken = rules.filter(([isBroken]) => isBroken).map(([, field, text]) => [field, text] as const);
+  return [...broken, ...expectationProblems(check)].map(([field, text]) => ({
+    kind: 'invalid',
+    field: path + field,
+    text: prefix + text,
+  }));
 }

@@ -110,6 +110,9 @@ export const checkFromWire = (wire: Received<AgentProto['Check']>): HealthCheck 
 
 export const checkDefinitionToWire = (definition: CheckDefinition): Sent<AgentProto['CheckDefinition']> => ({
   ...definition,
+  expectedStatus: definition.expectedStatus ?? '',
+  expectedBody: definition.expectedBody ?? '',
+  startPeriodNs: definition.startPeriodNs ?? 0,
   header: Object.fromEntries(Object.entries(definition.header).map(([name, values]) => [name, { values }])),
 });
 
@@ -129,7 +132,12 @@ export function checkDefinitionFromWire(wire: Received<AgentProto['CheckDefiniti
   if (!wire) throw invalid('definition', 'is missing');
   const numbers = Object.fromEntries(NUMBERS.map((name) => [name, integer(wire[name], name)])) as Numbers;
   const header = Object.fromEntries(Object.entries(wire.header).map(([name, { values }]) => [name, values]));
-  return decodedNames({ ...wire, ...numbers, header });
+  const optional = {
+    expectedStatus: wire.expectedStatus || undefined,
+    expectedBody: wire.expectedBody || undefined,
+    startPeriodNs: integer(wire.startPeriodNs, 'start_period_ns') || undefined,
+  };
+  return decodedNames({ ...wire, ...numbers, ...optional, header });
 }
 
 export const serviceDefinitionToWire = (definition: ServiceDefinition): Sent<AgentProto['ServiceDefinition']> => ({

@@ -54,6 +54,9 @@ function checkFromWire(wire: Received<LeaseProto['Check']>): Local<CheckDefiniti
     ...{ tcpUseTls: tls, grpcUseTls: tls, h2pingUseTls: tls },
     intervalNs: wire.intervalMs * 1e6,
     timeoutNs: wire.timeoutMs * 1e6,
+    expectedStatus: wire.expectedStatus || undefined,
+    expectedBody: wire.expectedBody || undefined,
+    startPeriodNs: wire.startPeriodMs * 1e6 || undefined,
   };
 }
 
@@ -67,6 +70,9 @@ function checkToWire(check: Local<CheckDefinition>): Sent<LeaseProto['Check']> {
     [kind]: check[kind],
     intervalMs: check.intervalNs / 1e6,
     timeoutMs: check.timeoutNs / 1e6,
+    expectedStatus: check.expectedStatus ?? '',
+    expectedBody: check.expectedBody ?? '',
+    startPeriodMs: (check.startPeriodNs ?? 0) / 1e6,
     tls: { http: false, udp: false, tcp: check.tcpUseTls, grpc: check.grpcUseTls, h2ping: check.h2pingUseTls }[kind],
   };
 }

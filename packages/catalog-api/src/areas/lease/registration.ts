@@ -3,6 +3,7 @@ import {
   aimedCheck,
   defaultPortOf,
   derivedCheckId,
+  expectationProblems,
   instanceProblems,
   isAnyAddress,
   isOfOneMachine,
@@ -99,6 +100,8 @@ function checkRow(
   if (!aimedCheck(check, instance))
     throw invalidArgument(field, `may only be about the instance itself, such as :${instance.port}`);
   if (check.intervalNs < CHECK_INTERVAL_MIN_NS) throw invalidArgument(field, 'needs an interval of at least 1s');
+  const [problem] = expectationProblems(check);
+  if (problem) throw invalidArgument(field, `cannot be run: ${problem[1]}`);
   const own = check.checkId || (count > 1 ? String(at + 1) : '');
   return {
     node: instance.node,

@@ -79,6 +79,12 @@ export interface Check {
   readonly status: string;
   readonly successBeforePassing: number;
   readonly failuresBeforeCritical: number;
+  /** For HTTP: the status codes that pass, such as `200-299,401`. Empty: 2xx. */
+  readonly expectedStatus: string;
+  /** For HTTP: a regular expression in RE2's syntax that the body must contain. */
+  readonly expectedBody: string;
+  /** Failures before the first success do not count for this long. */
+  readonly startPeriodMs: number;
 }
 
 export interface Lease {

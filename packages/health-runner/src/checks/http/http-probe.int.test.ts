@@ -182,3 +182,42 @@ test('a stopped check closes its connection', async () => {
   await httpProbe({ ...DEFAULTS, url: `${base}/` }).run(stop.signal);
   await gone;
 });
+
+describe('expectations', () => {
+  test.each([
+    [401, 'passing', '401 Unauthorized Output'],
+    [200, 'critical', '200 OK (expected status 204,400-403) Output'],
+    [429, 'warning', '429 Too Many Requests (expected status 204,400-403) Output'],
+  ])('with a list of status codes, %d is %s', async (code, status, text) => {
+    answer = (_request, response) => response.writeHead(code).end();
+    expect(await run({ expectedStatus: '204,400-403' })).toEqual({ status, output: `HTTP GET ${base}/: ${text}: ` });
+  });
+
+  test('an expected redirect is not followed', async () => {
+    answer = (_request, response) => response.writeHead(302, { location: '/login' }).end();
+    expect((await run({ expectedStatus: '302' })).status).toBe('passing');
+    expect(seen).toHaveLength(1);
+  });
+
+  test('the body must contain the pattern', async () => {
+    expect((await run({ expectedBody: 'fin+e' })).status).toBe('passing');
+    expect(await run({ expectedBody: '"UP"' })).toEqual({
+      status: 'critical',
+      output: `HTTP GET ${base}/: 200 OK (expected the body to match \`"UP"\`) Output: fine\n`,
+    });
+  });
+
+  test('a matching body does not make up for the status', async () => {
+    answer = (_request, response) => response.writeHead(500).end('fine');
+    expect((await run({ expectedBody: 'fine' })).status).toBe('critical');
+  });
+
+  test('the pattern is searched beyond the output, but only in the first 16 KiB of an endless body', async () => {
+    answer = (_request, response) => void response.write(`${'.'.repeat(16_000)}early${'.'.repeat(1_000)}late`);
+    expect(await run({ expectedBody: 'early', outputBytesMax: 3 })).toEqual({
+      status: 'passing',
+      output: `HTTP GET ${base}/: 200 OK Output: ...`,
+    });
+    expect((await run({ expectedBody: 'late' })).output).toContain('expected the first 16384 bytes of the body to');
+  });
+});

@@ -10,12 +10,12 @@ import {
   sendRequest,
   throughProxy,
 } from '@tribune/platform/http';
-import type { Observation } from '../../core/check-state';
 import { cutHead } from '../../core/output';
 import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
+import { Expectations, type ExpectationOptions } from './expectations';
 import { urlProblem } from './url-problem';
 
-export interface HttpProbeOptions {
+export interface HttpProbeOptions extends ExpectationOptions {
   readonly url: string;
   /** '' means GET. */
   readonly method: string;
@@ -31,29 +31,31 @@ export interface HttpProbeOptions {
   readonly outputBytesMax: number;
 }
 
-/** 2xx is passing, 429 warning, everything else critical. Every run uses a new connection (no keep-alive). */
+/** The expected response is passing, 429 warning, everything else critical. Every run uses a new connection (no keep-alive). */
 export function httpProbe(options: HttpProbeOptions): Probe {
   const method = options.method || 'GET';
   const url = options.url.startsWith(':') ? options.url : withLocalHost(options.url);
   const problem = urlProblem(url);
+  const expected = new Expectations(options);
   return {
     async run(signal) {
       if (problem !== undefined) return critical(`parse "${options.url}": ${problem}`);
       const limit = withTimeLimit(signal, options.timeoutMs);
       try {
-        const { response, body } = await follow(options, firstHop({ ...options, url }, method), limit);
-        const status = `${response.statusCode} ${response.statusMessage}`;
-        return observationOf(response.statusCode!, `HTTP ${method} ${options.url}: ${status} Output: ${body}`);
+        const response = await follow(options, firstHop({ ...options, url }, method), expected, limit);
+        const body = await readHead(response, Math.max(options.outputBytesMax, expected.bodyBytes));
+        const code = response.statusCode!;
+        const unmet = await expected.unmetBy(code, body, signal);
+        const status = `${code} ${response.statusMessage}${unmet ? ` (${unmet})` : ''}`;
+        const shown = cutHead(body, options.outputBytesMax).toString();
+        const output = `HTTP ${method} ${options.url}: ${status} Output: ${shown}`;
+        if (expected.accepts(code)) return unmet ? critical(output) : passing(output);
+        return code === 429 ? warning(output) : critical(output);
       } catch (thrown) {
         return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, url, limit)}`);
       }
     },
   };
-}
-
-function observationOf(status: number, output: string): Observation {
-  if (status >= 200 && status <= 299) return passing(output);
-  return status === 429 ? warning(output) : critical(output);
 }
 
 function firstHop({ url, header, body }: HttpProbeOptions, method: string): Hop {
@@ -76,13 +78,15 @@ function firstHop({ url, header, body }: HttpProbeOptions, method: string): Hop 
 async function follow(
   options: HttpProbeOptions,
   first: Hop,
+  expected: Expectations,
   signal: AbortSignal,
-): Promise<{ response: IncomingMessage; body: string }> {
+): Promise<IncomingMessage> {
   let hop = first;
   for (let requests = 1; ; requests++) {
     const response = await send(hop, options, signal);
-    const next = options.disableRedirects ? undefined : hopAfter(hop, response);
-    if (!next) return { response, body: await readHead(response, options.outputBytesMax) };
+    const isFinal = options.disableRedirects || expected.accepts(response.statusCode!);
+    const next = isFinal ? undefined : hopAfter(hop, response);
+    if (!next) return response;
     response.destroy();
     if (requests === REQUESTS_MAX) throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
     hop = next;
@@ -107,7 +111,7 @@ function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): Promise
 }
 
 /** The first bytes of the body, so that an endless one costs no more than a short one. */
-async function readHead(response: IncomingMessage, bytesMax: number): Promise<string> {
+async function readHead(response: IncomingMessage, bytesMax: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {
@@ -120,7 +124,7 @@ async function readHead(response: IncomingMessage, bytesMax: number): Promise<st
     // The status line determines the result; the body received so far is the output.
   }
   response.destroy();
-  return cutHead(Buffer.concat(chunks), bytesMax).toString();
+  return Buffer.concat(chunks);
 }
 
 function reasonOf(thrown: unknown, url: string, limit: AbortSignal): string {

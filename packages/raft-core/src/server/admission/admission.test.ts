@@ -4,6 +4,7 @@ import { policyEntry, tokenEntry } from '@tribune/acl';
 import { KIND_NAMES } from '@tribune/config-entry';
 import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
 import { decodeCommand, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { aCheck, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
 import { nodeCommand } from '../../testing/duty-world';
@@ -181,6 +182,19 @@ describe('during an upgrade', () => {
     const plain = nodeCommand('n') as Extract<Command, { type: 'register' }>;
     void admit({ ...plain, node: { ...plain.node, locality: { region: 'r', zone: 'z' } } });
     expect(decodeCommand(log[0]!.bytes)).toEqual(plain);
+  });
+
+  test("an expectation in a leased instance's check needs level 6", async () => {
+    const registration = (definition: Record<string, string>): Command => ({
+      ...(nodeCommand('leased') as Extract<Command, { type: 'register' }>),
+      service: aService({ id: 'web', service: 'web', lease: { id: 'l', ttlMs: 15_000 } }),
+      checks: [aCheck({ node: 'leased', checkId: 'c', serviceId: 'web', definition: { HTTP: '/', ...definition } })],
+    });
+    expect(await at(5).admit(registration({ ExpectedStatus: '401' }))).toMatchObject(NOT_YET);
+    const [before, after] = [at(5), at(6)];
+    void before.admit(registration({}));
+    void after.admit(registration({ ExpectedStatus: '401' }));
+    expect([before.log.length, after.log.length]).toEqual([1, 1]);
   });
 
   test.each([

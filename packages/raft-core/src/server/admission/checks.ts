@@ -1,5 +1,5 @@
 /** The checks that a write passes before it enters the log, in their order. */
-import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL, NAMESPACE, PARTITION } from '@tribune/model';
+import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL, NAMESPACE, needsLevel6, PARTITION } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import {
   adds,
@@ -7,6 +7,7 @@ import {
   isKnownCommand,
   type EntrySetCommand,
   type ReadTables,
+  type RegisterCommand,
   type View,
 } from '@tribune/state-store';
 import type { ClusterLevel } from '../cluster-level';
@@ -110,14 +111,22 @@ function level(write: Write, parts: CheckParts): Finding {
   const { current } = parts.level;
   if (current >= LEVEL) return undefined;
   const kind = entryKind(write.kind);
-  const isKnown =
-    !kind || write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value);
+  const isKnown = kind
+    ? write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value)
+    : current >= 6 || !hasNewLeasedChecks(write);
   if (isKnown && current >= ENTRIES_LEVEL) return undefined;
   if (!parts.level.isCertain && !parts.hasCaughtUp()) return 'later';
   const bytes = isKnown ? forEarlierServers(write.bytes, write.command) : undefined;
   if (!bytes) return NOT_YET;
   write.bytes = bytes;
   return undefined;
+}
+
+/** An older server would be given its share of these checks, and would not run them. */
+function hasNewLeasedChecks(write: Write): boolean {
+  if (write.kind !== 'register') return false;
+  const { service, checks } = write.command as RegisterCommand;
+  return service?.lease !== undefined && checks.some(({ definition }) => needsLevel6(definition));
 }
 
 function leader(_write: Write, parts: CheckParts): Finding {
