@@ -174,6 +174,9 @@ describe('three servers that deny by default', () => {
   });
 
   it('send a feed without hidden rows, and again when the policy changes', async () => {
+    // A follower that applies an earlier change of the policy after the subscription would send one more snapshot.
+    const { revision } = leader().running.view;
+    for (const server of servers) await server.running.view.atLeast(revision);
     const abort = new AbortController();
     const feed = client.feed(abort.signal, APP);
     feed.send({ kind: 'subscribe', id: 1, topic: { kind: 'all' }, fromRevision: 0 });
