@@ -1,11 +1,10 @@
-/** Share of the time in which the event loop works. A single writer reaches it, a mesh with ten changes a second does not. */
-const BUSY = 0.25;
-/** After so many calls without load an agent is idle. Requests that come in bursts need the young generation that they had before. */
-const IDLE_CHECKS = 10;
+import type { Activity } from './activity';
+
 /** How much the heap grows between two collections. */
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
 const COLLECTED_BYTES_MAX = 96 << 20;
+const DOUBLED_BYTES_MAX = 128 << 20;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;
 /** A compacting collection stops the agent for about three milliseconds per MiB. */
@@ -13,26 +12,33 @@ const COMPACTED_BYTES_MAX = 48 << 20;
 /** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. Node 24 would take 128 MiB. */
 const YOUNG_BYTES = 32 << 20;
 const YOUNG_SHARE = 1 / 5;
+/** Under a light load, this is enough for the objects of a request to die young. */
+const SERVING_YOUNG_BYTES = 8 << 20;
+
+export interface HeapDecision {
+  readonly growsYoungGeneration: boolean;
+  /**
+   * The heap may double before it is collected. Under a light load V8 would collect a small one every 8 MiB, which is every few
+   * seconds, and each collection delays more requests than the 99th percentile allows.
+   */
+  readonly doubles: boolean;
+  readonly collects: boolean;
+}
 
 /** When the heap may grow, and when unused objects are collected earlier than V8 would. It is asked in regular intervals. */
 export class HeapPolicy {
-  private idleChecks = 0;
   private collectedBytes = 0;
   private lastBytes = 0;
 
-  /** @param utilization of the event loop since the last call */
-  next(
-    utilization: number,
-    heapBytes: number,
-    youngBytes: number,
-  ): { readonly growsYoungGeneration: boolean; readonly collects: boolean } {
+  next(activity: Activity, heapBytes: number, youngBytes: number): HeapDecision {
     // V8 has shrunk the heap by itself, so another collection would gain little.
     if (heapBytes > SMALL_BYTES && GROWTH * heapBytes < this.lastBytes) this.collected(heapBytes);
     this.lastBytes = heapBytes;
-    this.idleChecks = utilization > BUSY ? 0 : this.idleChecks + 1;
-    const isIdle = this.idleChecks >= IDLE_CHECKS;
+    const isIdle = activity === 'idle';
+    const youngBytesMax = activity === 'busy' ? Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes) : SERVING_YOUNG_BYTES;
     return {
-      growsYoungGeneration: !isIdle && youngBytes < Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes),
+      growsYoungGeneration: !isIdle && youngBytes < youngBytesMax,
+      doubles: activity === 'serving' && heapBytes <= DOUBLED_BYTES_MAX,
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }

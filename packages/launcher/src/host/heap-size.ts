@@ -9,8 +9,8 @@ import {
   untilBeat,
   v8Tuning,
 } from '@tribune/platform';
+import { ActivityMeter, type Load } from './activity';
 import { HeapPolicy } from './heap-policy';
-import { OptimiserPolicy } from './optimiser-policy';
 import { ReducerPolicy } from './reducer-policy';
 
 const CHECK_MS = 1_000;
@@ -41,15 +41,18 @@ export function keepHeapSmall(): (options?: HeapOptions) => void {
 function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause = false }: HeapOptions): void {
   const optimise = flag(...OPTIMISERS);
   const reduceMemory = flag('--memory-reducer-gc-count=2', '--memory-reducer-gc-count=0');
-  const [heap, optimiser, reducer] = [new HeapPolicy(), new OptimiserPolicy(), new ReducerPolicy()];
-  const utilization = shareOfTime(() => performance.eventLoopUtilization().active);
-  const processorShare = shareOfTime(processorMs);
+  const growAsUsual = flag('--heap-growing-percent=0', '--heap-growing-percent=100');
+  const [heap, meter, reducer] = [new HeapPolicy(), new ActivityMeter(), new ReducerPolicy()];
+  const load = loadMeter();
   const check = (): void => {
     systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
-    optimise(optimiser.optimises(processorShare()));
+    const activity = meter.next(load());
+    // An idle agent would optimise heartbeats and probes, and keep some MiB of code and threads for little gain.
+    optimise(activity !== 'idle');
     const bytes = heapBytes();
-    const { growsYoungGeneration, collects } = heap.next(utilization(), bytes, youngBytes());
+    const { growsYoungGeneration, doubles, collects } = heap.next(activity, bytes, youngBytes());
     growYoungGeneration(growsYoungGeneration);
+    growAsUsual(!doubles);
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
     const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
     reduceMemory(reducer.runs(!compacts, performance.now()));
@@ -58,7 +61,7 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     else collectUnusedCode({ compacts });
     heap.collected(heapBytes());
     // That was no work of the agent.
-    processorShare();
+    load();
   };
   systemClock.setTimer(CHECK_MS, check);
 }
@@ -72,14 +75,24 @@ function flag(on: string, off: string): (isOn: boolean) => void {
   };
 }
 
-/** Tells how much of the time since its last call was spent. */
-function shareOfTime(spentMs: () => number): () => number {
-  let before = { ms: performance.now(), spentMs: spentMs() };
+/** Returns a function that tells the load since its last call. */
+function loadMeter(): () => Load {
+  const totals = () => ({
+    ms: performance.now(),
+    activeMs: performance.eventLoopUtilization().active,
+    cpuMs: processorMs(),
+    // Node 22 has this counter only from 22.8 on.
+    events: performance.nodeTiming.uvMetricsInfo?.events ?? 0,
+  });
+  let last = totals();
   return () => {
-    const now = { ms: performance.now(), spentMs: spentMs() };
-    const share = (now.spentMs - before.spentMs) / (now.ms - before.ms);
-    before = now;
-    return share;
+    const [before, now] = [last, (last = totals())];
+    const ms = now.ms - before.ms;
+    return {
+      utilization: (now.activeMs - before.activeMs) / ms,
+      cpuShare: (now.cpuMs - before.cpuMs) / ms,
+      ioEvents: ((now.events - before.events) * 1_000) / ms,
+    };
   };
 }
 
