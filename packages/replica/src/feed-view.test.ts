@@ -195,6 +195,7 @@ describe('a partial view', () => {
     await world.settle();
     world.set('b/2', 'x');
     const reached = world.view.atLeast(world.state.machine.revision + 1);
+    await world.settle();
     expect(world.wire.requests.at(-1)).toEqual({ kind: 'await', revision: world.state.machine.revision + 1 });
     world.set('a/2', 'y');
     await world.settle();

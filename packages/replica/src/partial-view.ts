@@ -58,12 +58,17 @@ export class PartialView extends BaseView {
     }
   }
 
-  /** Servers do not send progress for every batch to a partial view: it is requested when a reader waits for it. */
+  /**
+   * Servers do not send progress for every batch to a partial view: it is requested when a reader waits for it. The progress for a
+   * fence comes in the same packet as the fence, so the request waits until that packet has been read.
+   */
   override atLeast(revision: number): Promise<void> | undefined {
     const reached = super.atLeast(revision);
     if (reached && revision > this.awaited) {
       this.awaited = revision;
-      this.reader.send({ kind: 'await', revision });
+      setImmediate(() => {
+        if (revision === this.awaited && revision > this.revision) this.reader.send({ kind: 'await', revision });
+      });
     }
     return reached;
   }

@@ -10,8 +10,8 @@ const ends: (() => unknown)[] = [];
 afterEach(() => Promise.all(ends.splice(0).map((end) => end())));
 
 /** @param isEarlier without the stream */
-async function serve(readFence: StateApi['readFence'], isEarlier = false) {
-  const api = () => ({ readFence }) as StateApi;
+async function serve(readFence: StateApi['readFence'], isEarlier = false, feed?: StateApi['feed']) {
+  const api = () => ({ readFence, feed }) as StateApi;
   const service = new StateService({ api, leaderOnly: api, logger: silentLogger });
   const { readFences, ...others } = service.implementation();
   const streams = { opened: 0, closed: 0 };
@@ -66,6 +66,24 @@ it('asks for each fence anew, on one stream, which ends when nobody asks', async
   pass(5_000);
   await until(() => server.streams.closed === 1);
   expect(await client.readFence()).toEqual(confirmed(4));
+});
+
+it("has the server advance the agent's feed to each new fence", async () => {
+  const [revisions, awaited] = [[5, 5, 8], [] as unknown[]];
+  const feed = (signal: AbortSignal) => ({
+    send: (request: object) => void awaited.push(request),
+    close: () => undefined,
+    [Symbol.asyncIterator]: () => ({
+      next: () => new Promise<never>((end) => signal.addEventListener('abort', () => end({ done: true } as never))),
+    }),
+  });
+  const { client } = connect(await serve(() => confirmed(revisions.shift()!), false, feed));
+  const stream = client.feed(new AbortController().signal);
+  stream.send({ kind: 'await', revision: 0 });
+  await until(() => awaited.length === 1);
+  while (revisions.length > 0) await client.readFence();
+  expect(awaited).toEqual([0, 5, 8].map((revision) => ({ kind: 'await', revision })));
+  stream.close();
 });
 
 it('asks a server of an earlier version with calls', async () => {

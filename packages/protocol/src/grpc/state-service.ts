@@ -19,6 +19,7 @@ import {
 } from '../api/state';
 import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
+import { PartialFeeds, type PartialFeed } from './partial-feeds';
 import { tokenOf } from './permission';
 import { refused, RpcError, toServiceError, unary } from './server';
 import * as wire from './state-wire';
@@ -58,6 +59,7 @@ export interface StateServiceCollaborators {
 /** `state.v1` over gRPC: converts requests, calls the {@link StateApi}, converts results. */
 export class StateService {
   private readonly open = new Set<{ end(): void }>();
+  private readonly partialFeeds = new PartialFeeds();
   private readonly proposing = new Set<ResultBatcher>();
 
   constructor(private readonly collaborators: StateServiceCollaborators) {}
@@ -67,8 +69,7 @@ export class StateService {
       propose: (call) => this.serve(call, (api) => this.propose(call, api)),
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
-      readFences: (call) =>
-        this.serve(call, () => this.inTurn(call, async () => wire.fenceToWire(await this.apiFor(call).readFence()))),
+      readFences: (call) => this.serve(call, () => this.readFences(call)),
       readKeys: (call) =>
         this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), decodedNames(reads)))),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
@@ -154,6 +155,15 @@ export class StateService {
     });
   }
 
+  private readFences(call: Parameters<Service['readFences']>[0]): void {
+    const peer = call.getPeer();
+    this.inTurn(call, async () => {
+      const fence = await this.apiFor(call).readFence();
+      this.partialFeeds.advance(peer, fence);
+      return wire.fenceToWire(fence);
+    });
+  }
+
   /** One request at a time, so a client that does not wait for its answers queues nothing here. */
   private inTurn<Request, Response>(
     call: ServerDuplexStream<Request, Response>,
@@ -186,16 +196,21 @@ export class StateService {
     const stopping = toServiceError(unavailable('the server is stopping'));
     const ending = { end: (): void => void call.emit('error', stopping) };
     this.open.add(ending);
+    const peer = call.getPeer();
+    const partial: PartialFeed = { stream, revision: 0 };
     let resume = (): void => undefined;
     const release = (): void => {
+      this.partialFeeds.remove(peer, partial);
       abort.abort(FEED_ENDED);
       this.open.delete(ending);
       resume();
     };
     call.on('drain', () => resume());
-    call.on('data', (request: Received<StateProto['FeedRequest']>) => {
+    call.on('data', (message: Received<StateProto['FeedRequest']>) => {
       try {
-        stream.send(wire.feedRequestFromWire(request));
+        const request = wire.feedRequestFromWire(message);
+        if (request.kind === 'await' && !abort.signal.aborted) this.partialFeeds.add(peer, partial);
+        stream.send(request);
       } catch (error) {
         release();
         call.emit('error', { code: status.INVALID_ARGUMENT, details: messageOf(error) });
@@ -207,6 +222,7 @@ export class StateService {
     call.on('error', release);
     try {
       for await (const event of stream) {
+        if (event.kind === 'progress') partial.revision = Math.max(partial.revision, event.revision);
         const lastContactMs = event.kind === 'progress' ? (await api.status()).lastContactMs : undefined;
         if (call.write(wire.feedEventToWire(event, lastContactMs)) || abort.signal.aborted) continue;
         await new Promise<void>((resolve) => (resume = resolve));
