@@ -153,10 +153,11 @@ export class CheckRegistry {
     const { definition } = record;
     if (!ttl || !definition)
       return failed(`CheckID ${JSON.stringify(localName(checkId))} does not have associated TTL`);
-    const published = ttl.set(status, output);
-    const expiresAtMs = clock.wallMs() + definition.ttlNs / 1e6;
-    // Not synced to disk: after a crash the check is critical until its next update.
-    await store.ttls.put(checkId, { ...published, expiresAtMs }, { durable: false });
+    const isRenewal = record.state.status === status;
+    const stored = { ...ttl.set(status, output), expiresAtMs: clock.wallMs() + definition.ttlNs / 1e6 };
+    // Not synced to disk: after a crash the check is critical until its next update. Only a new status is worth a wait.
+    if (isRenewal) store.ttls.putSoon(checkId, stored);
+    else await store.ttls.put(checkId, stored, { durable: false });
     return DONE;
   }
 

@@ -58,7 +58,7 @@ export interface AgentStore {
   readonly tenants: RecordStore<{ readonly id: string }>;
 }
 
-export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'remove' | 'load' | 'settled'>;
+export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'putSoon' | 'remove' | 'load' | 'settled'>;
 
 export function openAgentStore(dataDir: string | undefined, logger: Logger): AgentStore {
   if (dataDir === undefined)
@@ -78,5 +78,11 @@ export function openAgentStore(dataDir: string | undefined, logger: Logger): Age
 /** `-dev`: nothing is stored. */
 function inMemory<T>(): RecordStore<T> {
   const nothing = (): Promise<void> => Promise.resolve();
-  return { put: nothing, remove: nothing, settled: nothing, load: () => Promise.resolve(new Map<StoredName, T>()) };
+  return {
+    put: nothing,
+    putSoon: () => undefined,
+    remove: nothing,
+    settled: nothing,
+    load: () => Promise.resolve(new Map<StoredName, T>()),
+  };
 }

@@ -24,6 +24,17 @@ test('records are restored, with any characters in their ids', async () => {
   );
 });
 
+test('writes in the background keep their order with the others, and the last one stays', async () => {
+  const records = open();
+  records.putSoon('a', { step: 1 });
+  void records.remove('a');
+  for (const step of [2, 3]) records.putSoon('a', { step });
+  records.putSoon('b', { step: 1 });
+  await records.put('b', { step: 2 });
+  await records.settled();
+  expect(Object.fromEntries(await open().load())).toEqual({ a: { step: 3 }, b: { step: 2 } });
+});
+
 test('a removed record is not restored', async () => {
   const records = open();
   await records.put('a', {});

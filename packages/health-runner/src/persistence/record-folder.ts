@@ -40,6 +40,8 @@ export class RecordFolder<T> {
   private readonly writing = new Map<string, Promise<void>>();
   /** Hash of the stored content by id: repeated registrations cause no writes. */
   private readonly written = new Map<string, string>();
+  /** The values of {@link putSoon} whose writes have not begun. */
+  private readonly waiting = new Map<string, { value: T }>();
   private readonly folderSync: FolderSync;
 
   constructor(
@@ -53,6 +55,21 @@ export class RecordFolder<T> {
   /** `durable: false` skips the sync, for data whose loss is harmless. */
   put(id: string, value: T, { durable }: { readonly durable: boolean } = { durable: true }): Promise<void> {
     return this.inOrder(id, () => this.write(id, value, durable));
+  }
+
+  /** Writes in the background and without a sync. Of the values that wait for an earlier write, only the last one is written. */
+  putSoon(id: string, value: T): void {
+    const queued = this.waiting.get(id);
+    if (queued) return void (queued.value = value);
+    const next = { value };
+    const written = this.inOrder(id, () => {
+      if (this.waiting.get(id) === next) this.waiting.delete(id);
+      return this.write(id, next.value, false);
+    });
+    this.waiting.set(id, next);
+    written.catch((thrown: unknown) =>
+      this.logger.warn('could not update a file', { path: this.pathOf(id), error: messageOf(thrown) }),
+    );
   }
 
   remove(id: string): Promise<void> {
@@ -109,6 +126,8 @@ export class RecordFolder<T> {
   }
 
   private inOrder(id: string, work: () => Promise<void>): Promise<void> {
+    // A later value must not join a write that comes before this work.
+    this.waiting.delete(id);
     const before = this.writing.get(id) ?? Promise.resolve();
     const mine = before.catch(() => undefined).then(work);
     this.writing.set(id, mine);
