@@ -40,6 +40,7 @@ export {
   enforceAll,
   enforceNamespace,
 } from './enforcement/tenant-access';
+export { canReadTopicName } from './enforcement/topic-access';
 export { may, requirementOf, toList, toRead, toWrite } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';

@@ -12,7 +12,7 @@ export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
 export { ReplicaError } from './topic-leases';
 export { jointPermit } from './tokens/joint-permit';
 export type { Permit } from './tokens/permit';
-export type { Permits } from './tokens/token-topics';
+export type { Permits, PermitUse } from './tokens/token-topics';
 export { Fence } from './state/fence';
 export { askedState } from './state/asked-state';
 export { RequestBudget } from './state/request-budget';

@@ -36,7 +36,7 @@ export class OutageCache {
     const isGzipped = acceptsGzip(call.header('accept-encoding'));
     // A prepared query can sort by the address of its client.
     const key = keyOf(call, 'client', JSON.stringify([query.canonical(NOT_IN_KEY), isGzipped]));
-    const permit = this.permits.get(caller, undefined, true);
+    const permit = this.permits.get(caller, undefined, 'cached');
     return {
       isPreferred: () => this.view.disconnectedMs > 0,
       keep: (answer) => void chain(permit, (granted) => granted && this.keep(key, answer, granted)),

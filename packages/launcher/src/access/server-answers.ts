@@ -65,7 +65,7 @@ export function serverAnswers(
   const follow = async (token: string) => {
     const { permits } = replica();
     // Reads need the remaining room more urgently.
-    return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, false);
+    return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, 'held');
   };
   const reachFence = async (): Promise<void> => {
     const fence = await state.readFence();

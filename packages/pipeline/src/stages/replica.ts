@@ -1,5 +1,5 @@
 import type { Topic } from '@tribune/protocol';
-import { jointPermit, type Permit, type Permits } from '@tribune/replica';
+import { jointPermit, type Permit, type Permits, type PermitUse } from '@tribune/replica';
 import { spansNamespaces, type View } from '@tribune/state-store';
 import { chain } from '../chain';
 import { TO_SERVER } from '../outcome';
@@ -30,7 +30,15 @@ function permitFor({ operation: { caller }, query, options }: Read, permits: Per
   const topics: readonly Topic[] = keys === undefined ? query.topics : [{ kind: 'kvPrefix', prefix: keys }];
   if (topics.length !== 1 && !query.needsServerSettings) return undefined;
   if (query.yieldsRoom && permits.isCrowdedFor?.(caller.token, topics[0])) return undefined;
-  return jointPermit(topics.map((topic) => permits.get(caller, topic, options.cached)));
+  const use = useOf(query, options);
+  return jointPermit(topics.map((topic) => permits.get(caller, topic, use)));
+}
+
+/** A query that neither filters its rows nor requires a permission relies on the server's check of the whole topic. */
+function useOf({ access }: Read['query'], { cached, index, consistency }: Read['options']): PermitUse {
+  if (cached) return 'cached';
+  if (index > 0 || !(access.isFiltered || access.requires)) return 'held';
+  return consistency === 'stale' ? 'stale' : 'once';
 }
 
 /** The result of a blocking query can come to depend on the servers' configuration while it waits. */

@@ -119,3 +119,36 @@ export class TopicLease extends Lease {
     return this.token.isTokenCurrent;
   }
 }
+
+/**
+ * Lets a token read, once, the rows that the agent has for another token. That is no use of the other lease, which would make the
+ * servers report the other token as used.
+ */
+export class BorrowedPermit implements Permit {
+  readonly accessor: string;
+  readonly authorizer: Authorizer;
+  readonly tenant: Grant['tenant'];
+  readonly hasTenants: boolean;
+
+  constructor(
+    private readonly token: TokenLease,
+    private readonly lender: TopicLease,
+  ) {
+    this.accessor = token.accessor;
+    this.authorizer = token.authorizer;
+    this.tenant = token.tenant;
+    this.hasTenants = token.hasTenants;
+  }
+
+  get isCurrent(): boolean {
+    return this.token.isCurrent && this.lender.stage === 'granted';
+  }
+
+  get isTokenCurrent(): boolean {
+    return this.token.isTokenCurrent;
+  }
+
+  hold(ended: () => void): () => void {
+    return this.lender.hold(ended);
+  }
+}

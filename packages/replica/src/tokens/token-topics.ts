@@ -1,8 +1,8 @@
-import { decodeTerms, forbidden } from '@tribune/acl';
+import { canReadTopicName, decodeTerms, forbidden } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
-import { TokenLease, TopicLease, type Permit } from './permit';
+import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
 
 export interface TokenOptions {
   /** Responses name the default policy, so the agent answers only if the server has the same one. */
@@ -18,6 +18,16 @@ export interface Applicant {
   readonly origin: Sender;
 }
 
+/**
+ * How a request uses its permit.
+ *
+ * - `once`: for one response, which the query itself filters by the token. It can borrow rows that the agent has for another token.
+ * - `stale`: the same, but its client will also ask during an outage, so it borrows only if it cannot get a topic of its own.
+ * - `held`: for longer, such as while it waits for a change.
+ * - `cached`: its client relies on it during an outage, so it is kept for an hour.
+ */
+export type PermitUse = 'once' | 'stale' | 'held' | 'cached';
+
 /** The permits of the clients of an agent with access control. */
 export interface Permits {
   /** The current server follows the tokens of clients. */
@@ -25,13 +35,12 @@ export interface Permits {
   /** The latest server has announced this. It stays known during an outage. */
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /**
-   * While the permit is current, the view has all rows of the topic, and the token may read them. Undefined if only a server can
-   * answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
+   * While the permit is current, the view has all rows of the topic, and unless they are borrowed, the token may read them. Undefined
+   * if only a server can answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
    *
    * @param topic undefined for the token alone
-   * @param isCached the client relies on it during an outage, so it is kept for longer
    */
-  get(who: Applicant, topic: Topic | undefined, isCached: boolean): Permit | undefined | Promise<Permit | undefined>;
+  get(who: Applicant, topic: Topic | undefined, use: PermitUse): Permit | undefined | Promise<Permit | undefined>;
   /** Returns whether the permit would be a new one while half of the room is taken. @default never */
   isCrowdedFor?(secret: string, topic?: Topic): boolean;
 }
@@ -69,6 +78,8 @@ export class TokenTopics implements Permits {
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
+  /** One granted lease for each topic and tenant, whose rows other tokens can borrow. */
+  private readonly lenders = new Map<string, TopicLease>();
   private readonly filling = new Set<TopicLease>();
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
@@ -88,16 +99,13 @@ export class TokenTopics implements Permits {
     return this.leases.size;
   }
 
-  get(who: Applicant, topic: Topic | undefined, isCached: boolean): ReturnType<Permits['get']> {
-    const hasRoom = (): boolean => this.size < LEASES_MAX + (isCached ? CACHED_RESERVE : 0);
-    const token = this.tokens.get(who.token) ?? (hasRoom() ? this.askForToken(who) : undefined);
-    const lease =
-      token && topic
-        ? (token.topics.get(topicKey(topic)) ?? (hasRoom() ? this.askForTopic(token, topic) : undefined))
-        : token;
+  get(who: Applicant, topic: Topic | undefined, use: PermitUse): ReturnType<Permits['get']> {
+    const token = this.tokens.get(who.token) ?? (this.hasRoom(use) ? this.askForToken(who) : undefined);
+    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.newTopic(token, topic, use)) : token;
     if (!lease) return undefined;
     if (this.isOffline) throw forbidden('no server can confirm the token, and down_policy is deny');
-    lease.keepMs = Math.max(lease.keepMs, isCached ? CACHED_KEEP_MS : KEEP_MS);
+    if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
+    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS : KEEP_MS);
     const current = (): Permit | undefined => (lease.isCurrent ? lease : undefined);
     return lease.stage === 'asked' ? lease.decided.then(current) : current();
   }
@@ -123,6 +131,7 @@ export class TokenTopics implements Permits {
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
+      this.lenders.set(lenderKey(lease.token, lease.topic), lease);
       lease.settle('granted');
     }
   }
@@ -163,6 +172,24 @@ export class TokenTopics implements Permits {
       if (this.areServed) this.send(lease);
       else this.end(lease);
     }
+  }
+
+  private hasRoom(use: PermitUse): boolean {
+    return this.size < LEASES_MAX + (use === 'cached' ? CACHED_RESERVE : 0);
+  }
+
+  private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
+    const borrowed = use === 'once' || use === 'stale' ? this.borrow(token, topic) : undefined;
+    if (borrowed && use === 'once') return borrowed;
+    return (this.hasRoom(use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
+  }
+
+  /** The lender has the same tenant, so the server would end its lease if this token's reads counted for a rate limit. */
+  private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
+    const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
+    if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
+    token.keepMs = Math.max(token.keepMs, KEEP_MS);
+    return new BorrowedPermit(token, lender);
   }
 
   private askForToken({ token: secret, origin: { node, address } }: Applicant): TokenLease | undefined {
@@ -232,10 +259,15 @@ export class TokenTopics implements Permits {
       return;
     }
     lease.token.topics.delete(topicKey(lease.topic));
+    const key = lease.token.granted && lenderKey(lease.token, lease.topic);
+    if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
     this.filling.delete(lease);
     lease.settle('ended');
     this.feed.replica.unsubscribe(lease.id);
   }
 }
+
+const lenderKey = ({ tenant }: TokenLease, topic: Topic): string =>
+  `${tenant?.partition}/${tenant?.namespace} ${topicKey(topic)}`;
 
 const refusalKey = (secret: string, topic?: Topic): string => JSON.stringify([secret, topic && topicKey(topic)]);

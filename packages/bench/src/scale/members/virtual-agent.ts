@@ -130,7 +130,7 @@ export class VirtualAgent implements Member {
       const permit = await this.view.permits!.get(
         applicant,
         { kind: 'service', service: inDefaultTenant(service) },
-        false,
+        'held',
       );
       if (!permit?.isCurrent) continue;
       this.missingSubscriptions--;

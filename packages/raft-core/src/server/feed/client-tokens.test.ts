@@ -76,8 +76,8 @@ async function scene() {
     put,
     setPolicy,
     setCluster,
-    async permit(topic: Topic, secret = APP, isCached = false) {
-      const permit = view.permits!.get({ token: secret, origin: { node: 'c', address: '' } }, topic, isCached);
+    async permit(topic: Topic, secret = APP, use = 'held') {
+      const permit = view.permits!.get({ token: secret, origin: { node: 'c', address: '' } }, topic, use);
       await settle();
       return permit;
     },
@@ -247,7 +247,7 @@ test('without a server a permit lasts as long as down_policy allows', async () =
 
 test('an unused topic is dropped, one for cached reads later', async () => {
   const { permit, settle } = await scene();
-  const permits = [await permit(prefix('app/a')), await permit(prefix('app/b'), APP, true)];
+  const permits = [await permit(prefix('app/a')), await permit(prefix('app/b'), APP, 'cached')];
   await settle(120_000);
   expect(permits.map((one) => one!.isCurrent)).toEqual([false, true]);
 });
@@ -256,11 +256,11 @@ test('when the replica is full, the topics of cached reads that were idle for lo
   const { view, permit, settle } = await scene();
   const who = { token: APP, origin: { node: 'c', address: '' } };
   const readCached = async (name, length) => {
-    const permits = Array.from({ length }, (_, n) => view.permits.get(who, prefix(`app/${name}-${n}`), true));
+    const permits = Array.from({ length }, (_, n) => view.permits.get(who, prefix(`app/${name}-${n}`), 'cached'));
     await settle(20_000);
     return Promise.all(permits.map(async (one) => one));
   };
-  const held = await permit(prefix('app/held'), APP, true);
+  const held = await permit(prefix('app/held'), APP, 'cached');
   held.hold(() => undefined);
   const [older, newer] = [await readCached('older', 600), await readCached('newer', 1_500)];
   expect(await permit(prefix('app/a'))).toBeUndefined();
@@ -284,4 +284,44 @@ test('a snapshot that has waited for its turn follows the permissions of that ti
   giveTurn();
   const rows = decodeDeltas((await first).value.rows);
   expect(rows.flatMap((delta) => (delta.table === 'kv' ? delta.row.key : []))).toEqual(['app/a']);
+});
+
+describe('a second token', () => {
+  const SECOND = '22222222-aaaa-4bbb-8ccc-000000000009';
+  async function withLender() {
+    const all = await scene();
+    const token = { AccessorID: 'b', SecretID: SECOND, Description: '', Local: false, Policies: [{ ID: 'p' }] };
+    await all.apply({ type: 'entry-set', ...tokenEntry({ ...token, CreateTime: '' }) });
+    await all.permit(undefined, SECOND);
+    await all.permit(prefix('app/a'));
+    return { ...all, read: (use) => all.permit(prefix('app/a'), SECOND, use) };
+  }
+
+  test('borrows a topic without keeping it, and then gets its own', async () => {
+    const { read, receivedKeys, settle } = await withLender();
+    for (let second = 0; second <= 50; second += 10) {
+      expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
+      await settle(10_000);
+    }
+    expect(receivedKeys()).toEqual(['app/a']);
+    await settle(20_000);
+    expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
+    expect(receivedKeys()).toEqual(['app/a', 'app/a']);
+  });
+
+  test('gets its own topic for stale reads, and borrows one during an outage', async () => {
+    const connected = await withLender();
+    await connected.read('stale');
+    expect(connected.receivedKeys()).toEqual(['app/a', 'app/a']);
+    const { reconnect, read } = await withLender();
+    await reconnect(async () => expect(await read('stale')).toMatchObject({ accessor: 'b', isCurrent: true }));
+  });
+
+  test('borrows nothing when reads count for a rate limit', async () => {
+    const { read, server, settle } = await withLender();
+    const borrowed = await read('once');
+    server.countsReads = true;
+    await settle(6_000);
+    expect([borrowed.isCurrent, await read('once')]).toEqual([false, undefined]);
+  });
 });

@@ -1,4 +1,4 @@
-import { canReadCatalog, canReadRow, may, toRead, type Authorizer, type Grant } from '@tribune/acl';
+import { canReadCatalog, canReadRow, canReadTopicName, type Authorizer, type Grant } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
@@ -84,7 +84,7 @@ export class ClientTokens {
     const { tables } = this.source.view;
     if (!token || !this.isUnchanged(token) || this.withholds(id, topic) || !isCopied(tables, topic)) return false;
     const { authorizer } = token.grant;
-    return readsName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
+    return canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
   }
 
   mayRead(id: number, deltas: readonly Delta[]): boolean {
@@ -108,13 +108,6 @@ export class ClientTokens {
     if (token.grant.lacksPlace) token.grant.usedFrom?.(token.place);
     return true;
   }
-}
-
-/** A forbidden name is refused even without rows, or the latency of a response would tell whether it has some. */
-function readsName(authorizer: Authorizer, topic: Topic): boolean {
-  if (topic.kind === 'kvPrefix') return may(authorizer, toRead.key(topic.prefix));
-  if (topic.kind === 'service') return may(authorizer, toRead.service(topic.service));
-  return topic.kind !== 'node' || may(authorizer, toRead.node(topic.node));
 }
 
 /** Many tokens may read all nodes and services. Listing a service's instances for them would slow down every reconnection. */
