@@ -1,0 +1,70 @@
+import { execFileSync } from 'node:child_process';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { AgentUnderTest } from '../agents/agent';
+import { TRIBUNE } from '../agents/comparison';
+
+export interface SecuredCluster {
+  readonly servers: readonly AgentUnderTest[];
+  readonly clients: readonly AgentUnderTest[];
+}
+
+export const DNS_TOKEN = randomUUID();
+const SERVER_PORTS = [25_700, 25_710, 25_720];
+const CLIENT_PORTS = [25_730, 25_740, 25_750];
+
+/**
+ * Starts three servers and three client agents with default-deny ACLs, TLS and encrypted gossip. Requests without a token use
+ * the management token, which is for the setup alone.
+ *
+ * @param started gets each agent that runs, also if another one fails to start
+ */
+export async function startSecuredCluster(
+  program: string,
+  directory: string,
+  started: AgentUnderTest[],
+): Promise<SecuredCluster> {
+  const [node = '', ...words] = TRIBUNE.split(' ');
+  for (const command of ['tls ca create', 'tls cert create -server', 'tls cert create -client'])
+    execFileSync(node, [...words, ...command.split(' ')], { cwd: directory, stdio: 'ignore' });
+  const secrets = { management: randomUUID(), gossip: randomBytes(32).toString('base64') };
+  const start = (ports: readonly number[], role: Role): Promise<AgentUnderTest[]> =>
+    Promise.all(
+      ports.map(async (port) => {
+        const settings = settingsOf(role, directory, secrets);
+        const agent = await AgentUnderTest.start(`${role}-${port}`, program, directory, port, settings);
+        started.push(agent);
+        return agent;
+      }),
+    );
+  return { servers: await start(SERVER_PORTS, 'server'), clients: await start(CLIENT_PORTS, 'client') };
+}
+
+type Role = 'server' | 'client';
+
+function settingsOf(role: Role, directory: string, secrets: Record<'management' | 'gossip', string>): object {
+  const { management, gossip } = secrets;
+  const isServer = role === 'server';
+  const tokens = { default: management, agent: management, dns: DNS_TOKEN };
+  return {
+    server: isServer,
+    bootstrap_expect: isServer ? SERVER_PORTS.length : 0,
+    retry_join: SERVER_PORTS.map((port) => `127.0.0.1:${port + 2}`),
+    retry_interval: '1s',
+    encrypt: gossip,
+    acl: {
+      enabled: true,
+      default_policy: 'deny',
+      tokens: { ...tokens, ...(isServer && { initial_management: management }) },
+    },
+    tls: {
+      defaults: {
+        ca_file: join(directory, 'consul-agent-ca.pem'),
+        cert_file: join(directory, `dc1-${role}-consul-0.pem`),
+        key_file: join(directory, `dc1-${role}-consul-0-key.pem`),
+        verify_outgoing: true,
+      },
+      internal_rpc: { verify_incoming: true, verify_server_hostname: true },
+    },
+  };
+}
