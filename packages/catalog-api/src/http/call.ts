@@ -75,6 +75,7 @@ export class Call implements Operation<Reply> {
   /** A server gets this body if the request is handed over after it has been read. */
   bodyRead: Buffer | undefined;
   private aborter: AbortController | undefined;
+  private ownSubject: string | undefined;
   private ownTenant: Tenant | undefined;
   private reader: Reader | undefined;
 
@@ -115,6 +116,10 @@ export class Call implements Operation<Reply> {
   }
 
   get subject(): string {
+    return (this.ownSubject ??= this.newSubject());
+  }
+
+  private newSubject(): string {
     const { layout, path, query, headers } = this;
     const target = `${layout[0]}${this.hasTenants ? '+' : '-'}${path.length}:${path}${query.canonical(TRANSPORT_PARAMETERS)}`;
     const { 'x-consul-partition': partition, 'x-consul-namespace': namespace } = headers;

@@ -7,6 +7,9 @@ type Headers = OutgoingHttpHeaders | OutgoingHttpHeader[];
 
 /** A response of an {@link HttpServer}, which can also be sent as bytes that contain its headers. */
 export class HttpResponse<Request extends IncomingMessage = IncomingMessage> extends ServerResponse<Request> {
+  private isHeld = false;
+  private held: Buffer | undefined;
+
   /** The server is stopping: the response has `Connection: close`. */
   protected get isLast(): boolean {
     return false;
@@ -40,8 +43,19 @@ export class HttpResponse<Request extends IncomingMessage = IncomingMessage> ext
     );
   }
 
+  /** An encoded response waits until {@link release}. */
+  hold(): void {
+    this.isHeld = true;
+  }
+
+  release(): void {
+    this.isHeld = false;
+    if (this.held) this.sendEncoded(this.held);
+  }
+
   /** Sends headers and body. Node's server continues with the next request on the connection at `finish`. */
   sendEncoded(bytes: Buffer): void {
+    if (this.isHeld) return void (this.held = bytes);
     this.socket!.write(bytes, (error) => {
       if (!error) this.emit('finish');
     });

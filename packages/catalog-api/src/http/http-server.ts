@@ -204,8 +204,8 @@ export class HttpServer implements Startable {
     });
     server.timeout = 0;
     server.on(connected, admit);
-    server.on('request', (_request, response) => this.batch.add(response));
-    server.on('checkContinue', (_request, response) => this.batch.add(response));
+    server.on('request', (_request, response) => this.batch.add(response as HttpResponse));
+    server.on('checkContinue', (_request, response) => this.batch.add(response as HttpResponse));
     server.on('dropRequest', (_request, socket) => socket.destroy());
     server.on('clientError', (error: ParserError, socket) => {
       this.batch.flush();

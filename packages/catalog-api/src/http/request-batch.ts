@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { HttpResponse } from './http-response';
 
 type Dispatch = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -8,13 +9,14 @@ const REQUESTS_MAX = 128;
 /**
  * Dispatches the requests that arrive in one turn of the event loop together, in their order. Alternating between the kernel, the
  * parser and the pipeline for each one keeps the CPU's caches cold, and nearly doubles the time of a cached read under load.
+ * Their encoded responses are sent together, too, so that a client with many connections is woken once.
  */
 export class RequestBatch {
-  private requests: ServerResponse[] = [];
+  private requests: HttpResponse[] = [];
 
   constructor(private readonly dispatch: Dispatch) {}
 
-  add(response: ServerResponse): void {
+  add(response: HttpResponse): void {
     const size = this.requests.push(response);
     if (size === 1) setImmediate(this.flush);
     else if (size >= REQUESTS_MAX) this.flush();
@@ -25,6 +27,10 @@ export class RequestBatch {
     const { requests } = this;
     if (requests.length === 0) return;
     this.requests = [];
-    for (const response of requests) this.dispatch(response.req, response);
+    for (const response of requests) {
+      response.hold();
+      this.dispatch(response.req, response);
+    }
+    for (const response of requests) response.release();
   };
 }

@@ -20,23 +20,22 @@ export function failWithoutServers(
   };
 }
 
-/** The same object, except that the named methods reject while there is no server. */
+/** The same object, except that the named methods reject while there is no server. A `Proxy` would slow down every request. */
 function checked<T extends object>(target: T, names: readonly (keyof T)[], hasServers: () => boolean): T {
-  const methods = new Map<keyof T, unknown>();
-  const methodOf = (name: keyof T, value: (...args: unknown[]) => unknown): unknown => {
-    const method = value.bind(target);
-    if (!names.includes(name)) return method;
-    return (...args: unknown[]) => (hasServers() ? method(...args) : Promise.reject(noServer()));
+  const describe = (name: keyof T): PropertyDescriptor => {
+    const value = target[name];
+    if (typeof value !== 'function') return { get: () => target[name] };
+    const method = value.bind(target) as (...args: unknown[]) => unknown;
+    if (!names.includes(name)) return { value: method };
+    return { value: (...args: unknown[]) => (hasServers() ? method(...args) : Promise.reject(noServer())) };
   };
-  return new Proxy(target, {
-    get(_, key) {
-      const name = key as keyof T;
-      const value = target[name];
-      if (typeof value !== 'function') return value;
-      if (!methods.has(name)) methods.set(name, methodOf(name, value as (...args: unknown[]) => unknown));
-      return methods.get(name);
-    },
-  });
+  const members = membersOf(target).map((name) => [name, { ...describe(name as keyof T), enumerable: true }] as const);
+  return Object.create(Object.prototype, Object.fromEntries(members)) as T;
 }
+
+const membersOf = (object: object | null): string[] =>
+  object === null || object === Object.prototype
+    ? []
+    : [...Object.getOwnPropertyNames(object), ...membersOf(Object.getPrototypeOf(object) as object | null)];
 
 const noServer = (): ReplicaError => new ReplicaError({ code: 'REPLICA_UNREACHABLE' }, 'no server is known');

@@ -13,8 +13,12 @@ export class Query {
     if (raw === '') return Query.EMPTY;
     if (raw.includes(';')) return undefined;
     const pairs: string[] = [];
-    for (const part of raw.split('&')) {
-      if (part === '') continue;
+    // `split` takes longer than all the rest, because V8 leaves it to its runtime.
+    for (let start = 0, end = 0; start < raw.length; start = end + 1) {
+      end = raw.indexOf('&', start);
+      if (end < 0) end = raw.length;
+      if (end === start) continue;
+      const part = raw.slice(start, end);
       const at = part.indexOf('=');
       const key = unescape(at < 0 ? part : part.slice(0, at));
       const value = at < 0 ? '' : unescape(part.slice(at + 1));
