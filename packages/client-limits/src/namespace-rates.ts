@@ -1,15 +1,13 @@
-import { NAMESPACE, namespaceEntryName, TENANCY, type Namespace } from '@tribune/model';
-import { hasTenants, type DeltaOf, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { NAMESPACE, namespaceEntryName, namespaceOfEntry, TENANCY } from '@tribune/model';
+import { namespaceOf, type DeltaOf, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 
 /** The request rates in the quotas of namespaces. */
 export class NamespaceRates {
   private readonly rates = new Map<string, number>();
-  /** The entry of the namespace `default` stays when the switch is turned off. */
-  private hasTenants = false;
 
   get isEmpty(): boolean {
-    return this.rates.size === 0 || !this.hasTenants;
+    return this.rates.size === 0;
   }
 
   rateOf(tenant: Tenant): number | undefined {
@@ -17,21 +15,19 @@ export class NamespaceRates {
   }
 
   read(tables: ReadTables): void {
-    this.hasTenants = hasTenants(tables);
     this.rates.clear();
-    for (const row of tables.entries.ofKind(NAMESPACE)) this.put(row);
+    for (const row of tables.entries.ofKind(NAMESPACE)) this.update(row, tables);
   }
 
-  take({ op, row }: DeltaOf<'entries'>, tables: ReadTables): void {
-    if (row.kind === TENANCY.kind) this.hasTenants = hasTenants(tables);
-    if (row.kind !== NAMESPACE) return;
-    this.rates.delete(row.name);
-    if (op === 'put') this.put(row);
+  take({ row }: DeltaOf<'entries'>, tables: ReadTables): void {
+    if (row.kind === TENANCY.kind) this.read(tables);
+    else if (row.kind === NAMESPACE) this.update(row, tables);
   }
 
-  private put({ name, value }: EntryRow): void {
-    const rate = (JSON.parse(value) as Namespace).Quota?.RequestsPerSecond;
+  private update({ name }: EntryRow, tables: ReadTables): void {
+    const rate = namespaceOf(tables, namespaceOfEntry(name))?.Quota?.RequestsPerSecond;
     if (rate) this.rates.set(name, rate);
+    else this.rates.delete(name);
   }
 }
 

@@ -21,7 +21,6 @@ export function groupNamed(entries: Entries, partition: string, name: string): G
 
 /** Services of the partition that have no resolver are redirected to this group. */
 export function defaultGroup(entries: Entries, partition: string): Group | undefined {
-  if (entries.hasTenants === false) return undefined;
   const isDefault = (one: SamenessGroup): boolean => one.DefaultForFailover && partitionOfName(one.Name) === partition;
   const entry = entries.ofKind(samenessGroup).find(isDefault);
   return entry && groupOf(entry);

@@ -93,7 +93,7 @@ export const EXPORT_KINDS: readonly string[] = [exportedServices.kind, samenessG
 
 export const ENTRY_TOPICS = KIND_NAMES.map((of) => ({ kind: 'entries', of }) as const);
 
-/** Without tenants, entries of these kinds decide whether one service may connect to another. */
+/** Within a partition, entries of these kinds decide whether one service may connect to another. */
 export const INTENTION_TOPICS = [serviceIntentions, serviceDefaults, samenessGroup].map(
   ({ kind }) => ({ kind: 'entries', of: kind }) as const,
 );

@@ -190,3 +190,11 @@ describe('random policies', () => {
     }
   });
 });
+
+test.each(['event', 'query'])('a %s cannot borrow the permission of another name by looking qualified', (resource) => {
+  const authorizer = of(`${resource} "deploy" { policy = "write" }`);
+  const name = qualify(team, 'deploy');
+  expect(authorizer.allows(resource, 'write', 'deploy')).toBe(true);
+  expect(authorizer.allows(resource, 'write', name)).toBe(false);
+  expect(authorizer.explain({ resource, permission: 'write', name }).isAllowed).toBe(false);
+});

@@ -59,7 +59,7 @@ export class TenantAuthorizer implements Authorizer {
   }
 
   allows(resource: Resource, permission: Permission, name: StoredName = ''): boolean {
-    if (!isQualified(name)) return this.inDefault.allows(resource, permission, name);
+    if (!hasTenant(resource, name)) return this.inDefault.allows(resource, permission, name);
     return this.deciding(resource, permission, name).allows(resource, permission, localName(name));
   }
 
@@ -81,7 +81,8 @@ export class TenantAuthorizer implements Authorizer {
   }
 
   explain({ resource, permission, name }: Requirement): Explanation {
-    return this.deciding(resource, permission, name).explain({ resource, permission, name: localName(name) });
+    const local = hasTenant(resource, name) ? localName(name) : name;
+    return this.deciding(resource, permission, name).explain({ resource, permission, name: local });
   }
 
   /** A name in all namespaces needs the permission in each, except that one is enough to read the intentions for all. */
@@ -119,6 +120,10 @@ export class TenantAuthorizer implements Authorizer {
     });
   }
 }
+
+/** Events and prepared queries belong to no tenant, so their names count whole, whatever they begin with. */
+const hasTenant = (resource: Resource, name: StoredName): boolean =>
+  isQualified(name) && LEVELS[resource] !== 'cluster';
 
 type Decisions = Pick<PolicyAuthorizer, 'allows' | 'allowsAll' | 'allowsAny' | 'allowsKeyTree' | 'explain'>;
 

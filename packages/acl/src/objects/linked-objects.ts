@@ -36,7 +36,7 @@ export function linkedObjects(tables: ReadTables, privileges: LinkedPrivileges):
 
 /** Returns the privileges that all tokens of a namespace get. They belong to the namespace `default` of its partition. */
 export function namespaceDefaults(tables: ReadTables, of: Tenant): LinkedPrivileges {
-  const defaults = hasTenants(tables) ? namespaceOf(tables, of)?.ACLs : undefined;
+  const defaults = namespaceOf(tables, of)?.ACLs;
   const { partition: Partition, namespace: Namespace } = tenant(of.partition);
   return { Partition, Namespace, Policies: linksOf(defaults?.PolicyDefaults), Roles: linksOf(defaults?.RoleDefaults) };
 }

@@ -1,6 +1,5 @@
-import { DEFAULT_TENANT, isUnder, type StoredName } from '@tribune/tenancy';
-import { hasTenants } from '../queries/tenancy';
-import { namesOneTenant } from '../tables/key-prefix';
+import { DEFAULT_TENANT, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
+import { isKeyUnder, namesOneTenant } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { TombstoneReapCommand } from './command';
 import type { KvEffect, Outcome } from './outcome';
@@ -23,13 +22,14 @@ export function deleteIfUnchanged(txn: Transaction, key: StoredName, index: numb
 
 /** One tombstone for the whole tree replaces the older ones below it. */
 export function deleteTree(txn: Transaction, prefix: StoredName): void {
-  const isSeparated = hasTenants(txn.read);
-  if (isSeparated && !namesOneTenant(prefix)) return;
-  const removed = isSeparated && prefix === '' ? txn.removeKeysOf(DEFAULT_TENANT) : txn.removeKeys(prefix);
+  const { read } = txn;
+  if (!namesOneTenant(read, prefix)) return;
+  const sparesQualified = prefix === '' && !isKeyUnder(read, prefix, QUALIFIED_RANGE[0]);
+  const removed = sparesQualified ? txn.removeKeysOf(DEFAULT_TENANT) : txn.removeKeys(prefix);
   if (removed === 0) return;
   txn.touch('kv');
-  for (const row of txn.read.tombstones.withPrefix(prefix))
-    if (!isSeparated || isUnder(prefix, row.key)) txn.remove('tombstones', row);
+  for (const row of read.tombstones.withPrefix(prefix))
+    if (isKeyUnder(read, prefix, row.key)) txn.remove('tombstones', row);
   addTombstone(txn, prefix, true);
 }
 

@@ -1,6 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
-import { DEFAULT_TENANT, isInTenant, type StoredName } from '@tribune/tenancy';
-import { hasTenants } from '../queries/tenancy';
+import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
+import { isNameIn } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { KvEffect } from './outcome';
 import { storeEntry, type KvWrite } from './kv-set';
@@ -28,7 +28,7 @@ export function lockEntry(txn: Transaction, write: KvWrite, session: string): Kv
 /** A session locks only keys of its own tenant. For other keys it does not exist. */
 function holderFor({ read }: Transaction, key: StoredName, id: string): string | undefined {
   const session = read.sessions.get(id);
-  return session && (isInTenant(session.tenant ?? DEFAULT_TENANT, key) || !hasTenants(read)) ? session.id : undefined;
+  return session && isNameIn(read, session.tenant ?? DEFAULT_TENANT, key) ? session.id : undefined;
 }
 
 export function unlockEntry(txn: Transaction, write: KvWrite, session: string): KvEffect {

@@ -1,6 +1,7 @@
 import { quoteGo } from '@tribune/http-api';
 import { indexedNode, isLeasedNode, SERF_HEALTH_CHECK_ID, type Node } from '@tribune/model';
-import { tenantOf, type StoredName } from '@tribune/tenancy';
+import type { StoredName } from '@tribune/tenancy';
+import { ownerOfName } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck } from './check';
 import type { CoordinateUpdateCommand, Unindexed } from './command';
@@ -11,7 +12,6 @@ import { deleteService } from './service';
 import { touchInstancesOn } from './service-indexes';
 import { destroySession } from './session';
 import type { Outcome } from './outcome';
-import { hasTenants } from '../queries/tenancy';
 
 /**
  * Creates or updates a node. A known id with another name renames the node: the old name and everything on it are
@@ -39,7 +39,7 @@ export function ensureNode(txn: Transaction, node: Unindexed<Node>): string | un
 
 /** A node is never renamed into another partition: that would remove it from its own. */
 export const isElsewhere = ({ read }: Transaction, known: Node, given: Pick<Node, 'node'>): boolean =>
-  tenantOf(known.node).partition !== tenantOf(given.node).partition && hasTenants(read);
+  ownerOfName(read, known.node).partition !== ownerOfName(read, given.node).partition;
 
 /** An agent with this name would remove the instances that it does not know. */
 const isSynthetic = (node: Node | undefined): boolean => node?.id === '' && node.meta?.['synthetic-node'] === 'true';

@@ -4,12 +4,12 @@ import {
   isDefaultTenant,
   qualify,
   tenantNameProblem,
-  tenantOf,
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { sessionChecks } from '../tables/sessions';
+import { ownerOfName } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { LockDelayExpireCommand, Unindexed } from './command';
 import { deleteEntriesOf } from './entry-delete';
@@ -44,9 +44,10 @@ function withChecksOfTenant({ read: { checks } }: Transaction, session: Unindexe
 }
 
 function tenantProblem({ read }: Transaction, { tenant, node }: Unindexed<Session>): string | undefined {
-  if (!hasTenants(read)) return tenant ? 'Namespaces are not enabled' : undefined;
+  if (tenant && !hasTenants(read)) return 'Namespaces are not enabled';
   if (tenant && !isStorable(tenant)) return 'Invalid namespace or partition of the session';
-  return tenantOf(node).partition === (tenant ?? DEFAULT_TENANT).partition ? undefined : 'Missing node registration';
+  const { partition } = tenant ?? DEFAULT_TENANT;
+  return ownerOfName(read, node).partition === partition ? undefined : 'Missing node registration';
 }
 
 const isStorable = (tenant: Tenant): boolean =>

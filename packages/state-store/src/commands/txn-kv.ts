@@ -1,8 +1,7 @@
 import { quoteGo } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
-import { tenantOf, type StoredName } from '@tribune/tenancy';
-import { hasTenants } from '../queries/tenancy';
-import { namesOneTenant } from '../tables/key-prefix';
+import type { StoredName } from '@tribune/tenancy';
+import { namesOneTenant, ownerOfName } from '../tenancy/stored-names';
 import { inTenant } from '../tenancy/tenant-tables';
 import type { Transaction } from '../transaction/transaction';
 import type { KvOperation, KvTxnRead } from './command';
@@ -71,12 +70,10 @@ function runRead(txn: Transaction, read: KvTxnRead, rowsMax: number): OperationE
   }
 }
 
-function treeResults(txn: Transaction, prefix: StoredName, rowsMax: number): readonly TxnResult[] {
+function treeResults({ read }: Transaction, prefix: StoredName, rowsMax: number): readonly TxnResult[] {
   const results: TxnResult[] = [];
-  const isSeparated = hasTenants(txn.read);
-  if (isSeparated && !namesOneTenant(prefix)) return results;
-  const { kv } = isSeparated ? inTenant(txn.read, tenantOf(prefix)) : txn.read;
-  kv.eachWithPrefix(prefix, (entry) => {
+  if (!namesOneTenant(read, prefix)) return results;
+  inTenant(read, ownerOfName(read, prefix)).kv.eachWithPrefix(prefix, (entry) => {
     results.push({ kind: 'kv', entry, withValue: true });
     return results.length <= rowsMax;
   });

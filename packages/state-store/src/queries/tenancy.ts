@@ -32,10 +32,10 @@ export function partitionOf({ entries }: Entries, name: string): Partition | und
   return name === DEFAULT_NAME ? { Description: 'Builtin Default Partition' } : undefined;
 }
 
-/** Returns undefined if the namespace does not exist. */
+/** Returns undefined if the namespace does not exist. The entry of `default` outlasts tenancy, but has no effect without it. */
 export function namespaceOf(tables: Entries, tenant: Tenant): Namespace | undefined {
   const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
-  if (row) return valueOf(row);
+  if (row && (row.name !== DEFAULT_NAME || hasTenants(tables))) return valueOf(row);
   const isBuiltIn = tenant.namespace === DEFAULT_NAME && partitionOf(tables, tenant.partition) !== undefined;
   return isBuiltIn ? { Description: 'Builtin Default Namespace' } : undefined;
 }

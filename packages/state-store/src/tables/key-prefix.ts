@@ -30,7 +30,3 @@ export function plainPrefixes(prefix: StoredName): readonly StoredName[] {
     partitionPrefix(partition),
   ];
 }
-
-/** A prefix that ends within the qualifier would be authorized for the default tenant, and match the keys of others. */
-export const namesOneTenant = (prefix: StoredName): boolean =>
-  !isQualified(prefix) || (localName(prefix) !== prefix && !spansNamespaces(prefix));

@@ -1,9 +1,7 @@
 import type { Topic } from '@tribune/protocol';
-import { isDefaultTenant } from '@tribune/tenancy';
-import { hasTenants } from '../queries/tenancy';
 import type { ReadTables } from '../tables/tables';
-import { tenantOfRow } from '../tenancy/row-tenant';
-import type { Delta } from './delta';
+import { isKeyUnder } from '../tenancy/stored-names';
+import type { Delta, TombstoneRow } from './delta';
 import { ServiceMembership } from './service-membership';
 import { isIndexOf, isRowOf } from './topics';
 
@@ -42,8 +40,8 @@ export class TopicFilter {
   private rowsOf(tables: ReadTables, deltas: readonly Delta[]): Delta[] {
     const { topic } = this;
     if (topic.kind === 'service') return this.membership!.next(tables, deltas);
-    const rows = deltas.filter((delta) => isRowOf(topic, delta));
-    const isOfDefault = topic.kind === 'kvPrefix' && topic.prefix === '' && hasTenants(tables);
-    return isOfDefault ? rows.filter((delta) => isDefaultTenant(tenantOfRow(delta))) : rows;
+    const isOwn = ({ row }: Delta): boolean =>
+      topic.kind !== 'kvPrefix' || topic.prefix !== '' || isKeyUnder(tables, '', (row as TombstoneRow).key);
+    return deltas.filter((delta) => isRowOf(topic, delta) && isOwn(delta));
   }
 }

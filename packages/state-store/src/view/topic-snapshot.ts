@@ -1,10 +1,10 @@
 import type { Topic } from '@tribune/protocol';
-import { DEFAULT_TENANT, isQualified, lowerCased, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_TENANT, lowerCased, type StoredName } from '@tribune/tenancy';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
-import { hasTenants } from '../queries/tenancy';
 import { allRows } from '../snapshot/chunks';
 import { serviceIndexName } from '../tables/indexes';
 import type { ReadTables, Tables } from '../tables/tables';
+import { isKeyUnder } from '../tenancy/stored-names';
 import { inTenant } from '../tenancy/tenant-tables';
 import type { Delta, Rows, TableName } from './delta';
 import { indexNamesOf, isCheckNamed, isIndexOf } from './topics';
@@ -56,11 +56,9 @@ function* indexRows(tables: ReadTables, topic: Exclude<Topic, { kind: 'all' }>):
 
 /** The empty prefix covers only the default tenant. */
 function* keyRows(tables: ReadTables, prefix: StoredName): Generator<Delta> {
-  const isOfDefault = prefix === '' && hasTenants(tables);
-  const tombstones = tables.tombstones.withPrefix(prefix);
-  yield* puts('tombstones', tables.tombstones.treesAbove(prefix));
-  yield* puts('tombstones', isOfDefault ? tombstones.filter(({ key }) => !isQualified(key)) : tombstones);
-  yield* puts('kv', (isOfDefault ? inTenant(tables, DEFAULT_TENANT) : tables).kv.withPrefix(prefix));
+  const tombstones = tables.tombstones.withPrefix(prefix).filter(({ key }) => isKeyUnder(tables, prefix, key));
+  yield* puts('tombstones', [...tables.tombstones.treesAbove(prefix), ...tombstones]);
+  yield* puts('kv', (prefix === '' ? inTenant(tables, DEFAULT_TENANT) : tables).kv.withPrefix(prefix));
 }
 
 function* nodeRows(tables: ReadTables, name: StoredName): Generator<Delta> {

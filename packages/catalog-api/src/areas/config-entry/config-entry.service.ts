@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { canReadEntry, enforceEntryRead, type Grant } from '@tribune/acl';
-import { isListedIn, KIND_NAMES, kindNamed, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
+import { KIND_NAMES, kindNamed, listedScope, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_WATCHES, entryJson, type StoredEntries } from '@tribune/config-entry/stored-entries';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
-import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { entries, isNameIn, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { shownName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import { RowMemo } from '../../http/answers/row-memo';
@@ -37,7 +37,7 @@ export class ConfigEntryService {
     grant: Grant,
     hasTenants: boolean,
   ): Evaluated {
-    const all = (kind === '' ? KIND_NAMES : [kind]).flatMap((one) => listed(tables, { kind: one, tenant }, hasTenants));
+    const all = (kind === '' ? KIND_NAMES : [kind]).flatMap((one) => listed(tables, { kind: one, tenant }));
     const rows = all.filter((row) => canReadEntry(grant.authorizer, row));
     const toList = (kept: readonly EntryRow[]) =>
       ({ kind: 'list', rows: kept, encode: entryRows.encoder(hasTenants) }) as const;
@@ -115,10 +115,8 @@ export class ConfigEntryService {
   }
 }
 
-function listed(tables: ReadTables, { kind, tenant }: EntryList, hasTenants: boolean): readonly EntryRow[] {
-  const rows = entries(tables, kind).value;
-  return hasTenants ? rows.filter(({ name }) => isListedIn(requireKind(kind), tenant, name)) : rows;
-}
+const listed = (tables: ReadTables, { kind, tenant }: EntryList): readonly EntryRow[] =>
+  entries(tables, kind).value.filter(({ name }) => isNameIn(tables, listedScope(requireKind(kind), tenant), name));
 
 function refuseManaged({ refusal }: Kind): void {
   if (refusal !== undefined) throw new HttpError(403, refusal);

@@ -21,8 +21,8 @@ import {
 import { intentionRecord, intentionRequest, quoteGo } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { malformedUuid, type ReadTables } from '@tribune/state-store';
-import { isInTenant, localName, type Local, type StoredName } from '@tribune/tenancy';
+import { isNameIn, malformedUuid, type ReadTables } from '@tribune/state-store';
+import { localName, type Local, type StoredName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
@@ -57,8 +57,8 @@ export class IntentionController {
   list(call: Call): Answering | Promise<Answering> {
     readOptions(call, 0);
     const filter = RowFilter.of(call.query.get('filter'), intentionRecord, call.hasTenants);
-    const evaluate = (entries: StoredEntries, grant: Grant): Answered => {
-      const isListed = (name: StoredName): boolean => !call.hasTenants || isInTenant(call.tenant, name);
+    const evaluate = (entries: StoredEntries, grant: Grant, tables: ReadTables): Answered => {
+      const isListed = (name: StoredName): boolean => isNameIn(tables, call.tenant, name);
       const stored = listIntentions(entries.stored(serviceIntentions).filter(({ entry }) => isListed(entry.Name)));
       const all = stored.filter((one) => readsIntention(grant, one));
       const isFiltered = (): boolean => all.length < stored.length;
@@ -193,14 +193,14 @@ export class IntentionController {
     call: Call,
     family: ReadSpec['family'],
     access: ReadAccess,
-    answer: (entries: StoredEntries, grant: Grant) => Answered,
+    answer: (entries: StoredEntries, grant: Grant, tables: ReadTables) => Answered,
     spec: Partial<ReadSpec> = {},
   ): Answering | Promise<Answering> {
     if (!this.options.connect) throw connectDisabled();
     const evaluate = (tables: ReadTables, grant: Grant): Evaluated => ({
       index: entriesIndex(tables),
       watch: ENTRY_WATCHES,
-      ...answer(new StoredEntries(tables), grant),
+      ...answer(new StoredEntries(tables), grant, tables),
     });
     return this.reads.serve(call, { topics: ENTRY_TOPICS, access, family, evaluate, ...spec });
   }

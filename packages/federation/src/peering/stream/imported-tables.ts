@@ -1,6 +1,6 @@
 import { PEER_EXPORTS } from '@tribune/model';
-import { hasTenants, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
-import { DEFAULT_TENANT, isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
+import { isNameIn, latestEntryIndex, Tables, type ReadTables, type WatchKey } from '@tribune/state-store';
+import { DEFAULT_TENANT, type StoredName, type Tenant } from '@tribune/tenancy';
 import { storedSidecarOf } from './imports';
 import { importedInstances, importedNames, instancesKind } from './imported-rows';
 
@@ -20,7 +20,7 @@ export function importedTables(
   const names =
     typeof wanted === 'string'
       ? [wanted]
-      : (importedNames(tables, peer) ?? []).filter((name) => !hasTenants(tables) || isInTenant(wanted, name));
+      : (importedNames(tables, peer) ?? []).filter((name) => isNameIn(tables, wanted, name));
   const found = new Tables();
   const services = names.flatMap((name) => [name, storedSidecarOf(name)]);
   for (const { node, service: instance, checks } of services.flatMap((name) => importedInstances(tables, peer, name))) {
