@@ -48,6 +48,7 @@ export function testPipeline({ viewParts = {}, random = seededRandom(1), ...sett
   const reads = new Reads({ ...catalogApiDefaults, nodeName: 'n' }, view, parking, resources, random);
   const access = NO_ACCESS_CONTROL;
   const run = createPipeline({ datacenter: 'dc1', leaderHoldMs: 0, state, view, access, clock, random, ...settings });
-  const read = async (query, spec) => run(httpCall('GET /v1/kv/{key}', query, (call) => reads.serve(call, spec)));
+  const read = async (query, spec, operation = 'GET /v1/kv/{key}') =>
+    run(httpCall(operation, query, (call) => reads.serve(call, spec)));
   return { clock, state, run, read };
 }

@@ -12,64 +12,75 @@ async function send(to: TestAgent, token: string, path: string, method = 'GET', 
   return { status: response.status, text: await response.text() };
 }
 
-test('an application in the mesh gets its roots and current decisions from its agent while no server is up', async () => {
-  const server = new TestAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
-  await server.agent.start();
-  const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
-  // The server's policy applies, during the outage as before it.
-  const client = new TestAgent(
-    `${acl('')} default_intention_policy = "allow"`,
-    '-dev',
-    '-server=false',
-    '-node=client',
-    join,
-  );
-  await client.agent.start();
-  const write = (path: string, body: object) => send(server, ROOT, path, 'PUT', body);
-  const allow = (Name: string, ...sources: string[]) =>
-    write('/config', { Kind: 'service-intentions', Name, Sources: sources.map((Name) => ({ Name, Action: 'allow' })) });
-  const authorize = async (source: string, token = API, Target = 'api') => {
-    const ClientCertURI = `spiffe://test.consul/ns/default/dc/dc1/svc/${source}`;
-    const { status, text } = await send(client, token, '/agent/connect/authorize', 'POST', { Target, ClientCertURI });
-    return status === 200 ? (JSON.parse(text) as { Authorized: boolean }).Authorized : status;
-  };
-  const roots = () => send(client, API, '/agent/connect/ca/roots');
-  try {
-    await eventually('the client agent is in the catalog', async () =>
-      (await send(client, ROOT, '/health/node/client')).text.includes('serfHealth'),
+test.each([false, true])(
+  'an agent serves roots and current decisions while no server is up (tenancy: %s)',
+  async (enabled) => {
+    const server = new TestAgent(
+      `${acl(`initial_management = "${ROOT}"`)} tenancy { enabled = ${enabled} }`,
+      '-dev',
+      '-node=server',
     );
-    await write('/acl/token', { SecretID: API, ServiceIdentities: [{ ServiceName: 'api' }] });
-    await write('/acl/policy', { Name: 'narrow', Rules: 'service "api" { policy = "write" }' });
-    await write('/acl/token', { SecretID: NARROW, Policies: [{ Name: 'narrow' }] });
-    await allow('api', 'web');
-    await allow('db', 'api');
-    expect([await authorize('web'), await authorize('web', NARROW), await authorize('job')]).toEqual([
-      true,
-      true,
-      false,
-    ]);
-    for (const source of ['job', 'web', 'job', 'web']) {
-      await allow('api', source);
-      expect(await authorize('web')).toBe(source === 'web');
-    }
-    const served = async () =>
-      (await send(server, ROOT, '/../metrics')).text.match(/requests_total.*connect\/authorize.* (\d+)/)[1];
-    // Only the request with the narrow token was forwarded.
-    expect(await served()).toBe('1');
-    await eventually('the roots', async () => (await roots()).status === 200);
-    const before = await roots();
-    await allow('api', 'cron');
-    // A default read waits until the agent has all earlier changes.
-    await send(client, ROOT, '/health/node/client');
-    await server.stop();
+    await server.agent.start();
+    const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
+    // The server's policy applies, during the outage as before it.
+    const client = new TestAgent(
+      `${acl('')} default_intention_policy = "allow"`,
+      '-dev',
+      '-server=false',
+      '-node=client',
+      join,
+    );
+    await client.agent.start();
+    const write = (path: string, body: object) => send(server, ROOT, path, 'PUT', body);
+    const allow = (Name: string, ...sources: string[]) =>
+      write('/config', {
+        Kind: 'service-intentions',
+        Name,
+        Sources: sources.map((Name) => ({ Name, Action: 'allow' })),
+      });
+    const authorize = async (source: string, token = API, Target = 'api') => {
+      const ClientCertURI = `spiffe://test.consul/ns/default/dc/dc1/svc/${source}`;
+      const { status, text } = await send(client, token, '/agent/connect/authorize', 'POST', { Target, ClientCertURI });
+      return status === 200 ? (JSON.parse(text) as { Authorized: boolean }).Authorized : status;
+    };
+    const roots = () => send(client, API, '/agent/connect/ca/roots');
+    try {
+      await eventually('the client agent is in the catalog', async () =>
+        (await send(client, ROOT, '/health/node/client')).text.includes('serfHealth'),
+      );
+      await write('/acl/token', { SecretID: API, ServiceIdentities: [{ ServiceName: 'api' }] });
+      await write('/acl/policy', { Name: 'narrow', Rules: 'service "api" { policy = "write" }' });
+      await write('/acl/token', { SecretID: NARROW, Policies: [{ Name: 'narrow' }] });
+      await allow('api', 'web');
+      await allow('db', 'api');
+      expect([await authorize('web'), await authorize('web', NARROW), await authorize('job')]).toEqual([
+        true,
+        true,
+        false,
+      ]);
+      for (const source of ['job', 'web', 'job', 'web']) {
+        await allow('api', source);
+        expect(await authorize('web')).toBe(source === 'web');
+      }
+      const served = async () =>
+        (await send(server, ROOT, '/../metrics')).text.match(/requests_total.*connect\/authorize.* (\d+)/)[1];
+      // Only the request with the narrow token was forwarded.
+      expect(await served()).toBe('1');
+      await eventually('the roots', async () => (await roots()).status === 200);
+      const before = await roots();
+      await allow('api', 'cron');
+      // A default read waits until the agent has all earlier changes.
+      await send(client, ROOT, '/health/node/client');
+      await server.stop();
 
-    await eventually('the agent has noticed the outage', async () => (await authorize('cron')) === true);
-    expect([await authorize('web'), await authorize('api', API, 'db')]).toEqual([false, 403]);
-    // This token may not read the intentions of `db`, so the agent has none for it.
-    expect(await authorize('cron', NARROW)).toBe(500);
-    expect(await roots()).toEqual(before);
-  } finally {
-    await client.stop();
-    await server.stop();
-  }
-});
+      await eventually('the agent has noticed the outage', async () => (await authorize('cron')) === true);
+      expect([await authorize('web'), await authorize('api', API, 'db')]).toEqual([false, 403]);
+      // This token may not read the intentions of `db`, so the agent has none for it.
+      expect(await authorize('cron', NARROW)).toBe(500);
+      expect(await roots()).toEqual(before);
+    } finally {
+      await client.stop();
+      await server.stop();
+    }
+  },
+);

@@ -119,7 +119,12 @@ test('a session is renewed with a token of its namespace, and not with one of de
     expect(await ask(`PUT session/renew/${ID}?ns=locks`, undefined, other, agent)).toEqual(
       failure(403, "lacks permission 'session:write'"),
     );
+    expect(await ask(`PUT session/renew/${ID}`, undefined, ROOT, agent)).toEqual(failure(404, 'not found'));
   }
+  // The server's HTTP API has got the renewal that it was sent. That of the client agent came in a batch.
+  expect((await ask('GET ../metrics', undefined, ROOT, server)).text).toMatch(
+    /requests_total.*session\/renew.*"200"\} 1\n/,
+  );
 });
 
 test('a session with a TTL can be created at an agent of another partition', async () => {

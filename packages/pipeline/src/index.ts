@@ -22,3 +22,4 @@ export {
 } from './query';
 export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
 export type { PipelineSettings } from './stage';
+export { NO_PATH } from './stages/forwarding';

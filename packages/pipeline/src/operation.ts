@@ -32,6 +32,8 @@ export interface Operation<Response = unknown> {
   readonly atAgent: 'replica' | 'proposal' | undefined;
   /** The response to a request that the interface has found invalid. */
   readonly rejection: Response | undefined;
+  /** Turns {@link hasTenants} on, before the handler has parsed anything. @default the operation stays as it is */
+  decodeWithTenants?(): void;
   /** Parses the arguments and does the work. The handler reads the state through `reader`. */
   handle(reader: Reader): Outcome<Response>;
 }

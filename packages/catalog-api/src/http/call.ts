@@ -70,7 +70,7 @@ export class Call implements Operation<Reply> {
   readonly layout: JsonLayout;
   readonly caller: Caller;
   readonly keyLimits: KeyLimits;
-  readonly hasTenants: boolean;
+  hasTenants: boolean;
   readonly rejection: Reply | undefined;
   /** A server gets this body if the request is handed over after it has been read. */
   bodyRead: Buffer | undefined;
@@ -94,6 +94,10 @@ export class Call implements Operation<Reply> {
     this.keyLimits = decoded.keyLimits;
     this.hasTenants = decoded.hasTenants;
     this.rejection = decoded.rejection;
+  }
+
+  decodeWithTenants(): void {
+    this.hasTenants = true;
   }
 
   handle(reader: Reader): Outcome<Reply> {

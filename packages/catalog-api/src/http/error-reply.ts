@@ -1,6 +1,8 @@
+import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
+import { readError } from './answers/read-replies';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
 import { text, type Reply } from './reply';
@@ -10,7 +12,7 @@ const NOT_EXECUTED = /^No (?:cluster leader|known Consul servers)$/;
 
 /** Returns the response to a failed request, and logs an error that was not expected. */
 export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
-  const known = httpErrorOf(error);
+  const known = httpErrorOf(isQueryWithoutPath(error, call) ? readError(error, call.reach) : error);
   if (known && call.caller.hasWritten && NOT_EXECUTED.test(known.message))
     return text(500, unknownOutcome('the servers were lost before the response was complete'));
   if (known) {
@@ -30,3 +32,7 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
   });
   return text(500, message);
 }
+
+/** The pipeline refuses such a query before its handler, which adds the index headers to all other errors. */
+const isQueryWithoutPath = (error: unknown, { isRead, reach }: Call): boolean =>
+  isRead && messageOf(error) === NO_PATH && reach.parameters.includes('consistent');

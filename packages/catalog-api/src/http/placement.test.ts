@@ -29,16 +29,16 @@ test.each([
   expect(answers({ ...CLIENT, reaches: () => true }, operation, query)).toBe(isAbroad ? 'dc2' : client);
 });
 
-const WRITES = Object.keys(reaches).filter((name) => reaches[name].dc && !name.startsWith('GET '));
+const WITH_DATACENTER = Object.keys(reaches).filter((name) => reaches[name].dc);
 
-test.each(['dc', 'datacenter'])('no write for an unknown %s reaches its handler', (parameter) => {
+test.each(['dc', 'datacenter'])('no request for an unknown %s reaches its handler', (parameter) => {
   const { run } = testPipeline(SERVER);
-  for (const name of WRITES.filter((one) => reaches[one].shared !== 'configuration'))
+  for (const name of WITH_DATACENTER.filter((one) => reaches[one].shared !== 'configuration'))
     expect(() => run(httpCall(name, `${parameter}=nowhere`, () => name))).toThrow('No path to datacenter');
 });
 
 test('a request is forwarded to at most one other datacenter', () => {
-  expect(answers(SERVER, 'GET /v1/kv/{key}', 'dc=dc2', { 'x-tribune-datacenter': 'dc3' })).toBe('this agent');
+  expect(() => answers(SERVER, 'GET /v1/kv/{key}', 'dc=dc2', { 'x-tribune-datacenter': 'dc3' })).toThrow('No path');
 });
 
 test('a client agent with ACLs proposes a write only to servers that check the token, and only within its size limit', () => {

@@ -41,9 +41,8 @@ export function atAgent(call: Call): Operation['atAgent'] {
   const { route, method } = call;
   if (call.needsServers) return undefined;
   if (method === 'GET') return REPLICATED_READS.has(route) ? 'replica' : undefined;
-  // With tenants, these two need rows that a server does not copy to an agent: exports, and sessions.
-  if (route === '/v1/agent/connect/authorize') return !call.hasTenants && mayForwardLate(call) ? 'replica' : undefined;
-  if (route === '/v1/session/renew/') return call.hasTenants ? undefined : 'proposal';
+  if (route === '/v1/agent/connect/authorize') return mayForwardLate(call) ? 'replica' : undefined;
+  if (route === '/v1/session/renew/') return 'proposal';
   const writesKeys = route === '/v1/kv/' || (route === '/v1/txn' && mayForwardLate(call));
   return writesKeys && isWithinOwnLimit(call) ? 'proposal' : undefined;
 }

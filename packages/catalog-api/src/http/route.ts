@@ -43,8 +43,10 @@ export function routesFor(names: readonly OperationName[]): readonly Route[] {
     const pattern = patternOf(path);
     const key = `${method} ${pattern}`;
     const reach = reaches[name];
-    const others = routes.get(key)?.reach.askedOfServers ?? [];
-    routes.set(key, { method, pattern, reach: { ...reach, askedOfServers: [...others, ...reach.askedOfServers] } });
+    const others = routes.get(key)?.reach;
+    const askedOfServers = [...(others?.askedOfServers ?? []), ...reach.askedOfServers];
+    const parameters = [...(others?.parameters ?? []), ...reach.parameters];
+    routes.set(key, { method, pattern, reach: { ...reach, askedOfServers, parameters } });
   }
   return [...routes.values()];
 }

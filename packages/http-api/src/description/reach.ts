@@ -5,6 +5,7 @@ export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast'
   readonly shared: Reach['shared'];
   readonly sharedPast: Reach['sharedPast'];
   readonly limitedAs: Reach['limitedAs'];
+  readonly parameters: readonly string[];
   /** Parameters that only servers can answer. */
   readonly askedOfServers: readonly string[];
 }
@@ -28,6 +29,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     hasWatchers: operation.hasWatchers ?? false,
     refusesWithoutIndex: operation.refusesWithoutIndex ?? false,
     hasHistory: operation.hasHistory ?? method !== 'GET',
+    parameters: query.map((one) => (typeof one === 'string' ? one : one.name)),
     askedOfServers: query.flatMap((one) => (typeof one !== 'string' && one.askedOfServers ? [one.name] : [])),
   };
 }

@@ -13,6 +13,7 @@ const COMMON = { limitedAs: 'KV' } as const;
 export const kv = operations(COMMON, {
   'GET /v1/kv/{key}': {
     hasWatchers: true,
+    refusesWithoutIndex: true,
     hasAnyNamespace: true,
     summary: 'The entry of a key, or what is below it',
     needs: ['key:read'],

@@ -28,7 +28,7 @@ test('operations of one route are answered by the same', () => {
   const byRoute = new Map();
   for (const [name, operation] of Object.entries(httpApi)) {
     const [method, path] = name.split(' ');
-    const { askedOfServers: _, ...reach } = reachOf(method, operation);
+    const { askedOfServers: _, parameters: _own, ...reach } = reachOf(method, operation);
     const route = `${method} ${patternOf(path)}`;
     expect([route, reach]).toEqual([route, byRoute.get(route) ?? reach]);
     byRoute.set(route, reach);

@@ -4,6 +4,8 @@ import type { Operation } from '../operation';
 import { Forward, TO_SERVER } from '../outcome';
 import type { Parts, Stage } from '../stage';
 
+export const NO_PATH = 'No path to datacenter';
+
 /** Leaves a request to another datacenter or to a server, unless this agent can answer it. */
 export const forwarding: Stage<Operation> = (parts, next) => (operation) =>
   destinationOf(operation, parts) ?? next(operation);
@@ -18,9 +20,7 @@ function destinationOf(operation: Operation, parts: Parts): Forward | undefined 
   if (operation.hops < (isOfPrimary ? DATACENTERS_MAX : 1) && parts.reaches?.(wanted))
     return new Forward('datacenter', wanted);
   if (parts.asksServers?.()) return new Forward('server', wanted);
-  if (shared || !operation.isRead) throw serverError('No path to datacenter');
-  // The handler refuses a read, because Consul's error has headers that depend on the query.
-  return undefined;
+  throw serverError(NO_PATH);
 }
 
 function needsServer(operation: Operation, { asksServers, permits }: Parts): boolean {

@@ -1,4 +1,7 @@
+import { hasTenants } from '@tribune/state-store';
+import { chain } from '../chain';
 import type { Operation } from '../operation';
+import { type Outcome } from '../outcome';
 import type { Stage } from '../stage';
 
 /** Waits for a token that is unknown here, and that the primary datacenter may know. */
@@ -15,15 +18,23 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
  * Finds the tenant of the token, which is that of a request that names none. The handler needs it before the read's fence, so
  * a token that is unknown here takes a fence of its own: it may just have been created.
  */
-export const tokenTenant: Stage<Operation> =
-  ({ fence }, next) =>
-  (operation) => {
-    if (!operation.hasTenants) return next(operation);
-    const { caller, reach } = operation;
-    const mayBeNew = !worksWithoutLeader(reach) && caller.isUnknown();
-    const found = caller.findTenant(mayBeNew ? fence.pass() : undefined);
+export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
+  const withTenant = (operation: Operation): Outcome<unknown> => {
+    const found = operation.caller.findTenant(mayBeNew(operation) ? fence.pass() : undefined);
     return found ? found.then(() => next(operation)) : next(operation);
   };
+  return (operation) => {
+    if (operation.hasTenants) return withTenant(operation);
+    if (operation.isRead || view.isPartial || !mayBeNew(operation)) return next(operation);
+    // A server that lacks the token can also lack the switch, and a write cannot be decoded again after its handler.
+    return chain(fence.pass(), () => {
+      if (hasTenants(view.tables)) operation.decodeWithTenants?.();
+      return operation.hasTenants ? withTenant(operation) : next(operation);
+    });
+  };
+};
+
+const mayBeNew = ({ reach, caller }: Operation): boolean => !worksWithoutLeader(reach) && caller.isUnknown();
 
 /** The agent's own routes, and those for status and operators, need no tenant from the state and must not wait in an outage. */
 const worksWithoutLeader = ({ answeredBy, tenancy, limitedAs }: Operation['reach']): boolean =>

@@ -4,7 +4,7 @@
  */
 
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Origin, Sender } from './origin';
 
 /** Bytes of one command. */
@@ -203,8 +203,8 @@ export interface SessionRenewal {
 }
 
 /** Renews a session at any implementation, and reads it if that can. */
-export const renewAndRead = (api: StateApi, id: string, token?: string): Promise<SessionRenewal> =>
-  api.renewAndRead?.(id, token) ?? api.renewSession(id, token).then((outcome) => ({ outcome }));
+export const renewAndRead = (api: StateApi, id: string, token?: string, tenant?: Tenant): Promise<SessionRenewal> =>
+  api.renewAndRead?.(id, token, tenant) ?? api.renewSession(id, token).then((outcome) => ({ outcome }));
 
 /** Outcome of an operator's request; `reason` is the error message. */
 export type OperatorResult =
@@ -241,8 +241,8 @@ export interface StateApi {
   transferLeadership(id?: string, token?: string): Promise<OperatorResult>;
   /** A session's owner is alive: the leader restarts its TTL. Not replicated. */
   renewSession(id: string, token?: string): Promise<'renewed' | 'unknown' | 'noLeader'>;
-  /** Also returns the session, so that the caller needs neither a fence nor all sessions. */
-  renewAndRead?(id: string, token?: string): Promise<SessionRenewal>;
+  /** Also returns the session, so that the caller needs neither a fence nor all sessions. One outside `tenant` is unknown. */
+  renewAndRead?(id: string, token?: string, tenant?: Tenant): Promise<SessionRenewal>;
   /** The holders of these leases are alive: the leader restarts their time. Not replicated. The answers are in the same order. */
   renewLeases(leases: readonly LeaseKey[], token?: string): Promise<readonly LeaseRenewal[] | 'noLeader'>;
   /** Key/value pairs for `/v1/agent/self` Stats and `tribune info`, in groups (`raft`, `consul`). */

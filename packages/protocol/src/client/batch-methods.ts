@@ -1,3 +1,4 @@
+import { type Tenant } from '@tribune/tenancy';
 import type { KeyRead, KeyResult, SessionRenewal } from '../api/state';
 import type { Received, StateProto } from '../grpc/messages';
 import { keyResultFromWire, renewalFromWire } from '../grpc/state-wire';
@@ -11,7 +12,7 @@ export const READ_KEYS: BatchMethod<KeyRead, KeyResult, { reads?: KeyRead[] }, R
   unreachable: { kind: 'noLeader' },
 };
 
-interface Renewal {
+interface Renewal extends Partial<Tenant> {
   readonly id?: string;
   readonly token?: string;
 }

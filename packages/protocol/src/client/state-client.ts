@@ -1,5 +1,6 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
+import { type Tenant } from '@tribune/tenancy';
 import type { FenceResult, OperatorResult, SessionRenewal, StateApi } from '../api/state';
 import { unknownOutcome } from '../api/api-error';
 import { callUnary } from '../grpc/channel';
@@ -82,11 +83,12 @@ export function connectState(options: StateClientOptions): StateClient {
       return { ok: false, reason, ...(denied && { denied }) };
     }
   };
-  const renewAndRead = async (id: string, token = ''): Promise<SessionRenewal> => {
+  const renewAndRead = async (id: string, token = '', tenant?: Tenant): Promise<SessionRenewal> => {
     const fitsBatch = id.length + token.length <= RENEWAL_LENGTH_MAX && PRINTABLE.test(token);
-    const batched = fitsBatch ? await lanes.renewals.send({ id, token }) : 'declined';
+    const batched = fitsBatch ? await lanes.renewals.send({ id, token, ...tenant }) : 'declined';
     if (batched !== 'declined') return batched;
-    const response = await caller.ask('renewSession', { id }, 'repeatable', token).catch(noServer);
+    const request = { id, partition: tenant?.partition, namespace: tenant?.namespace };
+    const response = await caller.ask('renewSession', request, 'repeatable', token).catch(noServer);
     return response ? wire.renewalFromWire(response) : { outcome: 'noLeader' };
   };
 

@@ -7,7 +7,7 @@ import {
 } from '@grpc/grpc-js';
 import type { Logger } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
-import { decodedNames } from '@tribune/tenancy';
+import { decodedNames, type Tenant } from '@tribune/tenancy';
 import {
   BATCH_ITEMS_MAX,
   LEASES_PER_RENEWAL_MAX,
@@ -83,8 +83,8 @@ export class StateService {
       transferLeadership: unary(async ({ id }, call) =>
         wire.operatorResultToWire(await this.apiFor(call).transferLeadership(id || undefined, tokenOf(call))),
       ),
-      renewSession: unary(async ({ id }, call) =>
-        wire.renewalToWire(await renewAndRead(this.apiFor(call), id, tokenOf(call))),
+      renewSession: unary(async (request, call) =>
+        wire.renewalToWire(await renewAndRead(this.apiFor(call), request.id, tokenOf(call), tenantIn(request))),
       ),
       renewSessions: (call) =>
         this.serve(call, () => this.inTurn(call, (batch) => renewSessions(this.apiFor(call), batch))),
@@ -246,11 +246,14 @@ async function renewSessions(
   api: StateApi,
   { renewals }: Received<StateProto['SessionRenewals']>,
 ): Promise<Sent<StateProto['SessionRenewalResults']>> {
-  const results = await eachOf(renewals, async ({ id, token }) => ({
-    response: await renewAndRead(api, id, token).then(wire.renewalToWire, () => undefined),
+  const results = await eachOf(renewals, async (one) => ({
+    response: await renewAndRead(api, one.id, one.token, tenantIn(one)).then(wire.renewalToWire, () => undefined),
   }));
   return { results };
 }
+
+const tenantIn = ({ partition, namespace }: Tenant): Tenant | undefined =>
+  partition === '' ? undefined : { partition, namespace };
 
 function eachOf<Item, Result>(batch: readonly Item[], run: (item: Item) => Promise<Result>): Promise<Result[]> {
   if (batch.length > BATCH_ITEMS_MAX)

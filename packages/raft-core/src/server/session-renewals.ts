@@ -2,7 +2,7 @@ import { toWrite } from '@tribune/acl';
 import { permissionDenied, type SessionRenewal } from '@tribune/protocol';
 import { encodeDeltas, type View } from '@tribune/state-store';
 import type { Clock } from '@tribune/platform';
-import { DEFAULT_TENANT, isDefaultTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isSameTenant, type Tenant } from '@tribune/tenancy';
 import type { LeaderGate } from './leader-gate';
 import type { RequestAccess } from './request-access';
 
@@ -23,12 +23,16 @@ const ROW_BYTES_MAX = 4_096;
 export async function renewAtLeader(
   id: string,
   token: string,
+  tenant: Tenant | undefined,
   parts: RenewalParts,
 ): Promise<SessionRenewal | undefined> {
   const { gate, view, access, clock } = parts;
   const startedMs = clock.monotonicMs();
   if (!(await gate.pass())) return undefined;
   const row = view.tables.sessions.get(id);
+  const isOwn = isSameTenant(row?.tenant ?? DEFAULT_TENANT, tenant ?? DEFAULT_TENANT);
+  // A session never changes its tenant, so this needs no quorum.
+  if (row && tenant && !isOwn) return { outcome: 'unknown' };
   const denial = row && access.denialOf(token, toWrite.session(row));
   if (denial !== undefined) {
     if (await gate.confirm()) throw permissionDenied(denial);
@@ -37,8 +41,8 @@ export async function renewAtLeader(
   const outcome = await parts.renew(row?.id ?? id);
   if (!outcome) return undefined;
   parts.renewalSeconds.observe((clock.monotonicMs() - startedMs) / 1000);
-  // Only the HTTP API knows whether the session belongs to the tenant of the request.
-  if (outcome !== 'renewed' || !row || !isDefaultTenant(row.tenant ?? DEFAULT_TENANT)) return { outcome };
+  // An agent that names no tenant may not know tenants, and would print the stored names.
+  if (outcome !== 'renewed' || !row || !isOwn) return { outcome };
   const rows = encodeDeltas([{ table: 'sessions', op: 'put', row }]);
   return rows.length <= ROW_BYTES_MAX ? { outcome, rows } : { outcome };
 }

@@ -18,7 +18,7 @@ import type {
   StateApi,
   TermInfo,
 } from '@tribune/protocol';
-import type { StoredName } from '@tribune/tenancy';
+import { type StoredName, type Tenant } from '@tribune/tenancy';
 import type { ServerId } from '../core/message';
 import type { MembershipChange } from '../core/membership';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
@@ -196,11 +196,11 @@ export class StateBinding implements StateApi {
     return (await this.renewAndRead(id, token)).outcome;
   }
 
-  async renewAndRead(id: string, token = ''): Promise<SessionRenewal> {
+  async renewAndRead(id: string, token = '', tenant?: Tenant): Promise<SessionRenewal> {
     const result = await this.parts.router.route(
-      () => renewAtLeader(id, token, this.parts),
+      () => renewAtLeader(id, token, tenant, this.parts),
       async (leader) => {
-        const renewal = await renewAndRead(leader, id, token);
+        const renewal = await renewAndRead(leader, id, token, tenant);
         return renewal.outcome === 'noLeader' ? undefined : renewal;
       },
       { repeatable: true },
@@ -345,8 +345,8 @@ export class LeaderOnlyBinding extends StateBinding {
     return (await this.renewLeasesHere(leases, token)) ?? 'noLeader';
   }
 
-  override async renewAndRead(id: string, token = ''): Promise<SessionRenewal> {
-    return (await renewAtLeader(id, token, this.parts)) ?? { outcome: 'noLeader' };
+  override async renewAndRead(id: string, token = '', tenant?: Tenant): Promise<SessionRenewal> {
+    return (await renewAtLeader(id, token, tenant, this.parts)) ?? { outcome: 'noLeader' };
   }
 }
 

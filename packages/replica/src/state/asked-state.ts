@@ -24,7 +24,7 @@ export function askedState(state: StateApi, budget: RequestBudget): StateApi {
     removePeer: (peer, token) => ask(() => state.removePeer(peer, token)),
     transferLeadership: (id, token) => ask(() => state.transferLeadership(id, token)),
     renewSession: (id, token) => ask(() => state.renewSession(id, token)),
-    renewAndRead: (id, token) => ask(() => renewAndRead(state, id, token)),
+    renewAndRead: (id, token, tenant) => ask(() => renewAndRead(state, id, token, tenant)),
     renewLeases: (leases, token) => ask(() => state.renewLeases(leases, token)),
     stats: () => state.stats(),
   };

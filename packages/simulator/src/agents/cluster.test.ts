@@ -58,8 +58,10 @@ test('a server that has lost its disk does not conclude that there are no namesp
     await timeline.sleep(500);
     expect((await clients.resolve(follower, 'local.service.shop.ns.consul')).code).toBe('SERVFAIL');
     const read = clients.http(follower, { path: '/kv/missing', token: TOKENS.application });
+    const write = clients.http(follower, { method: 'PUT', path: '/kv/early', token: TOKENS.application });
     for (const repair of repairs) repair();
-    expect((await read).status).toBe(404);
+    expect([(await read).status, (await write).status]).toEqual([404, 200]);
+    expect((await clients.http(follower, { path: '/kv/early', token: TOKENS.application })).status).toBe(200);
   }));
 
 /** Returns the text of each message of a gRPC watch of keys, and its final status. */

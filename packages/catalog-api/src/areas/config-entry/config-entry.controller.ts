@@ -8,7 +8,7 @@ import { badRequest, HttpError, notFound, serverError } from '@tribune/platform/
 import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter, Reads } from '../../http/answers/reads';
+import { Reads } from '../../http/answers/reads';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
@@ -59,7 +59,6 @@ export class ConfigEntryController {
     const [kind, name] = partsOf(call);
     if (asksForPast(call.query)) {
       if (name === undefined) throw badRequest('The past is known of one entry at a time: add its name');
-      checkDatacenter(call.datacenter, this.options.datacenter);
       return this.past.read(call, { kind, name });
     }
     if (name !== undefined)

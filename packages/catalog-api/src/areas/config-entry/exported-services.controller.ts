@@ -66,7 +66,6 @@ export class ExportedServicesController {
       crossesTenants: true,
       family: 'kv',
       evaluate,
-      ignoresDatacenter: true,
     });
   }
 }

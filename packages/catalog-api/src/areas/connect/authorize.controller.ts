@@ -68,7 +68,8 @@ export class AuthorizeController {
     const policy = this.permits?.intentionPolicy ?? this.options.defaultIntentionPolicy ?? 'acl';
     const connection: Connection = { source, destination, policy };
     return this.reads.serve(call, {
-      topics: call.hasTenants ? ENTRY_TOPICS : INTENTION_TOPICS,
+      // Only a server has the exports that another partition needs.
+      topics: partitionOfName(source) === partitionOfName(destination) ? INTENTION_TOPICS : ENTRY_TOPICS,
       access: needs(toWrite.service(destination)),
       family: 'plain',
       cacheable: true,

@@ -3,7 +3,6 @@ import { Controller, Inject } from '@nestjs/common';
 import { anything, bool, map, record, sortedMap, text, uint64 } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { AuthorityApi, GivenConfiguration, ShownConfiguration } from '@tribune/protocol';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -32,7 +31,6 @@ export class ConfigurationController {
 
   @Serves('GET /v1/connect/ca/configuration')
   async configuration(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
     const shown = await byAuthority(() => this.authority.configuration(call.caller.token));
     return json({
       Provider: shown.provider,

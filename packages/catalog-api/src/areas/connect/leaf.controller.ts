@@ -6,7 +6,6 @@ import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
 import { localName, type StoredName } from '@tribune/tenancy';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { tooManyQueries } from '../../http/http-error';
 import { json, type Reply } from '../../http/reply';
@@ -31,7 +30,6 @@ export class LeafController {
   @Serves('GET /v1/agent/connect/ca/leaf/{service}')
   async leaf(call: Call): Promise<Reply> {
     const options = readOptions(call, 0);
-    checkDatacenter(call.datacenter, this.options.datacenter);
     if (call.tail === '') throw serverError('URI must be either service, agent, server, or kind');
     const service = storedTail(call, this.options);
     await call.caller.require(toWrite.service(service));

@@ -73,7 +73,7 @@ export class CoordinateController {
   async update(call: Call): Promise<Reply> {
     const { limits, datacenter } = this.options;
     const request = await decodeBody(call, coordinateRequest, { bytesMax: limits.bodyBytesMax, isStrict: true });
-    checkDatacenter(request.Datacenter || call.query.get('dc'), datacenter);
+    checkDatacenter(request.Datacenter, datacenter);
     const { Segment: segment, Coord: coord } = request;
     const node = call.qualifyNode(request.Node, call.tenantWith(request));
     const vec = coord?.Vec ?? [];

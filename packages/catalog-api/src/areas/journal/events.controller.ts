@@ -6,7 +6,7 @@ import { decodeChange, type ReadTables, type View } from '@tribune/state-store';
 import type { Local } from '@tribune/tenancy';
 import { encodeContent, type Encoded } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter, FRESH, indexHeaders } from '../../http/answers/reads';
+import { FRESH, indexHeaders } from '../../http/answers/reads';
 import { waitLimitMs } from '../../http/answers/wait-limit';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';
@@ -39,7 +39,6 @@ export class EventsController {
 
   @Serves('GET /v1/events')
   async list(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
     const { consistency, index, waitMs } = readOptions(call, 0);
     const given = queryIn(call, eventQuery(call.query, this.clock.wallMs()));
     if (consistency !== 'stale') await this.fence.pass();

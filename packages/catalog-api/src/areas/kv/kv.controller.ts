@@ -8,7 +8,7 @@ import type { Topic } from '@tribune/protocol';
 import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
 import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
-import { checkDatacenter, Reads } from '../../http/answers/reads';
+import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -51,13 +51,11 @@ export class KvController {
     const key = this.keyOf(call);
     if (call.hasTenants && spansNamespaces(key)) requireListing(query);
     if (asksForWatchers(query)) {
-      checkDatacenter(call.datacenter, this.options.datacenter);
       requireKey(key);
       return this.watchers.answer(call, key);
     }
     const read = this.readOf(call, key);
     if (asksForPast(query)) {
-      checkDatacenter(call.datacenter, this.options.datacenter);
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
     return this.serve(call, key, read);

@@ -4,12 +4,10 @@ import { LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/forwarding';
 import type { Metrics } from '@tribune/platform';
 import type { Call } from '../../http/call';
-import type { CatalogApiOptions } from '../../http/options';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import { METRICS, OPTIONS } from '../../http/tokens';
+import { METRICS } from '../../http/tokens';
 import { allCounts, clientsIn, countsIn, recentClients, type LimitReport } from './limit-counts';
-import { checkDatacenter } from '../../http/answers/reads';
 
 /** How many requests were above the limits of clients. Each server counts for itself, so all are asked. */
 @Controller()
@@ -17,12 +15,10 @@ export class LimitsController {
   constructor(
     private readonly others: OtherServers,
     @Inject(METRICS) private readonly metrics: Metrics,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/operator/limits')
-  async counts({ query, caller, datacenter }: Call): Promise<Reply> {
-    checkDatacenter(datacenter, this.options.datacenter);
+  async counts({ query, caller }: Call): Promise<Reply> {
     await caller.require(toRead.operator());
     const own = countsIn(await this.metrics.readOne(LIMITED_METRIC));
     const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/limits?local', caller);

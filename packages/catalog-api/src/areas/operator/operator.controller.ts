@@ -4,7 +4,6 @@ import { autopilotRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -31,7 +30,6 @@ export class OperatorController {
   @Serves('GET /v1/operator/raft/configuration')
   async configuration(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     const [{ servers }, { appliedIndex }] = await Promise.all([this.operator.configuration(), this.state.status()]);
     const rows = servers.map((server) => ({
@@ -50,7 +48,6 @@ export class OperatorController {
   /** Tribune's own: who has led and why, the newest term first. */
   @Serves('GET /v1/operator/raft/terms')
   async terms(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     return json((await this.state.terms()).toReversed().map(termJson));
   }
@@ -58,7 +55,6 @@ export class OperatorController {
   /** Tribune's own: the log and the disk of every server. */
   @Serves('GET /v1/operator/raft/servers')
   async servers(call: Call): Promise<Reply> {
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     return json((await this.reports.all()).map(serverReportJson));
   }
@@ -86,7 +82,6 @@ export class OperatorController {
   @Serves('GET /v1/operator/autopilot/configuration')
   async autopilot(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     return json(await this.operator.autopilot(consistency === 'stale'));
   }
@@ -103,7 +98,6 @@ export class OperatorController {
   @Serves('GET /v1/operator/autopilot/health')
   async health(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
     return json(healthJson(servers, status), [], isHealthy(servers) ? 200 : 429);
@@ -112,14 +106,9 @@ export class OperatorController {
   @Serves('GET /v1/operator/autopilot/state')
   async autopilotState(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    this.checkLocal(call);
     await call.caller.require(toRead.operator());
     const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
     return json(stateJson({ servers, status, ...(await this.operator.voteLabels()) }));
-  }
-
-  private checkLocal(call: Call): void {
-    checkDatacenter(call.datacenter, this.options.datacenter);
   }
 }
 

@@ -3,25 +3,19 @@ import { toRead } from '@tribune/acl';
 import { segmentsOf } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import type { CatalogApiOptions } from '../../http/options';
-import { MEMBERSHIP, OPTIONS } from '../../http/tokens';
+import { MEMBERSHIP } from '../../http/tokens';
 
 /** The network segments of the datacenter: what its servers say of themselves in gossip. */
 @Controller()
 export class SegmentController {
-  constructor(
-    @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-  ) {}
+  constructor(@Inject(MEMBERSHIP) private readonly membership: MembershipApi) {}
 
   @Serves('GET /v1/operator/segment')
   async list(call: Call): Promise<Reply> {
     readOptions(call, 0);
-    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toRead.operator());
     const members = await this.membership.members('lan');
     const servers = members.filter(({ tags, status }) => tags.role === 'consul' && status === 'alive');

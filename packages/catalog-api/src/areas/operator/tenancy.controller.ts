@@ -3,7 +3,6 @@ import { tenancyRequest } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
 import { Fence, Writes } from '@tribune/replica';
 import { hasTenants } from '@tribune/state-store';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
@@ -23,8 +22,7 @@ export class TenancyController {
   ) {}
 
   @Serves('GET /v1/operator/tenancy')
-  async read(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
+  async read(): Promise<Reply> {
     const { value } = await this.fence.read(TOPICS, false, hasTenants);
     return json({ Enabled: value });
   }
@@ -37,6 +35,6 @@ export class TenancyController {
       Enabled ? { type: 'entry-set', ...TENANCY, value: '{}' } : { type: 'entry-delete', ...TENANCY },
       call.caller,
     );
-    return this.read(call);
+    return this.read();
   }
 }

@@ -45,7 +45,6 @@ export class UsageController {
       cacheable: true,
       evaluate,
       variant: consistency,
-      ignoresDatacenter: true,
       crossesTenants: true,
     });
   }

@@ -33,9 +33,9 @@ export class GrpcCall implements Operation {
   readonly isRead: boolean;
   readonly datacenter: string;
   readonly caller: Caller;
-  readonly hasTenants: boolean;
+  hasTenants = false;
   /** Undefined if the call's names are the stored ones already. */
-  readonly tenantOfCall: CallTenant | undefined;
+  tenantOfCall: CallTenant | undefined;
   readonly path = '';
   readonly hops = 0;
   readonly shared = undefined;
@@ -43,11 +43,19 @@ export class GrpcCall implements Operation {
   private reader: Reader | undefined;
 
   constructor(private readonly decoded: DecodedCall) {
-    const { named, hasTenants, caller } = decoded;
     this.reach = decoded.reach;
     this.isRead = decoded.isRead;
     this.datacenter = decoded.datacenter;
-    this.caller = caller;
+    this.caller = decoded.caller;
+    this.decode(decoded.hasTenants);
+  }
+
+  decodeWithTenants(): void {
+    this.decode(true);
+  }
+
+  private decode(hasTenants: boolean): void {
+    const { named, caller } = this.decoded;
     this.hasTenants = hasTenants && named !== undefined;
     this.tenantOfCall = named && callTenant(named, hasTenants, caller);
   }

@@ -6,7 +6,6 @@ import { badRequest, serverError } from '@tribune/platform/http-error';
 import { REPLICATION_STATUS } from '@tribune/model';
 import { Fence } from '@tribune/replica';
 import { isDefaultTenant, isQualified } from '@tribune/tenancy';
-import { checkDatacenter } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -31,7 +30,6 @@ export class KeyReplicationController {
   /** How far this datacenter is behind each source. */
   @Serves('GET /v1/internal/replication')
   async status(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toRead.operator());
     const { value: rows } = await this.fence.read(TOPICS, true, ({ entries }) => entries.ofKind(REPLICATION_STATUS));
     // A former configuration may have had others.

@@ -3,8 +3,6 @@ import { FROM_PRIMARY, PrimaryDatacenter, statusNamed, type PrimaryStatus } from
 import { REPLICATION_STATUS } from '@tribune/model';
 import { Fence } from '@tribune/replica';
 import { AclReads } from '../acl/acl-reads';
-import { checkDatacenter } from '../../http/answers/reads';
-import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
@@ -24,9 +22,8 @@ export class ReplicationController {
 
   /** How far this datacenter is behind the primary one. Needs no token, as in Consul. */
   @Serves('GET /v1/acl/replication')
-  async ofAccessControl(call: Call): Promise<Reply> {
+  async ofAccessControl(): Promise<Reply> {
     this.acl.requireEnabled();
-    checkDatacenter(call.datacenter, this.options.datacenter);
     const { isHere, name } = this.primary;
     const { value: status } = await this.fence.read(TOPICS, true, (tables) =>
       statusNamed<PrimaryStatus>(tables, FROM_PRIMARY),

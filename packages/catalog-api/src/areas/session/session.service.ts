@@ -104,25 +104,26 @@ export class SessionService {
 
   /** A list with the renewed session. */
   async renew(id: string, call: Call): Promise<unknown> {
-    const isForeign = call.hasTenants && (await this.isOfOtherTenant(id, call));
-    const renewal = isForeign ? undefined : await this.renewAtLeader(id, call);
-    if (renewal?.outcome !== 'renewed') {
-      await call.caller.grant();
-      throw notFound(`Session id '${id}' not found`);
+    const { outcome, rows } = await this.renewAtLeader(id, call);
+    if (outcome === 'renewed') {
+      const found = rows ? sessionsIn(rows) : await this.current(id);
+      if (found.every((row) => isOwn(row, call))) return printed(found, call);
     }
-    if (renewal.rows) return sessionsIn(renewal.rows, call.hasTenants);
-    return this.view.withTopics(TOPICS, async () => {
-      await this.fence.pass();
-      const row = this.view.tables.sessions.get(id);
-      return row ? [sessionRecord.print(row, call.hasTenants)] : [];
-    });
+    await call.caller.grant();
+    throw notFound(`Session id '${id}' not found`);
+  }
+
+  private async current(id: string): Promise<readonly Session[]> {
+    const { value } = await this.fence.read(TOPICS, false, ({ sessions }) => sessions.get(id));
+    return value ? [value] : [];
   }
 
   /** A client agent with ACLs has no sessions. Resolves with undefined if only a server's HTTP API knows the response. */
   async renewInPlaceOfServers(id: string, call: Call): Promise<unknown[] | undefined> {
     try {
       const { rows } = await this.renewAtLeader(id, call);
-      return rows && sessionsIn(rows, call.hasTenants);
+      const found = rows && sessionsIn(rows);
+      return found?.every((row) => isOwn(row, call)) ? printed(found, call) : undefined;
     } catch (error) {
       // A server may still find the token in the primary datacenter.
       if (permissionDeniedReason(error) !== undefined) return undefined;
@@ -130,18 +131,19 @@ export class SessionService {
     }
   }
 
-  private async renewAtLeader(id: string, { caller }: Call): Promise<SessionRenewal> {
-    const renewal = await renewAndRead(this.state, id, caller.token);
+  /** An older leader ignores the tenant, so the callers check it again. */
+  private async renewAtLeader(id: string, { caller, tenant }: Call): Promise<SessionRenewal> {
+    const renewal = await renewAndRead(this.state, id, caller.token, tenant);
     if (renewal.outcome === 'noLeader') throw noClusterLeader();
     return renewal;
   }
 
   /** A session never changes its tenant, so only an unknown one needs a current view. */
-  private async isOfOtherTenant(id: string, { tenant }: Call): Promise<boolean> {
+  private async isOfOtherTenant(id: string, call: Call): Promise<boolean> {
     return this.view.withTopics(TOPICS, async () => {
       if (!this.view.tables.sessions.get(id)) await this.fence.pass();
       const row = this.view.tables.sessions.get(id);
-      return row !== undefined && !isSameTenant(row.tenant ?? DEFAULT_TENANT, tenant);
+      return row !== undefined && !isOwn(row, call);
     });
   }
 
@@ -162,10 +164,13 @@ const needsOnlyTtl = ({ ttl, nodeChecks, serviceChecks }: Unindexed<Session>): b
   !serviceChecks?.length &&
   (nodeChecks ?? []).every((id) => id === SERF_HEALTH_CHECK_ID);
 
-const sessionsIn = (rows: Uint8Array, hasTenants: boolean): unknown[] =>
-  decodeDeltas(rows).flatMap((delta) =>
-    delta.table === 'sessions' ? [sessionRecord.print(delta.row, hasTenants)] : [],
-  );
+const sessionsIn = (rows: Uint8Array): readonly Session[] =>
+  decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [delta.row] : []));
+
+const isOwn = ({ tenant = DEFAULT_TENANT }: Session, call: Call): boolean => isSameTenant(tenant, call.tenant);
+
+const printed = (rows: readonly Session[], { hasTenants }: Call): unknown[] =>
+  rows.map((row) => sessionRecord.print(row, hasTenants));
 
 /** Checks of the legacy `Checks` are added, unless they are its default. An empty list means no checks. */
 function nodeChecksOf({ olderChecks: older, nodeChecks: given }: SessionRequest): readonly string[] | null {

@@ -3,12 +3,11 @@ import { toWrite } from '@tribune/acl';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { readOptions } from '../../http/answers/read-options';
-import { checkDatacenter, indexHeaders } from '../../http/answers/reads';
+import { indexHeaders } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, stream, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS, STATE } from '../../http/tokens';
+import { STATE } from '../../http/tokens';
 import { SnapshotService } from './snapshot.service';
 
 /** Saves and restores snapshots of the whole state. */
@@ -17,13 +16,11 @@ export class SnapshotController {
   constructor(
     private readonly snapshots: SnapshotService,
     @Inject(STATE) private readonly state: StateApi,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/snapshot')
   async save(call: Call): Promise<Reply> {
     const isStale = readOptions(call, 0).consistency === 'stale';
-    checkDatacenter(call.datacenter, this.options.datacenter);
     await call.caller.require(toWrite.acl());
     const { index, file } = await this.snapshots.save(isStale, call.signal, call.caller.token);
     const { leaderAddress, lastContactMs } = await this.state.status();

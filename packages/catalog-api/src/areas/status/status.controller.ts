@@ -1,34 +1,26 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { StateApi } from '@tribune/protocol';
-import { checkDatacenter } from '../../http/answers/reads';
-import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS, STATE } from '../../http/tokens';
+import { STATE } from '../../http/tokens';
 
 /** Addresses of the Raft leader and of the peers. Works without a leader. */
 @Controller()
 export class StatusController {
-  constructor(
-    @Inject(STATE) private readonly state: StateApi,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-  ) {}
+  constructor(@Inject(STATE) private readonly state: StateApi) {}
 
   /**
    * `address:port`; an empty string if there is no leader. Kubernetes replaces the next server only when this one names a leader, which
    * is one of Consul's until the last of them is replaced.
    */
   @Serves('GET /v1/status/leader')
-  async leader(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
+  async leader(): Promise<Reply> {
     const { leaderAddress, awaitedAddress = '' } = await this.state.status();
     return json(leaderAddress || awaitedAddress);
   }
 
   @Serves('GET /v1/status/peers')
-  async peers(call: Call): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
+  async peers(): Promise<Reply> {
     return json((await this.state.status()).peers);
   }
 }

@@ -40,8 +40,6 @@ export interface ReadSpec extends Omit<DirectQuery<never>, 'evaluate' | 'fromKey
   readonly variant?: string | undefined;
   /** As if every request had `?cached`. */
   readonly alwaysCached?: boolean;
-  /** Consul ignores `?dc` here. */
-  readonly ignoresDatacenter?: boolean;
 }
 
 export interface HttpQueryParts {

@@ -28,7 +28,7 @@ test('without a server, stale reads come from memory and say how old they may be
 test('no way to a server is what Consul calls it', async () => {
   const unreachable = new ReplicaError({ code: 'REPLICA_UNREACHABLE' }, 'no server answered in time');
   const read = readOver({ withTopics: () => Promise.reject(unreachable) });
-  await expect(read('', { ...spec, family: 'discovery' })).rejects.toMatchObject({
+  await expect(read('', { ...spec, family: 'discovery' }, 'GET /v1/catalog/nodes')).rejects.toMatchObject({
     message: 'No known Consul servers',
     detail: { status: 500 },
   });

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PeerReads } from '@tribune/federation';
 import { asksForPeer } from '@tribune/http-api';
-import { FRESH, keyOf, Waiting, type DirectQuery, type ReadOptions } from '@tribune/pipeline';
+import { FRESH, keyOf, NO_PATH, Waiting, type DirectQuery, type ReadOptions } from '@tribune/pipeline';
 import { BoundedMap, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { View } from '@tribune/state-store';
@@ -56,7 +56,6 @@ export class Reads {
     const spec = isOfPeer ? specOfPeer(call, given) : given;
     const requested = readOptions(call, this.options.discoveryMaxStaleMs);
     return withIndexInErrors(call, spec.family, () => {
-      if (!spec.ignoresDatacenter) checkDatacenter(call.datacenter, this.options.datacenter);
       const options = requested.cached || spec.alwaysCached ? this.asCached(call, spec, requested) : requested;
       return call.read(new HttpQuery(call, spec, options, this.parts), options);
     });
@@ -68,7 +67,6 @@ export class Reads {
    */
   once(call: Call, evaluate: (isStale: boolean) => Promise<Once>): Answering | Promise<Answering> {
     const options = readOptions(call, 0);
-    checkDatacenter(call.datacenter, this.options.datacenter);
     const { consistency } = options;
     const isStale = consistency === 'stale';
     const query: DirectQuery<Reply> = {
@@ -130,7 +128,7 @@ function withIndexInErrors(
   }
 }
 
-/** `dc` must be empty or this datacenter. */
+/** A datacenter that a body names must be this one. The stage `forwarding` knows only that of the parameters. */
 export function checkDatacenter(dc: string, own: string): void {
-  if (dc !== '' && dc !== own) throw serverError('No path to datacenter');
+  if (dc !== '' && dc !== own) throw serverError(NO_PATH);
 }

@@ -6,12 +6,10 @@ import { frozenTables, type ReadTables, type View } from '@tribune/state-store';
 import type { Call } from '../call';
 import type { Reply } from '../reply';
 import { QueryRun, type QueryResources } from '../queries/query-run';
-import type { CatalogApiOptions } from '../options';
-import { OPTIONS, QUERY_RESOURCES, VIEW } from '../tokens';
+import { QUERY_RESOURCES, VIEW } from '../tokens';
 import { encodeContent } from './content';
 import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from './read-access';
 import { readOptions } from './read-options';
-import { checkDatacenter } from './reads';
 
 export interface SingleResult {
   /** Of the JSON object; long lists are encoded row by row. */
@@ -29,13 +27,11 @@ export type SingleQuery = (tables: ReadTables, grant: Grant, run: QueryRun) => P
 @Injectable()
 export class SingleReads {
   constructor(
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(VIEW) private readonly view: View,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
   ) {}
 
   async answer(call: Call, topics: readonly Topic[], query: SingleQuery): Promise<Reply> {
-    checkDatacenter(call.datacenter, this.options.datacenter);
     const isStale = readOptions(call, 0).consistency === 'stale';
     return answeredHere(
       call.read(

@@ -8,7 +8,7 @@ import { Fence } from '@tribune/replica';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
 import { isUnder, localName, withLocalNames, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../../http/answers/read-access';
-import { checkDatacenter, Reads } from '../../../http/answers/reads';
+import { Reads } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
 import { parseUint64 } from '../../../http/exact-number';
 import type { CatalogApiOptions } from '../../../http/options';
@@ -167,7 +167,6 @@ export class KeyChangesController {
   }
 
   private keyOf(call: Call): StoredName {
-    checkDatacenter(call.datacenter, this.options.datacenter);
     return call.qualify(kvKey(call.requiredTail('Missing key name'), !call.keyLimits.allowsAnyKey));
   }
 }
