@@ -7,7 +7,7 @@
  *   3  case-insensitive names of configuration entries, feature gates, peering streams, rules for keys, rate limits
  *   4  the level as a number, withdrawn proposals, purges of the history
  *   5  namespaces, admin partitions and quotas
- *   6  the level in the log and in snapshots, where older servers stop at it; restores that keep their indexes;
+ *   6  the level in the log and in snapshots, where older servers stop at it; restores and reaped tombstones that keep their indexes;
  *      expectations and start periods in the checks of leased instances
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.

@@ -1,3 +1,5 @@
+import { LEVEL_SETTING } from '@tribune/model';
+import { kvList } from '@tribune/state-store';
 import { DutyWorld } from '../testing/duty-world';
 import { ReapTombstones } from './reap-tombstones';
 
@@ -25,6 +27,19 @@ describe('tombstones', () => {
     expect(left()).toEqual(['a']);
     await world.settle(MINUTE);
     expect(left()).toEqual([]);
+  });
+
+  it.each([
+    [5, false],
+    [6, true],
+  ])('at level %i leave the index of their prefix as it is: %s', async (level, isKept) => {
+    world.apply({ type: 'setting', name: LEVEL_SETTING, value: String(level) });
+    world.apply({ type: 'kv', operation: { verb: 'set', key: 'a/kept', value: Buffer.from('x'), flags: 0n } });
+    remove('a/gone');
+    const index = (): number => kvList(world.machine.view.tables, 'a/').index;
+    const before = index();
+    await world.settle(16 * MINUTE);
+    expect([left(), index() === before]).toEqual([[], isKept]);
   });
 
   it('of later deletions stay for their own fifteen minutes', async () => {

@@ -1,4 +1,6 @@
+import { ENFORCED_LEVEL } from '@tribune/model';
 import type { Timer } from '@tribune/platform';
+import { storedLevel } from '../server/cluster-level';
 import type { Duty, DutyCollaborators } from './duty';
 
 /** Consul's `TombstoneTTL` and `TombstoneTTLGranularity`. */
@@ -43,7 +45,8 @@ export class ReapTombstones implements Duty {
     const throughIndex = old.at(-1)?.revision;
     if (throughIndex === undefined) return;
     if (!hasTombstone(view.tables.tombstones.rows(), throughIndex)) return this.forget(throughIndex);
-    const result = await propose({ type: 'tombstone-reap', throughIndex });
+    const keepsIndexes = storedLevel(view.tables) >= ENFORCED_LEVEL;
+    const result = await propose({ type: 'tombstone-reap', throughIndex, ...(keepsIndexes && { keepsIndexes }) });
     if (result.kind === 'applied') this.forget(throughIndex);
     else logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
   }

@@ -159,7 +159,7 @@ const COMMANDS: { readonly [T in Command['type']]: Shape } = {
   'session-create': record({ session: record(sessionFields) }),
   'session-destroy': record({ id: text }),
   'lock-delay-expire': record({ keys: listOf(record({ key: text, createIndex: index })) }),
-  'tombstone-reap': record({ throughIndex: index }),
+  'tombstone-reap': record({ throughIndex: index, keepsIndexes: optional(flag) }),
   'coordinate-update': record({ updates: listOf(coordinate) }),
   setting: record({ name: text, value: text, cas: optional(index) }),
   'entry-set': record({ ...entryFields, value: text, session: optional(text) }),

@@ -171,6 +171,8 @@ export interface LockDelayExpireCommand {
 export interface TombstoneReapCommand {
   readonly type: 'tombstone-reap';
   readonly throughIndex: number;
+  /** From `ENFORCED_LEVEL` on, the index of a prefix does not fall below that of a reaped tombstone. */
+  readonly keepsIndexes?: boolean;
 }
 
 export interface CoordinateUpdateCommand {

@@ -1,4 +1,5 @@
 import { DEFAULT_TENANT, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
+import { REAPED_INDEX } from '../tables/indexes';
 import { isKeyUnder, namesOneTenant } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { TombstoneReapCommand } from './command';
@@ -38,8 +39,10 @@ function addTombstone(txn: Transaction, key: StoredName, tree: boolean): void {
   txn.touch('tombstones');
 }
 
-export function applyTombstoneReap(txn: Transaction, { throughIndex }: TombstoneReapCommand): Outcome {
+export function applyTombstoneReap(txn: Transaction, { throughIndex, keepsIndexes }: TombstoneReapCommand): Outcome {
   const old = [...txn.read.tombstones.rows()].filter((row) => row.index <= throughIndex);
   for (const row of old) txn.remove('tombstones', row);
+  const index = old.reduce((newest, row) => Math.max(newest, row.index), 0);
+  if (keepsIndexes && index > txn.read.indexes.get(REAPED_INDEX)) txn.put('indexes', { name: REAPED_INDEX, index });
   return { kind: 'done', ok: true };
 }

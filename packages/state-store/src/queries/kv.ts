@@ -1,6 +1,7 @@
 import type { KvEntry } from '@tribune/model';
 import { isQualified, localName, truncated, type StoredName } from '@tribune/tenancy';
 import { STAGED_INDEX } from '../staging/staged-tables';
+import { REAPED_INDEX } from '../tables/indexes';
 import { indexed } from './indexed';
 import { plainPrefixes, spansNamespaces } from '../tables/key-prefix';
 import type { ReadTables } from '../tables/tables';
@@ -46,10 +47,11 @@ function cutAfter(key: StoredName, from: number, separator: string): StoredName 
   return at < 0 ? key : truncated(key, at + separator.length);
 }
 
-/** The newest write or deletion below the prefix; the index of the store if there is none. */
+/** The newest write or deletion below the prefix; the index of the store if there is none. A reaped one may have been there. */
 function prefixIndex(tables: ReadTables, prefix: StoredName, newest: number): number {
   if (prefix === '' || spansNamespaces(prefix)) return storeIndex(tables);
-  return Math.max(newest, tables.tombstones.maxIndexWithPrefix(prefix), seenIndex(tables)) || storeIndex(tables);
+  const known = Math.max(newest, tables.tombstones.maxIndexWithPrefix(prefix), seenIndex(tables));
+  return known > 0 ? Math.max(known, tables.indexes.get(REAPED_INDEX)) : storeIndex(tables);
 }
 
 /** At least that of the last restore. */

@@ -70,3 +70,6 @@ export function entryIndexName(kind: string): string {
 
 /** The last revision at which a service lost its last instance: the index of all services that do not exist. */
 export const EXTINCTION_INDEX = 'service-extinction';
+
+/** The revision of the newest deletion whose tombstone has been reaped. */
+export const REAPED_INDEX = 'reaped-tombstones';

@@ -1,6 +1,7 @@
 /** Says whose quota a row counts for, and with how much. Every table and every kind of entry is measured in the same way. */
 import { entryKind, isOfPeer, PROXY_REJECTION, type KvEntry } from '@tribune/model';
 import { ANY_NAMESPACE, decodedName, DEFAULT_TENANT, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { connectTarget } from '../tables/services';
 import type { ReadTables } from '../tables/tables';
 import { partitionScope } from '../tables/tenant-ranges';
 import type { EntryRow, TableName } from '../view/delta';
@@ -21,17 +22,16 @@ export const COUNTED_AS: Readonly<Partial<Record<TableName, keyof Amounts>>> = {
 
 /** An element of a list or a map needs memory even if it is empty. */
 const MEMBER_BYTES = 32;
-/** The name of a deleted key stays for some minutes. Only the part beyond this length counts, so that a deletion makes room at once. */
-const FORMER_NAME_BYTES = 256;
 
 export const bytesOfKey = ({ key, value }: Pick<KvEntry, 'key' | 'value'>): number => bytesOf(key) + value.length;
 
 export function bytesOfRow({ table, row }: TableRow): number {
   if (table === 'kv') return bytesOfKey(row);
-  if (table === 'tombstones' || table === 'lockDelays') return Math.max(0, bytesOf(row.key) - FORMER_NAME_BYTES);
-  // An index repeats the name of a row that counts, and ends with it.
+  if (table === 'tombstones' || table === 'lockDelays') return bytesOf(row.key);
+  // Several rows can share an index, so each counts for the name that it gives to one.
   if (table === 'indexes') return 0;
-  let bytes = 0;
+  let bytes = table === 'services' ? bytesOf(row.service) + bytesOf(connectTarget(row)) : 0;
+  if (table === 'entries') bytes += bytesOf(row.kind);
   for (const field of Object.values(row)) bytes += bytesOf(field);
   return bytes;
 }

@@ -19,3 +19,8 @@ test.each([1, 2, 3])('the usage follows random commands, and a forecast changes 
   }
   expect(state.machine.hash()).toBe(plain.machine.hash());
 });
+
+test("an instance counts for the names of its service's indexes", () => {
+  const bytesWith = (more) => bytesOfRow({ table: 'services', row: { service: 'web', kind: '', ...more } });
+  expect(bytesWith({ service: 'web1' }) - bytesWith({})).toBe(2);
+});

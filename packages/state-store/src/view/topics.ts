@@ -5,6 +5,7 @@ import {
   connectIndexName,
   entryIndexName,
   EXTINCTION_INDEX,
+  REAPED_INDEX,
   RESTORED_INDEX,
   serviceIndexName,
 } from '../tables/indexes';
@@ -85,7 +86,7 @@ export function indexNamesOf(topic: Exclude<Topic, { kind: 'all' | 'catalog' }>)
     case 'service':
       return [...SERVICE_INDEXES, serviceIndexName(topic.service), connectIndexName(topic.service)];
     case 'kvPrefix':
-      return ['kv', 'tombstones', entryIndexName(STAGED_KEY), RESTORED_INDEX];
+      return ['kv', 'tombstones', entryIndexName(STAGED_KEY), RESTORED_INDEX, REAPED_INDEX];
     case 'entries':
       return [entryIndexName(topic.of), RESTORED_INDEX];
   }
@@ -110,6 +111,7 @@ const SERVICE_INDEXES: readonly string[] = [
 export const SHARED_INDEXES: readonly string[] = [
   ...['nodes', 'services', 'checks', 'kv', 'tombstones', EXTINCTION_INDEX],
   ...[STAGED_KEY, TERMINATING_GATEWAY, SERVICE_DEFAULTS].map(entryIndexName),
+  REAPED_INDEX,
 ];
 
 export const sharedIndexes = ({ indexes }: ReadTables): readonly number[] =>

@@ -239,7 +239,7 @@ describe('a quota', () => {
     const stored = [kv(set('x', 'long')), kv(set('y', 'long')), instance('w1'), instance('w2')];
     const { together } = limited({ Keys: 1, Bytes: 1, Instances: 1 }, ...stored);
     const health = { ...instance('w1'), checks: [checkOf('w1', 'critical')] };
-    const verdicts = await together(kv(set('x', 'l')), txn(remove('y'), set('z', 'long')), health, kv(remove('x')));
+    const verdicts = await together(kv(set('x', 'l')), txn(remove('y'), set('z', 'lon')), health, kv(remove('x')));
     expect(kinds(verdicts)).toEqual(['applied', 'applied', 'applied', 'applied']);
   });
 
@@ -302,6 +302,11 @@ describe('a quota', () => {
     expect(await write(kv(set(second)))).toMatchObject(refusal('^quota exceeded'));
     await write({ type: 'tombstone-reap', throughIndex: view.revision });
     expect(await write(kv(set(second)))).toMatchObject(APPLIED);
+  });
+
+  test('counts short names of deleted keys, too, so that churn has a limit', async () => {
+    const { write } = limited({ Bytes: 5 }, ...['ab', 'cd'].flatMap((key) => [kv(set(key, '')), kv(remove(key))]));
+    expect(await write(kv(set('ef', '')))).toMatchObject(refusal('uses 4 of 5 bytes'));
   });
 
   test('on the request rate counts changed registrations, and spares repeated ones', async () => {
