@@ -107,9 +107,9 @@ export class HttpClient {
     return new HttpClient({ ...this.settings, token });
   }
 
-  /** The same API in another partition. */
+  /** The same API in the namespace `default` of a partition. */
   inPartition(partition: string): HttpClient {
-    return new HttpClient({ ...this.settings, partition });
+    return new HttpClient({ ...this.settings, partition, namespace: 'default' });
   }
 
   async request(request: HttpRequest): Promise<HttpResponse> {

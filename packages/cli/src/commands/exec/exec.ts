@@ -56,9 +56,9 @@ export const exec = command({
     const { Config: agent } = await withContext('Error querying Consul agent', () =>
       connect().ask('GET /v1/agent/self', { dc: undefined }),
     );
-    // The event reaches the agents of this agent's partition, and they read the job there.
+    // The event reaches the agents of this agent's partition, and they read the job in its namespace `default`, whatever the token's is.
     const { Partition } = tenancyOf(agent);
-    const client = isDefault(Partition) ? connect() : connect().inPartition(Partition!);
+    const client = Partition ? connect().inPartition(Partition) : connect();
     const session = await createSession(client, agent, log);
     const folder = `${flags.prefix.replace(/\/+$/, '')}/${session.id}`;
     try {
