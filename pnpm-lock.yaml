@@ -584,6 +584,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -802,6 +805,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -1282,6 +1288,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform

@@ -46,7 +46,6 @@ export class ConsulRpc {
   private readonly api: ServerApi;
   private readonly state: LocalState;
   private readonly methods: Methods;
-  private readonly subscriptions: Subscriptions;
   private readonly grpc: GrpcServer;
   private readonly refusals: RefusalLog;
   /** Nodes that were logged: members of the pool. */
@@ -62,10 +61,10 @@ export class ConsulRpc {
     this.state = new LocalState(parts);
     this.api = new ServerApi(parts.acceptHttp, (token) => this.state.guard.checkToken(token));
     this.methods = allMethods(parts);
-    this.subscriptions = new Subscriptions({ ...parts, api: this.api, state: this.state });
+    const subscriptions = new Subscriptions({ ...parts, api: this.api, state: this.state });
     this.grpc = new GrpcServer({ address: '', security: 'plain', reflection: false }, parts.logger);
     this.grpc
-      .add('subscribe.StateChangeSubscription', this.subscriptions.implementation())
+      .add('subscribe.StateChangeSubscription', subscriptions.implementation())
       .add('hashicorp.consul.internal.peering.PeeringService', { ...peerings(this.api), ...trustBundles(this.state) })
       .add('hashicorp.consul.internal.operator.OperatorService', operations(this.api))
       .add('hashicorp.consul.internal.configentry.ConfigEntryService', sharedServices(this.api));
@@ -89,7 +88,6 @@ export class ConsulRpc {
   }
 
   async close(): Promise<void> {
-    this.subscriptions.close();
     this.api.close();
     await this.grpc.stop();
   }

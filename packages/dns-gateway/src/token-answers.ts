@@ -1,3 +1,4 @@
+import { sharedKey } from '@tribune/pipeline/shared-key';
 import { BoundedMap } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import type { Answers } from './answers';
@@ -18,7 +19,7 @@ export class TokenAnswers {
   constructor(private readonly create: (token: string, tenant: Tenant) => Answers) {}
 
   async for(token: string, tenant: Tenant): Promise<Answers> {
-    const key = `${tenant.partition}/${tenant.namespace}/${token}`;
+    const key = sharedKey({ tenant, token });
     const answers = this.kept.get(key) ?? this.started(token, tenant);
     this.kept.set(key, answers);
     return answers;

@@ -77,7 +77,7 @@ export class Caller implements Requester {
     const grant = this.access.resolve(this.token);
     // Some callers only look whether it is known at once. The others await it, and get its error.
     if (grant instanceof Promise) grant.catch(() => undefined);
-    else grant.usedFrom?.(this.origin);
+    else if (this.origin.node !== '' || this.origin.address !== '') grant.usedFrom?.(this.origin);
     return grant;
   }
 

@@ -8,6 +8,7 @@ export { GrantedWaits } from './granted-waits';
 export { keyOf } from './key';
 export type { Operation, Reader } from './operation';
 export { answeredHere, Forward, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
+export { readOwnRows } from './own-read';
 export { createPipeline, type Pipeline } from './pipeline';
 export {
   LINEARIZABLE,

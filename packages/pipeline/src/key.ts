@@ -1,5 +1,6 @@
 import type { Operation } from './operation';
-import { isFiltered, type GrantedRead } from './read';
+import type { GrantedRead } from './read';
+import { sharedKey, type Sharers } from './shared-key';
 
 /**
  * Says who may share a response.
@@ -12,17 +13,15 @@ export type Audience = GrantedRead | 'tenant' | 'token' | 'client';
 
 /** Returns the key under which a response is cached or shared. `variant` is whatever else its holder must tell apart. */
 export const keyOf = (operation: Operation, audience: Audience, variant = ''): string =>
-  `${audienceOf(operation, audience)}\n${variant.length}:${variant}${operation.subject}`;
+  sharedKey(sharersOf(operation, audience), `${variant.length}:${variant}${operation.subject}`);
 
-function audienceOf(operation: Operation, audience: Audience): string {
-  if (audience === 'token') return JSON.stringify(operation.caller.token);
-  if (audience === 'client') return clientOf(operation, operation.caller.token);
-  const { partition, namespace } = (audience !== 'tenant' && audience.query.tenant) || operation.tenant;
-  if (audience === 'tenant') return `${partition}/${namespace}`;
-  const { accessor, authorizer } = audience.grant;
-  const rules = isFiltered(audience) ? authorizer.id : '';
-  return `${partition}/${namespace} ${rules}${audience.hasCanary ? clientOf(operation, accessor) : ''}`;
+function sharersOf(operation: Operation, audience: Audience): Sharers {
+  const { token, origin } = operation.caller;
+  if (audience === 'token') return { token };
+  if (audience === 'client') return { token, origin };
+  if (audience === 'tenant') return { tenant: operation.tenant };
+  const { query, grant, hasCanary } = audience;
+  const tenant = query.tenant ?? operation.tenant;
+  const rules = query.access.isFiltered ? grant.authorizer : undefined;
+  return hasCanary ? { tenant, rules, token: grant.accessor, origin } : { tenant, rules };
 }
-
-const clientOf = ({ caller: { origin } }: Operation, token: string): string =>
-  JSON.stringify([token, origin.node, origin.address]);

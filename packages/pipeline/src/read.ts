@@ -32,8 +32,7 @@ export interface GrantedRead extends Readonly<Read> {
 }
 
 /** Whether the token's rules can hide rows from the read. */
-export const isFiltered = ({ query, grant }: GrantedRead): boolean =>
-  query.access.isFiltered && !grant.authorizer.isUnlimited;
+const isFiltered = ({ query, grant }: GrantedRead): boolean => query.access.isFiltered && !grant.authorizer.isUnlimited;
 
 /**
  * Returns a function that narrows the state to what a read sees: its tenant's rows, its client's canary values, and of those what

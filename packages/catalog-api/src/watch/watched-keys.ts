@@ -1,5 +1,6 @@
 import type { Authorizer } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
+import { sharedKey } from '@tribune/pipeline/shared-key';
 import { hasStaged, latestEntryIndex, type KeyReader, type ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { keyProjection } from './projections/keys';
@@ -11,7 +12,9 @@ import type { Watches } from './watches';
  */
 export const watchedKeys = (watches: Watches, prefix: StoredName, rules: Authorizer, reader: KeyReader) =>
   hasStaged(watches.view.tables, prefix)
-    ? watches.rows(`kv/${prefix}%${JSON.stringify(reader)}`, rules, (own) => keyProjection(prefix, own, reader))
+    ? watches.rows(sharedKey({ token: reader.accessor, origin: reader }, `kv/${prefix}`), rules, (own) =>
+        keyProjection(prefix, own, reader),
+      )
     : watches.rows(`kv/${prefix}`, rules, (own) => keyProjection(prefix, own));
 
 /** The last time when the values of some clients have changed. */

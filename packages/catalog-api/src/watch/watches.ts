@@ -1,4 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
+import { sharedKey } from '@tribune/pipeline/shared-key';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { CLUSTER_ID } from '@tribune/model';
 import { ApiError, type JournalApi, type Topic } from '@tribune/protocol';
@@ -110,7 +111,7 @@ export class Watches {
     topics: readonly Topic[],
     make: (sources: SubjectSources) => S,
   ): Watched<S> | Promise<Watched<S>> {
-    const key = rules.isUnlimited ? name : `${name}@${rules.id}`;
+    const key = sharedKey({ rules }, name);
     // Afterwards the subject keeps its topics.
     return this.view.withTopics(topics, () => {
       const subject = this.subjects.take(key, () => make(this.sources));

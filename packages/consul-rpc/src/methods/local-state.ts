@@ -1,18 +1,17 @@
 import { AccessError, enforce, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
 import {
-  answeredHere,
-  Caller,
   createPipeline,
   hasHiddenRows,
   LINEARIZABLE,
   LOCAL,
+  readOwnRows,
   type DirectQuery,
   type Freshness,
   type Pipeline,
   type ReadOptions as Consistency,
 } from '@tribune/pipeline';
 import { sleep, type Clock, type Random } from '@tribune/platform';
-import { ownChange, RpcError, type StateApi } from '@tribune/protocol';
+import { RpcError, type StateApi } from '@tribune/protocol';
 import { LeaderHold, StateError, Writes } from '@tribune/replica';
 import {
   hasTenants,
@@ -30,7 +29,6 @@ import { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import { NO_LEADER } from '../http/server-api';
 import type { Meta, ReadOptions } from '../structures/read-options';
-import { readOperation } from './read-operation';
 
 export interface LocalStateParts {
   readonly datacenter: string;
@@ -103,11 +101,11 @@ export class LocalState {
     const { clock } = this.parts;
     const waitMs = Math.min(options.MaxQueryTime / 1e6 || WAIT_MS, WAIT_MS_MAX);
     const untilMs = clock.monotonicMs() + waitMs;
-    const evaluated: DirectQuery<Evaluated<T>> = {
-      topics: [],
-      access: { isFiltered: true },
-      evaluate: (tables, { freshness }) => ({ ...query(tables), freshness, isFiltered: hasHiddenRows(tables) }),
-    };
+    const evaluated: DirectQuery<Evaluated<T>>['evaluate'] = (tables, { freshness }) => ({
+      ...query(tables),
+      freshness,
+      isFiltered: hasHiddenRows(tables),
+    });
     let result = await this.evaluate(options.Token, evaluated, options.AllowStale ? STALE : LINEARIZABLE);
     const LastContact = result.freshness.lastContactMs * 1e6;
     for (;;) {
@@ -116,7 +114,7 @@ export class LocalState {
       if (index > Number(options.MinQueryIndex) || leftMs <= 0 || signal.aborted)
         return { value, Index: index, KnownLeader: true, LastContact, ResultsFilteredByACLs: isFiltered };
       await this.change(watch, leftMs, signal);
-      result = await this.evaluate(options.Token, evaluated, LOCAL);
+      result = await this.evaluate(options.Token, evaluated);
     }
   }
 
@@ -150,10 +148,11 @@ export class LocalState {
     return sleep(clock, waitMs, signal, (wake) => view.park(watch, wake));
   }
 
-  private async evaluate<T>(token: string, query: DirectQuery<T>, consistency: Consistency): Promise<T> {
-    const caller = new Caller(token, this.access, ownChange(''));
+  /** Runs a query on the rows that the token may read. */
+  async evaluate<T>(token: string, evaluate: DirectQuery<T>['evaluate'], options = LOCAL): Promise<T> {
+    const query = { topics: [], access: { isFiltered: true }, evaluate };
     try {
-      return await answeredHere(this.pipeline(readOperation(caller, query, consistency)));
+      return await readOwnRows({ pipeline: this.pipeline, access: this.access }, { token, query, options });
     } catch (error) {
       // This server has no leader, has just started, or is stopping.
       throw error instanceof StateError || error instanceof RpcError ? new Error(NO_LEADER) : error;

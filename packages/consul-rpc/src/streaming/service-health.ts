@@ -1,4 +1,3 @@
-import { VisibleTables, type Grant } from '@tribune/acl';
 import { healthRecord } from '@tribune/consul-data/forms';
 import type { CheckServiceNode } from '@tribune/model';
 import { serviceHealth } from '@tribune/state-store';
@@ -58,16 +57,14 @@ class LocalSight implements Sight {
 export async function* localHealth(
   state: LocalState,
   { service, connect }: Subject,
-  grant: Grant,
-  signal: AbortSignal,
+  { token, signal }: Pick<Asker, 'token' | 'signal'>,
 ): AsyncIterable<Sighting> {
-  const { authorizer } = grant;
   while (!signal.aborted) {
-    const { tables } = state;
-    const visible = authorizer.isUnlimited ? tables : new VisibleTables(tables, authorizer);
-    const { index, value, watch } = serviceHealth(visible, inDefaultTenant(service), { connect });
-    // From now on: who is asked for the next one may come later than the next change.
-    const changed = state.change(watch, LOOK_MS, signal);
+    const { index, value, changed } = await state.evaluate(token, (tables) => {
+      const found = serviceHealth(tables, inDefaultTenant(service), { connect });
+      // From now on: who is asked for the next one may come later than the next change.
+      return { ...found, changed: state.change(found.watch, LOOK_MS, signal) };
+    });
     // A terminating gateway of another namespace can lead to the service.
     const own = state.guard.isActive ? value.filter((row) => !isQualified(row.service.id)) : value;
     yield { index, instances: own.map((row) => new LocalSight(row)) };

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
-import { AccessError, type Grant } from '@tribune/acl';
+import { AccessError, type AccessControl } from '@tribune/acl';
+import { GrantedWaits } from '@tribune/pipeline';
 import { messageOf, unmappedAddress } from '@tribune/platform';
 import type { Received, SubscribeProto } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
@@ -23,6 +24,7 @@ export interface SubscriptionParts {
   readonly api: ServerApi;
   readonly state: LocalState;
   readonly view: View;
+  readonly access: AccessControl;
   readonly datacenter: string;
 }
 
@@ -32,48 +34,36 @@ export interface SubscriptionParts {
  */
 export class Subscriptions {
   /** Ends subscriptions whose token has changed. */
-  private readonly open = new Map<AbortController, Grant>();
-  private readonly unfollow: () => void;
+  private readonly waits: GrantedWaits;
 
   constructor(private readonly parts: SubscriptionParts) {
-    // Later: whoever resolves tokens must have seen the change.
-    this.unfollow = parts.view.follow(
-      () => void (this.open.size > 0 && setImmediate(() => this.endOutdated())),
-      ['entries'],
-    );
+    this.waits = new GrantedWaits(parts.view, parts.access);
   }
 
   implementation(): UntypedServiceImplementation {
     return { subscribe: (call: SubscribeCall) => void this.serve(call) };
   }
 
-  close(): void {
-    this.unfollow();
-  }
-
-  private endOutdated(): void {
-    for (const [ender, { isCurrent }] of this.open) if (!isCurrent) ender.abort();
-  }
-
   private async serve(call: SubscribeCall): Promise<void> {
     const ender = new AbortController();
     call.on('cancelled', () => ender.abort());
+    let forget: (() => void) | undefined;
     try {
       const topic = TOPICS[call.request.Topic];
       if (!topic) return fail(call, status.UNIMPLEMENTED, `topic ${call.request.Topic} is not supported`);
-      const grant = await this.parts.state.grant(call.request.Token);
-      this.open.set(ender, grant);
+      const grant = await this.parts.state.evaluate(call.request.Token, (_tables, read) => read.grant);
+      forget = this.waits.add(grant, () => ender.abort());
       const subject = this.subjectOf(call.request, topic.connect);
       if (this.parts.state.guard.isActive && isQualified(subject.service))
         return fail(call, status.INVALID_ARGUMENT, markedName().message);
-      await this.follow(call, this.sightings(subject, grant, call, ender.signal), ender.signal);
+      await this.follow(call, this.sightings(subject, call, ender.signal), ender.signal);
     } catch (error) {
       if (ender.signal.aborted) return;
       fail(call, error instanceof AccessError ? status.PERMISSION_DENIED : status.UNAVAILABLE, messageOf(error));
     } finally {
       if (ender.signal.aborted && !call.cancelled)
         fail(call, status.ABORTED, 'the permissions of the token have changed');
-      this.open.delete(ender);
+      forget?.();
     }
   }
 
@@ -82,11 +72,11 @@ export class Subscriptions {
     return { service: named?.Key || Key, peer: named?.PeerName || PeerName, datacenter, connect };
   }
 
-  private sightings(subject: Subject, grant: Grant, call: SubscribeCall, signal: AbortSignal): AsyncIterable<Sighting> {
+  private sightings(subject: Subject, call: SubscribeCall, signal: AbortSignal): AsyncIterable<Sighting> {
     const { api, state } = this.parts;
-    if (subject.datacenter === '' && subject.peer === '') return localHealth(state, subject, grant, signal);
-    const agent = { node: '', address: unmappedAddress(call.getPeer()) };
-    return farHealth(api, subject, { agent, token: call.request.Token, signal });
+    const asker = { agent: { node: '', address: unmappedAddress(call.getPeer()) }, token: call.request.Token, signal };
+    const isLocal = subject.datacenter === '' && subject.peer === '';
+    return isLocal ? localHealth(state, subject, asker) : farHealth(api, subject, asker);
   }
 
   private async follow(call: SubscribeCall, sightings: AsyncIterable<Sighting>, signal: AbortSignal): Promise<void> {

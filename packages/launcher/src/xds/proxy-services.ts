@@ -1,5 +1,6 @@
 import type { LocalAccessControl } from '@tribune/acl';
 import { instanceFilter } from '@tribune/catalog-api/instance-filter';
+import { createPipeline } from '@tribune/pipeline';
 import type { Clock, LogSource, Metrics, Random } from '@tribune/platform';
 import {
   DISCOVERY_SERVICE,
@@ -58,7 +59,7 @@ export function addProxyServices(
   options: ProxyServicesOptions,
   collaborators: ProxyServicesCollaborators,
 ): (call: TunnelCall) => TunnelStream {
-  const { answering, clock, random, view } = collaborators;
+  const { answering, access, clock, random, state, view } = collaborators;
   const leaves = new LeafCertificates({
     clock,
     random,
@@ -68,18 +69,29 @@ export function addProxyServices(
   leafMetrics(collaborators.metrics, 'proxies', leaves);
   const compileFilter = (expression: string) => instanceFilter(expression, hasTenants(view.tables));
   const xdsOptions = { ...options, compileFilter };
+  // A proxy connects again after a refusal, so a read does not wait for a leader.
+  const pipeline = createPipeline({
+    datacenter: options.datacenter,
+    leaderHoldMs: 0,
+    state,
+    view,
+    access,
+    clock,
+    random,
+  });
   const xds = {
     ...collaborators,
+    pipeline,
     logger: collaborators.logger.child('xds'),
     leaves,
     catalogFor: (token: () => string) => answering.publicApi.catalogFor(token),
   };
   grpc
     .add(DISCOVERY_SERVICE, discoveryService(xdsOptions, xds))
-    .add('hashicorp.consul.dataplane.DataplaneService', dataplaneService(options, collaborators))
-    .add('hashicorp.consul.serverdiscovery.ServerDiscoveryService', serverDiscovery(collaborators))
+    .add('hashicorp.consul.dataplane.DataplaneService', dataplaneService(options, xds))
+    .add('hashicorp.consul.serverdiscovery.ServerDiscoveryService', serverDiscovery(xds))
     .add('hashicorp.consul.acl.ACLService', loginService(answering.agent))
-    .add('hashicorp.consul.connectca.ConnectCAService', meshAuthority(collaborators));
+    .add('hashicorp.consul.connectca.ConnectCAService', meshAuthority(xds));
   return (call) => {
     const method = envoyMethod();
     const stream = new EnvoyStream(

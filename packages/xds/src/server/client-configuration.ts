@@ -48,7 +48,7 @@ export class ClientConfiguration {
   /** Calls `use` with every new configuration. Rejects when the token does not exist. */
   follow(use: (resources: ResourceSet) => void): Promise<void> {
     return this.state.follow((tables, grant) => {
-      const tenant = clientTenant(this.client.tenant, this.client.token, this.collaborators);
+      const tenant = clientTenant(this.client.tenant, grant, this.collaborators.view);
       const targets = this.client.targets().map((name) => ({ name, service: tenant.name(serviceOf(name)) }));
       const allowed = targets.filter(({ service }) => may(grant.authorizer, toRead.service(service)));
       const services = [...new Set(allowed.map(({ service }) => service))].map((one) => this.service(one, tables));

@@ -1,6 +1,7 @@
+import { type Grant } from '@tribune/acl';
 import { tenantProblem } from '@tribune/config-entry';
 import { invalidArgument } from '@tribune/protocol';
-import { hasTenants } from '@tribune/state-store';
+import { hasTenants, type View } from '@tribune/state-store';
 import {
   DEFAULT_TENANT,
   inDefaultTenant,
@@ -11,7 +12,6 @@ import {
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
-import type { StateCollaborators } from './followed-state';
 
 /** Turns the names that a client gives into stored names. */
 export interface ClientTenant {
@@ -25,11 +25,10 @@ const WITHOUT_TENANTS: ClientTenant = {
 };
 
 /** The parts that a client leaves empty are those of its token. Throws if it names no valid tenant. */
-export function clientTenant(named: Tenant, token: string, { view, access }: StateCollaborators): ClientTenant {
+export function clientTenant(named: Tenant, { tenant: own = DEFAULT_TENANT }: Grant, view: View): ClientTenant {
   if (!hasTenants(view.tables)) return WITHOUT_TENANTS;
   const problem = tenantProblem({ Partition: named.partition, Namespace: named.namespace }, false);
   if (problem !== undefined) throw invalidArgument('tenant', problem);
-  const { tenant: own = DEFAULT_TENANT } = access.resolve(token);
   const chosen = tenant(named.partition || own.partition, named.namespace || own.namespace);
   return {
     name: (given) => qualify(chosen, local(given)),

@@ -1,4 +1,5 @@
 import { status } from '@grpc/grpc-js';
+import { type Grant } from '@tribune/acl';
 import { partitionOfName } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
@@ -11,13 +12,14 @@ import { refusalLogOf } from './refusal-log';
 import { RejectionReport, type ReportCollaborators } from './rejection-report';
 import { statusOf } from './status';
 import { envoyVersionOf, nodeNameOf, requestFromWire, tenantInNode } from './wire';
+import { withGrant } from './with-grant';
 
 export type EnvoyRequest = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
 
 /** The way to one Envoy: a gRPC call, or a stream in the tunnel from the agent. */
 export interface EnvoyConnection {
   readonly token: string;
-  /** The node of the agent that Envoy is connected to. */
+  /** The stored name of the agent that Envoy is connected to. Only this service's sender has its partition. */
   readonly agentNode: string;
   write(response: DeltaResponse): void;
   refuse(code: status, details: string): void;
@@ -61,7 +63,9 @@ export class EnvoyStream {
   private async follow(wire: Received<DiscoveryProto['Node']>): Promise<void> {
     const { options, collaborators, ended } = this;
     try {
-      const { node, id } = this.registrationOf(wire);
+      const { node, id } = await withGrant(collaborators, this.envoy.token, (grant) =>
+        this.registrationOf(wire, grant),
+      );
       const proxy = { node, id, token: this.envoy.token, envoyVersion: envoyVersionOf(wire) };
       this.report = new RejectionReport({ node, proxy: id }, collaborators);
       await new ProxyConfiguration(proxy, options, collaborators, ended.signal).follow((resources) => {
@@ -74,12 +78,12 @@ export class EnvoyStream {
   }
 
   /** A proxy that names no node runs on that of its agent, and so in the agent's partition. */
-  private registrationOf(wire: Received<DiscoveryProto['Node']>): Pick<ProxyKey, 'node' | 'id'> {
-    const { agentNode, token } = this.envoy;
+  private registrationOf(wire: Received<DiscoveryProto['Node']>, grant: Grant): Pick<ProxyKey, 'node' | 'id'> {
+    const { agentNode } = this.envoy;
     const node = nodeNameOf(wire);
     const named = tenantInNode(wire);
     const partition = named.partition || (node === '' ? partitionOfName(decodedName(agentNode)) : '');
-    const client = clientTenant({ ...named, partition }, token, this.collaborators);
+    const client = clientTenant({ ...named, partition }, grant, this.collaborators.view);
     return { node: client.node(node || localName(agentNode)), id: client.name(wire.id) };
   }
 

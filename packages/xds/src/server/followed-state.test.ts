@@ -1,17 +1,20 @@
 import { NO_ACCESS_CONTROL, unknownToken, UNLIMITED, type Authorizer, type LocalAccessControl } from '@tribune/acl';
 import { TestMesh } from '@tribune/mesh/testing';
+import { TENANCY } from '@tribune/model';
 import { SimClock } from '@tribune/testkit';
 import { FollowedState, WAITING_MAX } from './followed-state';
 import { followersOf } from './followers';
+import { testReading } from './testing/test-reading';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-function clients(access: LocalAccessControl = NO_ACCESS_CONTROL) {
+function clients(access: LocalAccessControl = NO_ACCESS_CONTROL, catchUp?: () => void) {
   const { store } = new TestMesh();
   const clock = new SimClock();
+  const reading = testReading(store.machine.view, access, clock, catchUp);
   const made: string[] = [];
   const follow = (name: string, ended = new AbortController()) =>
-    new FollowedState(name, { view: store.machine.view, access, clock }, ended.signal).follow(() => {
+    new FollowedState(name, reading, ended.signal).follow(() => {
       made.push(name);
       return [[`kv/${name}`]];
     });
@@ -75,4 +78,20 @@ test('proxies whose tokens read their whole partition share the tables, and so t
   const followers = followersOf(view, new SimClock());
   const isShared = (partition?: string) => followers.catalogFor(authorizer, partition) === view.tables;
   expect([isShared('eu'), isShared('us'), isShared()]).toEqual([true, false, false]);
+});
+
+test('with tenancy, a token that this server has not applied yet is accepted', async () => {
+  let isKnown = false;
+  const resolve = () => {
+    if (!isKnown) throw unknownToken();
+    return { accessor: 'a', authorizer: UNLIMITED, isCurrent: true };
+  };
+  const { store, made, follow } = clients({ isEnabled: true, defaultPolicy: 'deny', resolve }, () => (isKnown = true));
+  store.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
+  const ended = new AbortController();
+  const following = follow('new', ended);
+  await turn();
+  ended.abort();
+  await following;
+  expect(made).toEqual(['new']);
 });

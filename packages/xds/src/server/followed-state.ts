@@ -1,13 +1,12 @@
-import type { Grant, LocalAccessControl } from '@tribune/acl';
+import type { Grant } from '@tribune/acl';
 import type { Clock, Timer } from '@tribune/platform';
 import { ApiError } from '@tribune/protocol';
-import type { ReadTables, View } from '@tribune/state-store';
+import type { ReadTables } from '@tribune/state-store';
 import { followersOf, type Follower, type Followers } from './followers';
 import type { WatchGroup } from './shared-watches';
+import { withGrant, type GrantCollaborators } from './with-grant';
 
-export interface StateCollaborators {
-  readonly view: View;
-  readonly access: LocalAccessControl;
+export interface StateCollaborators extends GrantCollaborators {
   readonly clock: Clock;
   /** Called before each result is made. What it throws ends `follow`. @default nothing */
   readonly admit?: () => void;
@@ -102,21 +101,25 @@ export class FollowedState implements Follower {
   };
 
   private readonly run = (): void => {
-    const { access, clock, admit } = this.collaborators;
-    const { followers, woken } = this;
-    this.woken = [];
     try {
-      admit?.();
-      this.grant = access.resolve(this.token);
-      this.madeMs = clock.monotonicMs();
-      const tables = followers.catalogFor(this.grant.authorizer, this.partition);
-      const groups = this.following!.make(tables, this.grant, followers.revision, woken);
-      if (!this.following) return;
-      if (groups === this.groups) followers.watches.add(this.wake, woken);
-      else followers.watches.replace(this.wake, this.groups, groups);
-      this.groups = groups;
+      this.collaborators.admit?.();
+      const made = withGrant(this.collaborators, this.token, (grant) => this.make(grant));
+      if (made instanceof Promise) made.catch(this.end);
     } catch (error) {
       this.end(error);
     }
   };
+
+  private make(grant: Grant): void {
+    const { followers, woken } = this;
+    this.woken = [];
+    this.grant = grant;
+    this.madeMs = this.collaborators.clock.monotonicMs();
+    const tables = followers.catalogFor(grant.authorizer, this.partition);
+    const groups = this.following?.make(tables, grant, followers.revision, woken);
+    if (!groups || !this.following) return;
+    if (groups === this.groups) followers.watches.add(this.wake, woken);
+    else followers.watches.replace(this.wake, this.groups, groups);
+    this.groups = groups;
+  }
 }

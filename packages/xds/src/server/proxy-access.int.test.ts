@@ -9,6 +9,7 @@ import { DEFAULT_TENANT, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import { KINDS } from '../delta/messages';
 import { ProxyConfiguration } from './proxy-configuration';
+import { testReading } from './testing/test-reading';
 
 const OWN = 'service_prefix "own" { policy = "write" } node_prefix "" { policy = "read" }';
 const READS_ALL = `${OWN} service_prefix "" { policy = "read" }`;
@@ -50,8 +51,9 @@ function connect({ store }: TestMesh, id: string, resolve: () => Grant, clock = 
     { node: 'n1', id, token: 'token', envoyVersion: undefined },
     { datacenter: 'dc1', isAllowedByDefault: true, compileFilter: () => () => true },
     {
-      ...{ view: store.machine.view, clock, random: systemRandom, logger: silentLogger },
-      access: { isEnabled: true, defaultPolicy: 'deny', resolve },
+      ...testReading(store.machine.view, { isEnabled: true, defaultPolicy: 'deny', resolve }, clock),
+      random: systemRandom,
+      logger: silentLogger,
       catalogFor: () => ({ listDatacenters: async () => ['dc1'] }) as unknown as CatalogApi,
       leaves: { current: async () => leaf, next: () => new Promise<never>(() => undefined) },
     },

@@ -6,6 +6,7 @@ import type { ReadTables, WatchKey } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
 import { FollowedState, type StateCollaborators } from '../followed-state';
 import { statusOf } from '../status';
+import { withGrant, type GrantCollaborators } from '../with-grant';
 
 const failure = (thrown: unknown): RpcError =>
   thrown instanceof RpcError ? thrown : new RpcError(statusOf(thrown), readable(messageOf(thrown)));
@@ -21,6 +22,13 @@ export const answered = <Request, Response>(
       throw failure(thrown);
     }
   });
+
+/** The same for a call that needs a known token. */
+export const granted = <Request, Response>(
+  collaborators: GrantCollaborators,
+  handle: (request: Request, grant: Grant, token: string) => Response | Promise<Response>,
+): handleUnaryCall<Request, Response> =>
+  answered((request, token) => withGrant(collaborators, token, (grant) => handle(request, grant, token)));
 
 /** A call with an answer now and after each change of it. `arranged` may change the order of what is sent. */
 export const followed =

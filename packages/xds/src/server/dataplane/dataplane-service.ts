@@ -9,7 +9,7 @@ import { wholeStruct } from '../../codec/well-known';
 import { envoyAccessLog } from '../../resources/listener/access-log';
 import { clientTenant, type ClientTenant } from '../client-tenant';
 import type { StateCollaborators } from '../followed-state';
-import { answered, notFound, requireToken } from './answered';
+import { granted, notFound, requireToken } from './answered';
 
 const FEATURES: Sent<DataplaneProto['DataplaneFeatureSupport']>[] = [
   { featureName: 'DATAPLANE_FEATURES_WATCH_SERVERS', supported: true },
@@ -21,17 +21,16 @@ const FEATURES: Sent<DataplaneProto['DataplaneFeatureSupport']>[] = [
 /** What `consul-dataplane` asks before it starts an Envoy. */
 export const dataplaneService = (
   { datacenter }: { readonly datacenter: string },
-  { view, access, clock }: StateCollaborators,
+  collaborators: StateCollaborators,
 ): Implementation<DataplaneProto['DataplaneService']> => ({
-  getSupportedDataplaneFeatures: answered((_request, token) => {
-    requireToken(access, access.resolve(token));
+  getSupportedDataplaneFeatures: granted(collaborators, (_request, grant) => {
+    requireToken(collaborators.access, grant);
     return { supportedDataplaneFeatures: FEATURES };
   }),
 
-  getEnvoyBootstrapParams: answered((request, token) => {
-    const grant = access.resolve(token);
-    const { tables } = view;
-    const client = clientTenant(request, token, { view, access, clock });
+  getEnvoyBootstrapParams: granted(collaborators, (request, grant) => {
+    const { tables } = collaborators.view;
+    const client = clientTenant(request, grant, collaborators.view);
     const node = nodeOf(request, tables.nodes, client);
     const instance = tables.services.get(node.node, client.name(request.serviceId || request.proxyId));
     if (!instance) throw notFound('Service not found');

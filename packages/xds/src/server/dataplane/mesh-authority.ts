@@ -2,17 +2,15 @@ import { activeRoot, certificateRootOf } from '@tribune/mesh';
 import { CERTIFICATE_ROOT, trustDomainOf, type CertificateRoot } from '@tribune/model';
 import type { AuthorityApi, ConnectCaProto, Implementation, Sent } from '@tribune/protocol';
 import type { StateCollaborators } from '../followed-state';
-import { answered, followed } from './answered';
+import { followed, granted } from './answered';
 
 /** Tells clients which certificates services of the mesh trust, and issues some. */
 export const meshAuthority = (
   collaborators: StateCollaborators & { readonly authority: Pick<AuthorityApi, 'signRequest'> },
 ): Implementation<ConnectCaProto['ConnectCAService']> => ({
-  sign: answered(async ({ csr }, token) => {
-    // An unknown token is another error than one without the permission.
-    collaborators.access.resolve(token);
-    return { certPem: await collaborators.authority.signRequest(csr, token) };
-  }),
+  sign: granted(collaborators, async ({ csr }, _grant, token) => ({
+    certPem: await collaborators.authority.signRequest(csr, token),
+  })),
 
   watchRoots: followed(collaborators, (_request, { entries }) => {
     const rows = entries.ofKind(CERTIFICATE_ROOT);

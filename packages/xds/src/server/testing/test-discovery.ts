@@ -6,6 +6,7 @@ import { dataplaneService } from '../dataplane/dataplane-service';
 import { meshAuthority } from '../dataplane/mesh-authority';
 import { serverDiscovery } from '../dataplane/server-discovery';
 import { discoveryService } from '../discovery-service';
+import { testReading } from './test-reading';
 
 /** Serves proxies and gRPC clients from the state of a test mesh, on a free port. Certificates are words. */
 export async function serveDiscovery(
@@ -18,21 +19,18 @@ export async function serveDiscovery(
     return { kind: 'applied', revision: machine.revision, outcome: new Uint8Array() } as const;
   };
   const server = new GrpcServer({ address: '127.0.0.1:0', security: 'plain' }, silentLogger);
+  const reading = { ...testReading(machine.view, access, systemClock), random: systemRandom };
   const service = discoveryService(
     { datacenter: 'dc1', isAllowedByDefault: true, compileFilter: byVersion },
     {
-      ...{
-        view: machine.view,
-        access,
-        serviceToken: () => '',
-        state: { propose },
-        catalogFor: () => ({}) as CatalogApi,
-      },
-      ...{ clock: systemClock, random: systemRandom, logger: silentLogger },
+      ...reading,
+      serviceToken: () => '',
+      state: { propose },
+      catalogFor: () => ({}) as CatalogApi,
+      logger: silentLogger,
       leaves: { current: async () => leaf, next: () => new Promise<never>(() => undefined) },
     },
   );
-  const reading = { view: machine.view, access, clock: systemClock, random: systemRandom };
   server
     .add(DISCOVERY_SERVICE, service)
     .add('hashicorp.consul.dataplane.DataplaneService', dataplaneService({ datacenter: 'dc1' }, reading))
