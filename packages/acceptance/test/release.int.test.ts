@@ -1,4 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AgentProcess } from '../src/agent-process';
 import { ROOT, TRIBUNE } from '../src/child';
@@ -49,4 +51,15 @@ test.each([
   const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8' };
   const args = ['--input-type=module', '-e', script, manifest('0.1.0', '^0.1.0'), version];
   expect(execFileSync(process.execPath, args, options).trim()).toBe(manifest(version, range));
+});
+
+(process.platform === 'linux' ? test : test.skip)('a release stops at an artefact that does not start', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'tribune-artefacts-'));
+  const name = `tribune-1.0.0-linux-${process.arch}`;
+  writeFileSync(join(directory, name), '#!/bin/sh\necho require is not defined; exit 1\n', { mode: 0o755 });
+  const script = `import { tryPackages } from './trial.mjs'; await tryPackages(process.argv[1]);`;
+  const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8' };
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script, directory], options);
+  rmSync(directory, { recursive: true });
+  expect(stderr).toContain(`${name} did not store a key:\nrequire is not defined`);
 });

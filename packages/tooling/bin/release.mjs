@@ -62,12 +62,12 @@ function test() {
   check(status === 0, 'The tests do not pass. Nothing was changed.');
 }
 
-function fromTag(tag, { isDryRun, skipsImages }) {
+async function fromTag(tag, { isDryRun, skipsImages }) {
   check(git('tag', '--list', tag) === tag, `There is no tag ${tag}.`);
   const { version } = JSON.parse(git('show', `${tag}:package.json`));
   check(tag === `v${version}`, `The tag ${tag} is of a commit with the version ${version}.`);
   if (isDryRun) return `Would make the artefacts of ${tag} in release/${tag}.`;
-  makeArtefacts(version, { skipsImages });
+  await makeArtefacts(version, { skipsImages });
   return `The artefacts of ${tag} are in release/${tag}. Nothing was published; git push --follow-tags pushes the tag.`;
 }
 

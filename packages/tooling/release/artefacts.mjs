@@ -4,11 +4,13 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
+import { engine } from '../containers/engine.mjs';
 import { sectionOf } from './changelog.mjs';
 import { check } from './release-error.mjs';
+import { tryImage, tryPackages } from './trial.mjs';
 
-/** Writes all packages and the release notes to `release/v<version>`. The images stay in the container engine. */
-export function makeArtefacts(version, { skipsImages }) {
+/** Writes all packages and the release notes to `release/v<version>`, once they have run. The images stay in the container engine. */
+export async function makeArtefacts(version, { skipsImages }) {
   const tag = `v${version}`;
   const clone = mkdtempSync(join(tmpdir(), 'tribune-release-'));
   const run = (command, ...argv) => {
@@ -19,11 +21,15 @@ export function makeArtefacts(version, { skipsImages }) {
     run('git', '-c', 'advice.detachedHead=false', 'clone', '--quiet', '--branch', tag, root, '.');
     const notes = sectionOf(readFileSync(join(clone, 'CHANGELOG.md'), 'utf8'), version);
     run('npm', 'run', 'package');
+    await tryPackages(join(clone, 'dist/packages'));
+    if (!skipsImages) {
+      run('npm', 'run', 'images');
+      await tryImage(engine(), `tribune/agent:${version}`);
+    }
     const target = join(root, 'release', tag);
     rmSync(target, { recursive: true, force: true });
     cpSync(join(clone, 'dist/packages'), target, { recursive: true });
     writeFileSync(join(target, 'RELEASE-NOTES.md'), `${notes}\n`);
-    if (!skipsImages) run('npm', 'run', 'images');
   } finally {
     rmSync(clone, { recursive: true });
   }
