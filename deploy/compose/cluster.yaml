@@ -1,5 +1,6 @@
 # Three servers, and a client agent beside a web server whose health it checks.
 #   npm run images && docker compose -f deploy/compose/cluster.yaml up
+#   The web UI is at http://127.0.0.1:8500/ui/
 #   curl 'http://127.0.0.1:8500/v1/health/service/web?passing'
 #   dig @127.0.0.1 -p 8600 web.service.consul
 
@@ -30,7 +31,7 @@ services:
   client:
     <<: *agent
     hostname: client
-    command: agent -client=0.0.0.0 -grpc-port=8502 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
+    command: agent -ui -client=0.0.0.0 -grpc-port=8502 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
     volumes:
       - client:/tribune/data
       - ../services:/tribune/config:ro

@@ -3,6 +3,8 @@
 #   curl http://127.0.0.1:8080/
 #   docker compose -f deploy/compose/mesh.yaml exec server tribune intention create -deny web api
 
+name: tribune-mesh
+
 x-agent: &agent
   image: tribune/agent
   command: agent -retry-join=server -retry-interval=1s -grpc-port=8502

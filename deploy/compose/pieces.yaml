@@ -4,6 +4,8 @@
 #   curl -X PUT -d '{"Name":"web","Port":8080}' http://127.0.0.1:8500/v1/agent/service/register
 #   dig @127.0.0.1 -p 8600 web.service.consul SRV
 
+name: tribune-pieces
+
 x-piece: &piece
   read_only: true
   restart: unless-stopped

@@ -20,5 +20,8 @@ pieces {
   raft-core     { address = "raft-core:8309" }
   health-runner { address = "health-runner:8321" }
   catalog-api   { address = "catalog-api:8504" }
-  dns-gateway   { address = "dns-gateway-1:8602" }
+  dns-gateway {
+    address         = "dns-gateway-1:8602"
+    other_addresses = ["dns-gateway-2:8602"]
+  }
 }

@@ -12,6 +12,7 @@ export type ServiceName = (typeof SERVICES)[number];
 /** Of deploy/processes/agent.hcl, and the defaults of the agent. */
 const PORTS = { server: 8300, serf_lan: 8301, http: 8500, grpc: 8502, dns: 8600 };
 const PIECES = { gossip: 8311, 'raft-core': 8309, 'health-runner': 8321, 'catalog-api': 8504, 'dns-gateway': 8602 };
+const SECOND_GATEWAY = { dns: 8601, piece: 8603 };
 /** For /readyz and /metrics: one more for each piece. */
 const ADMIN = 10_000;
 
@@ -20,7 +21,7 @@ const ADMIN = 10_000;
  * directory.
  */
 export class ServiceProcesses {
-  private readonly children = new Map<ServiceName, Child>();
+  private readonly children = new Map<ServiceName | 'second-gateway', Child>();
 
   private constructor(
     private readonly folder: string,
@@ -29,7 +30,12 @@ export class ServiceProcesses {
 
   static async create(): Promise<ServiceProcesses> {
     const pieces = Object.values(PIECES);
-    const named = [...Object.values(PORTS), ...pieces, ...pieces.map((port) => ADMIN + port)];
+    const named = [
+      ...Object.values(PORTS),
+      ...Object.values(SECOND_GATEWAY),
+      ...pieces,
+      ...pieces.map((port) => ADMIN + port),
+    ];
     const free = await freePorts(named.length);
     return new ServiceProcesses(
       mkdtempSync(join(tmpdir(), 'tribune-processes-')),
@@ -43,14 +49,16 @@ export class ServiceProcesses {
   }
 
   start(service: ServiceName): void {
-    const ports = Object.entries(PORTS).map(([name, port]) => `${name} = ${this.port(port)}`);
-    const pieces = Object.entries(PIECES).map(([name, port]) => `${name} { address = "127.0.0.1:${this.port(port)}" }`);
-    const argv = [
-      ...['agent', `-pieces=${service}`, `-config-dir=${join(ROOT, 'deploy/processes')}`, `-data-dir=${this.folder}`],
-      ...['-hcl', `ports { ${ports.join(' ')} }`, '-hcl', `pieces { ${pieces.join(' ')} }`],
-    ];
     const environment = { TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
-    this.children.set(service, new Child(service, [TRIBUNE, ...argv], environment));
+    this.children.set(service, new Child(service, this.argvOf(service), environment));
+  }
+
+  startSecondGateway(): Child {
+    const { dns, piece } = SECOND_GATEWAY;
+    const own = `ports { dns = ${this.port(dns)} } pieces { dns-gateway { address = "127.0.0.1:${this.port(piece)}" } }`;
+    const child = new Child('second-gateway', [...this.argvOf('dns-gateway'), '-hcl', own]);
+    this.children.set('second-gateway', child);
+    return child;
   }
 
   async ready(service: ServiceName): Promise<void> {
@@ -72,8 +80,19 @@ export class ServiceProcesses {
   }
 
   async dispose(): Promise<void> {
-    for (const service of [...SERVICES].reverse()) await this.children.get(service)?.stop('SIGKILL');
+    for (const child of [...this.children.values()].reverse()) await child.stop('SIGKILL');
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private argvOf(service: ServiceName): string[] {
+    const ports = Object.entries(PORTS).map(([name, port]) => `${name} = ${this.port(port)}`);
+    const pieces = Object.entries(PIECES).map(([name, port]) => `${name} { address = "127.0.0.1:${this.port(port)}" }`);
+    const second = `pieces { dns-gateway { other_addresses = ["127.0.0.1:${this.port(SECOND_GATEWAY.piece)}"] } }`;
+    return [
+      ...[TRIBUNE, 'agent', `-pieces=${service}`, `-config-dir=${join(ROOT, 'deploy/processes')}`],
+      ...[`-data-dir=${this.folder}`, '-hcl', `ports { ${ports.join(' ')} }`],
+      ...['-hcl', `pieces { ${pieces.join(' ')} }`, '-hcl', second],
+    ];
   }
 
   private adminPort(service: ServiceName): number {

@@ -125,6 +125,24 @@ describe('the five services as five processes', () => {
     await eventually('an answer again', async () => (await dnsPorts().catch(() => [])).length === 1);
   });
 
+  it('reload a second DNS gateway, too, and go on while the first is away', async () => {
+    const second = processes.startSecondGateway();
+    await second.prints(/agent running/i);
+    await http.put('/v1/agent/reload');
+    await second.prints(/configuration reloaded/);
+    await processes.kill('dns-gateway');
+    await http.put('/v1/agent/reload');
+    await processes.child('catalog-api').prints(/a DNS gateway did not get the change/);
+    await second.stop('SIGKILL');
+    expect((await http.send('PUT', '/v1/agent/reload')).text).toMatch(/dns-gateway: /);
+    processes.start('dns-gateway');
+    await processes.ready('dns-gateway');
+  });
+
+  it('name the setting that enables the web UI', async () => {
+    expect(await http.send('GET', '/ui/')).toMatchObject({ status: 404, text: expect.stringContaining('ui_config') });
+  });
+
   it('say which one is away', async () => {
     await processes.kill('gossip');
     const refused = `A service of this agent cannot be reached: connect ECONNREFUSED 127.0.0.1:${processes.port(8311)}`;

@@ -27,6 +27,8 @@ export interface PiecesConfig {
   readonly all: readonly PieceName[];
   /** Where each serves the others: `host:port` or `unix:/path`. */
   readonly addresses: Readonly<Record<PieceName, string>>;
+  /** The same for further DNS gateways. */
+  readonly otherGateways: readonly string[];
   /** With access control: what gives the pieces of a server all permissions. */
   readonly token: string;
   /** Pieces of `here` that this process starts as others, and how many of each. */

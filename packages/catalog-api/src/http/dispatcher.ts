@@ -272,9 +272,11 @@ const withoutHandler = ({ allow }: Endpoint, method: string): Reply =>
   method === 'OPTIONS' ? empty(200, ['Allow', allow]) : text(405, `method ${method} not allowed`, ['Allow', allow]);
 
 function unknownPath(path: string): string {
-  return path.includes('/v1/')
-    ? 'Invalid URL path: not a recognized HTTP API endpoint\n'
-    : "Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n";
+  if (path.includes('/v1/')) return 'Invalid URL path: not a recognized HTTP API endpoint\n';
+  const hint = /^\/ui(\/|$)/.test(path)
+    ? 'The web UI needs `ui_config { enabled = true }`, and is at its `content_path`.\n'
+    : '';
+  return `Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n${hint}`;
 }
 
 /** Node uses the first one and ignores the others. */

@@ -27,6 +27,7 @@ export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
     addresses: Object.fromEntries(PIECES.map((name) => [name, targetOf(pieces[name].address)])) as Readonly<
       Record<PieceName, string>
     >,
+    otherGateways: pieces['dns-gateway'].other_addresses.map(targetOf),
     processes: Object.fromEntries([
       ...(given.layout === 'processes' ? here.map((name) => [name, 1]) : []),
       ...REPEATED_PIECES.filter((name) => here.includes(name))

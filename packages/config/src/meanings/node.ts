@@ -35,6 +35,8 @@ export const nodeTopics: readonly Topic[] = [
       'pieces.health-runner.address': 'The same for `health-runner`.',
       'pieces.catalog-api.address': 'The same for `catalog-api`.',
       'pieces.dns-gateway.address': 'The same for `dns-gateway`.',
+      'pieces.dns-gateway.other_addresses':
+        'The addresses of [further DNS gateways](../guides/components.md#replace-a-dns-gateway), which then get reloads and new tokens, too.',
       'pieces.catalog-api.instances':
         'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores.',
       'pieces.dns-gateway.instances': 'The same for DNS.',

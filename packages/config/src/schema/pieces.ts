@@ -21,7 +21,11 @@ export const piecesFields = {
     'raft-core': group({ address: address(8309) }),
     'health-runner': group({ address: address(8321) }),
     'catalog-api': group({ address: address(8504), instances: instances() }),
-    'dns-gateway': group({ address: address(8602), instances: instances() }),
+    'dns-gateway': group({
+      address: address(8602),
+      other_addresses: texts({}, addressProblem),
+      instances: instances(),
+    }),
   }),
 };
 
@@ -34,11 +38,12 @@ function chosen(options: LeafOptions): Leaf<readonly string[]> {
 
 /** On this machine, with a port that only pieces use. */
 function address(port: number): Leaf<string> {
-  return text(`127.0.0.1:${port}`, {}, (given) =>
-    /^(unix:\/\/\/.+|(\[[\da-f:.]+\]|[^\s:/]+):[1-9]\d{0,4})$/i.test(given)
-      ? undefined
-      : 'expected host:port or unix:///path',
-  );
+  return text(`127.0.0.1:${port}`, {}, addressProblem);
+}
+
+function addressProblem(given: string): string | undefined {
+  const isValid = /^(unix:\/\/\/.+|(\[[\da-f:.]+\]|[^\s:/]+):[1-9]\d{0,4})$/i.test(given);
+  return isValid ? undefined : 'expected host:port or unix:///path';
 }
 
 /** A number, or `auto`: as many as the machine has use for. */

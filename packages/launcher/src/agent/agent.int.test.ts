@@ -207,6 +207,14 @@ describe('an agent that denies by default', () => {
     expect(text).not.toContain(SECRET);
   });
 
+  it('syncs as soon as it has a token for the services in its files', async () => {
+    const syncNow = jest.fn(async () => ({ ok: true }));
+    const replaced = jest.replaceProperty(one.agent['composition'], 'agent', { syncNow } as never);
+    await one.put(`/v1/agent/token/config_file_service_registration?token=${SECRET}`, `{"Token": "${SECRET}"}`);
+    replaced.restore();
+    expect(syncNow).toHaveBeenCalledTimes(1);
+  });
+
   it('does not serve the membership API, which knows no tokens', async () => {
     const address = `127.0.0.1:${one.agent.listening().grpc}`;
     const client = connectMembership({ security: 'plain', address });

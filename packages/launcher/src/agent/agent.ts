@@ -281,7 +281,7 @@ export class Agent {
     logger.info("Updated agent's ACL token", { token: name });
     const { here, processes } = this.config.pieces;
     const hasServices = here.includes('health-runner') && !processes['health-runner'];
-    if (!hasServices || (name !== 'agent' && name !== 'default')) return;
+    if (!hasServices || !['agent', 'default', 'config_file_service_registration'].includes(name)) return;
     this.composition.agent
       .syncNow()
       .catch((error: unknown) => logger.warn('sync with the catalog failed', { reason: messageOf(error) }));

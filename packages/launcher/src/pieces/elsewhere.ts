@@ -30,7 +30,7 @@ import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent, type Component } from '../components/component';
 import { trustIssued } from '../enrolment/trust-issued';
-import { channelsTo, channelTo } from './piece-channel';
+import { channelsTo, channelTo, securityAt, type PieceChannel } from './piece-channel';
 import { xdsElsewhere } from './xds-elsewhere';
 import { withRecentStatus } from './recent-status';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, StatePiece } from './piece';
@@ -215,20 +215,44 @@ export interface ElsewhereControl {
 }
 
 export function controlElsewhere(input: CompositionInput, names: readonly PieceName[]): ElsewhereControl {
-  /** Connected for one call: these are rare. */
-  const ask = <T>(name: PieceName, call: (control: ControlApi) => Promise<T>): Promise<T> => {
-    const control = connectControl(channelTo(input, name));
-    return call(control).finally(() => control.close());
-  };
+  const { config, security, ports } = input;
+  const otherGateways = config.pieces.otherGateways.map((address) => ({
+    address,
+    security: securityAt(config, security, address),
+  }));
+
+  /** Of several DNS gateways, some may be stopped or be other programs. Returns the results of those that responded. */
+  async function askGateways<T>(call: ControlCall<T>): Promise<readonly T[]> {
+    const channels = [channelTo(input, 'dns-gateway'), ...otherGateways];
+    const results = await Promise.allSettled(channels.map((channel) => askOnce(channel, call)));
+    if (results.every((result) => result.status === 'rejected')) throw results[0]!.reason;
+    return results.flatMap((result, at) => {
+      if (result.status === 'fulfilled') return [result.value];
+      const details = { address: channels[at]!.address, reason: messageOf(result.reason) };
+      ports.logger.warn('a DNS gateway did not get the change', details);
+      return [];
+    });
+  }
+
+  const ask = async <T>(name: PieceName, call: ControlCall<T>): Promise<readonly T[]> =>
+    name === 'dns-gateway' ? askGateways(call) : [await askOnce(channelTo(input, name), call)];
   return {
     async reload() {
       const problems = names.map((name) =>
         ask(name, (control) => control.reload()).catch((error: unknown) => [`${name}: ${messageOf(error)}`]),
       );
-      return [...new Set((await Promise.all(problems)).flat())];
+      return [...new Set((await Promise.all(problems)).flat(2))];
     },
     async setToken(...token) {
       await Promise.all(names.map((name) => ask(name, (control) => control.setToken(...token))));
     },
   };
+}
+
+type ControlCall<T> = (control: ControlApi) => Promise<T>;
+
+/** Connects for one call, because these are rare. */
+function askOnce<T>(channel: PieceChannel, call: ControlCall<T>): Promise<T> {
+  const control = connectControl(channel);
+  return call(control).finally(() => control.close());
 }

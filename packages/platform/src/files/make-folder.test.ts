@@ -28,3 +28,7 @@ const onLinux = process.platform === 'linux' ? test : test.skip;
 onLinux('ends where no folder can be made', () => {
   expect(() => makeFolder('/proc/none/a')).toThrow('ENOENT');
 });
+
+onLinux('a missing permission is not reported as a missing file', () => {
+  expect(() => makeFolder('/sys/none')).toThrow('mkdir');
+});

@@ -18,5 +18,7 @@ export function makeFolder(path: string, mode = 0o777): void {
 }
 
 function requireFolder(path: string, error: unknown): void {
-  if (!statSync(path).isDirectory()) throw error;
+  // Where the folder could not be made, that error says more than that it is missing.
+  const throwIfNoEntry = (error as NodeJS.ErrnoException).code === 'EEXIST';
+  if (!statSync(path, { throwIfNoEntry })?.isDirectory()) throw error;
 }

@@ -45,7 +45,7 @@ export const kvPut = command({
       'Forfeit the lock on the key at the given path. This requires the -session flag to be set. The key must be held by the session in order to be unlocked. The default value is false.',
     ),
     session: text(
-      'User-defined identifer for this session as a string. This is commonly used with the -acquire and -release operations to build robust locking. The default value is empty (no session).',
+      'User-defined identifier for this session as a string. This is commonly used with the -acquire and -release operations to build robust locking. The default value is empty (no session).',
     ),
     ...messageFlag,
     ...tenancyFlags,
