@@ -1,4 +1,5 @@
-# The agent of a machine that runs applications. Copy to /etc/tribune.d/, with join.hcl and the machine's services.
+# The agent of a machine that runs applications.
+# Copy it to /etc/tribune.d/, with join.hcl and the machine's services.
 server = false
 
 datacenter = "dc1"
@@ -11,7 +12,11 @@ ports {
   grpc = 8502
 }
 
-# Scripts as checks, from files on this machine only; never from the network.
+ui_config {
+  enabled = true
+}
+
+# Allows script checks, but only those in this machine's configuration files.
 # enable_local_script_checks = true
 
 log_level = "info"

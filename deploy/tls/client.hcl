@@ -1,4 +1,5 @@
-# TLS for a client agent: copy to /etc/tribune.d/ beside agent.hcl. It needs no certificate of its own.
+# TLS for a client agent. Copy it to /etc/tribune.d/tls.hcl.
+# The agent gets its own certificate from the servers.
 tls {
   defaults {
     ca_file         = "/etc/tribune.d/tls/ca.pem"

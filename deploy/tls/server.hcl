@@ -1,4 +1,4 @@
-# TLS for a server: copy to /etc/tribune.d/ beside agent.hcl, with its certificate and key (docs/guides/tls.md).
+# TLS for a server. Copy it to /etc/tribune.d/tls.hcl.
 ports {
   https    = 8501
   grpc_tls = 8503

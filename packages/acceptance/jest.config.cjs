@@ -9,6 +9,8 @@ const notHere = [
   ...(process.env.TRIBUNE_ROUNDS === undefined ? ['<rootDir>/test/soak/'] : []),
   // `npm run test:executable` needs root and qemu-user.
   ...(process.env.TRIBUNE_EXECUTABLES === undefined ? ['<rootDir>/test/executable/'] : []),
+  // `npm run test:guides` needs root and Prometheus.
+  ...(process.env.TRIBUNE_GUIDES === undefined ? ['<rootDir>/test/guides/'] : []),
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),
   ...(process.env.TRIBUNE_ENVOY === undefined ? ['<rootDir>/test/mesh/'] : []),

@@ -30,6 +30,11 @@ export class ManualBlocks {
     return found.map(({ script }) => script).join('');
   }
 
+  /** Returns the blocks of a page, in their order. */
+  of(name: string): readonly string[] {
+    return this.all.filter(({ page }) => page.endsWith(`/${name}.md`)).map(({ script }) => script);
+  }
+
   get unclaimed(): readonly string[] {
     return this.all.flatMap(({ page, script, isClaimed }) => (isClaimed ? [] : [`${page}: ${script.split('\n')[0]}`]));
   }

@@ -10,8 +10,9 @@ const blocks = new ManualBlocks();
 
 /** These blocks change the machine or need more than an agent. `cli/test/documents.test.ts` checks their commands and flags. */
 const NOT_RUN = [
-  ['install', '', 'installs as root'],
-  ['cluster', '', 'needs systemd'],
+  ['install', '', 'installs as root; `npm run test:guides` runs them, except for the RPM'],
+  ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
+  ['production', '', 'needs four machines; `npm run test:guides` runs them'],
   ['tls', 'install -d', 'installs as root'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts starts the same layout'],
   ['containers', '', 'needs a container engine'],
@@ -73,6 +74,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
 
   test.each([
     ['monitoring', blocks.claim('monitor'), /leader.*"Healthy":true.*tribune_raft_core_healthy/s],
+    ['the agent answers DNS', blocks.claim('dns-forwarding'), isInstalled('dig') ? /^127\./m : ''],
     ['change history', blocks.claim('troubleshoot'), /service\/web|web-3/],
     ['a lease', blocks.claim('applications', 'lease register'), /web-1/],
     ['a new gossip key', blocks.claim('tls', 'keyring -install'), KEY],

@@ -58,8 +58,8 @@ test('the navigation has the four kinds of pages, and a link leads to its sectio
   const kinds = await page.locator('.VPNavBarMenuLink').allInnerTexts();
   expect(kinds).toEqual(['Get started', 'Concepts', 'Guides', 'Reference']);
   await page.locator('.VPSidebar').getByRole('link', { name: 'Production checklist' }).click();
-  await page.getByRole('link', { name: 'Schedule snapshots' }).click();
-  expect(await page.locator('#scheduled-snapshots').innerText()).toContain('Scheduled snapshots');
+  await page.getByRole('link', { name: 'necessary ports' }).click();
+  expect(await page.locator('#ports-and-firewall').innerText()).toContain('Ports and firewall');
 });
 
 test('templates and placeholders appear as they are written', async () => {

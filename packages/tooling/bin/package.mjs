@@ -3,7 +3,7 @@
 // their checksums and an SBOM. Words choose some of them: `npm run package -- npm x64`. The same commit always gives the same files,
 // except for V8's code cache in the executables and RPMs.
 import { createHash } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildInfo } from '../bundle/build-info.mjs';
 import { root, setUp } from './setup.mjs';
@@ -46,28 +46,40 @@ function chosen(all, words) {
   process.exit(1);
 }
 
-function writeAll(wanted) {
-  rmSync(folder, { recursive: true, force: true });
+/** Other files of this version stay, so that packages can be made one after the other. */
+function removeOtherVersions({ version }) {
+  const own = new RegExp(`[-_]${version.replaceAll('.', '\\.').replaceAll('-', '[-~]')}[-._]`);
+  for (const name of readdirSync(folder).filter((one) => !own.test(one)))
+    rmSync(join(folder, name), { recursive: true });
+}
+
+const checksumLine = (name) =>
+  `${createHash('sha256')
+    .update(readFileSync(join(folder, name)))
+    .digest('hex')}  ${name}\n`;
+
+function writeAll(wanted, build) {
   mkdirSync(folder, { recursive: true });
-  let sums = '';
+  removeOtherVersions(build);
   for (const { words, needsLinux, make } of wanted) {
     if (needsLinux && process.platform !== 'linux') {
       console.error(`Skipped ${words.join(' ')}: it can be made only on Linux.`);
       continue;
     }
     const { name, content, mode } = make();
+    // An earlier file may be running, and could then not be overwritten.
+    rmSync(join(folder, name), { force: true });
     writeFileSync(join(folder, name), content, { mode });
-    sums += `${createHash('sha256').update(content).digest('hex')}  ${name}\n`;
     console.log(`dist/packages/${name} (${(content.length / 2 ** 20).toFixed(1)} MiB)`);
   }
-  writeFileSync(join(folder, 'SHA256SUMS'), sums);
+  writeFileSync(join(folder, 'SHA256SUMS'), readdirSync(folder).sort().map(checksumLine).join(''));
 }
 
 setUp();
 try {
   const build = buildInfo();
   const { sbom } = await import('../package/sbom.mjs');
-  writeAll([...chosen(await makers(build), process.argv.slice(2)), { make: () => sbom(build) }]);
+  writeAll([...chosen(await makers(build), process.argv.slice(2)), { make: () => sbom(build) }], build);
 } catch (error) {
   console.error(error.message);
   process.exitCode = 1;

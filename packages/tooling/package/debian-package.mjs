@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { root } from '../bin/setup.mjs';
 import { ar, gzip, tarball } from './archive.mjs';
 import { FileTree } from './file-tree.mjs';
-import { completionFiles, manualFile, program, thirdPartyLicences } from './program.mjs';
+import { completionFiles, exampleFiles, manualFile, program, thirdPartyLicences } from './program.mjs';
 import { nodeRuntime } from './registry.mjs';
 
 /** Whoever publishes the packages says so as with Debian's own tools. */
@@ -39,8 +39,7 @@ export function debianPackage(build, arch) {
     .copy(deploy('packages/debian/tribune.hcl'), 'etc/tribune.d/tribune.hcl')
     .copy(deploy('packages/debian/first-server.hcl'), 'usr/share/tribune/first-server.hcl')
     .copy(deploy('packages/debian/lintian-overrides'), 'usr/share/lintian/overrides/tribune');
-  for (const name of ['server', 'client', 'services'])
-    tree.copy(deploy(name), `usr/share/doc/tribune/examples/${name}`);
+  tree.include(exampleFiles(), 'usr/share/doc/tribune/examples');
   const licences = { 'node-licence.gz': node.get('LICENSE'), 'third-party-licences.gz': thirdPartyLicences() };
   for (const [name, text] of Object.entries(licences)) tree.add(`usr/share/doc/tribune/${name}`, gzip(text));
   tree.copy(deploy('packages/debian/README.Debian'), 'usr/share/doc/tribune/README.Debian');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { root } from '../bin/setup.mjs';
 import { tarball } from './archive.mjs';
 import { FileTree } from './file-tree.mjs';
-import { completionFiles, manualFile, program, thirdPartyLicences } from './program.mjs';
+import { completionFiles, exampleFiles, manualFile, program, thirdPartyLicences } from './program.mjs';
 import { nodeRuntime } from './registry.mjs';
 
 export function portableArchive(build, arch) {
@@ -19,8 +19,7 @@ export function portableArchive(build, arch) {
     .copy(join(root, 'CHANGELOG.md'), 'CHANGELOG.md')
     .copy(join(root, 'LICENSE'), 'LICENSE')
     .add('licences/node', node.get('LICENSE'))
-    .add('licences/third-party', thirdPartyLicences());
-  for (const folder of ['server', 'client', 'services', 'systemd', 'tls', 'monitoring'])
-    tree.copy(join(root, 'deploy', folder), `examples/${folder}`);
+    .add('licences/third-party', thirdPartyLicences())
+    .include(exampleFiles(), 'examples');
   return { name: `${name}.tar.gz`, content: tarball(tree, build.epoch, `${name}/`) };
 }

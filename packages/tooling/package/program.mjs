@@ -58,6 +58,13 @@ function licenceOf(folder) {
   return [`${name} ${version} (${license})`, ...texts, ''].join('\n\n');
 }
 
+/** The files of `deploy/` that the manual copies to a machine. */
+export const exampleFiles = () =>
+  ['server', 'client', 'services', 'systemd', 'tls', 'monitoring'].reduce(
+    (tree, name) => tree.copy(join(root, 'deploy', name), name),
+    new FileTree(),
+  );
+
 /** The command's own description of itself. */
 const command = () => createRequire(import.meta.url)(join(root, 'packages/cli'));
 

@@ -5,7 +5,7 @@ import { root } from '../bin/setup.mjs';
 import { executable } from '../executable/executable.mjs';
 import { gzip } from './archive.mjs';
 import { FileTree } from './file-tree.mjs';
-import { completionFiles, manualFile, thirdPartyLicences } from './program.mjs';
+import { completionFiles, exampleFiles, manualFile, thirdPartyLicences } from './program.mjs';
 import { nodeRuntime } from './registry.mjs';
 import { digest, numbers, rpmFile, shorts, text, texts, translated } from './rpm-format.mjs';
 
@@ -44,8 +44,7 @@ export function rpmPackage(build, arch) {
     .copy(join(root, 'LICENSE'), 'usr/share/licenses/tribune/LICENSE')
     .add('usr/share/licenses/tribune/node', nodeRuntime(arch).get('LICENSE'))
     .add('usr/share/licenses/tribune/third-party', thirdPartyLicences());
-  for (const name of ['server', 'client', 'services'])
-    tree.copy(deploy(name), `usr/share/doc/tribune/examples/${name}`);
+  tree.include(exampleFiles(), 'usr/share/doc/tribune/examples');
   const scripts = Object.entries(SCRIPTS).flatMap(([name, [script, interpreter]]) => [
     [script, text(readFileSync(deploy(`packages/rpm/${name}`), 'utf8'))],
     [interpreter, text('/bin/sh')],

@@ -67,6 +67,16 @@ export const SUITES = {
       requirement('libstdc++6-arm64-cross', () => existsSync('/usr/aarch64-linux-gnu/lib/libstdc++.so.6')),
     ],
   },
+  guides: {
+    command: script('test:guides'),
+    needs: [
+      ...namespaces,
+      requirement('an x64 processor', () => process.arch === 'x64'),
+      ...['dpkg-deb', 'adduser', 'curl', 'python3', 'prometheus', 'promtool'].map((name) => program(name)),
+      program('dig', 'dnsutils'),
+      requirement('Node and npm in /usr/bin', () => existsSync('/usr/bin/npm')),
+    ],
+  },
   soak: { command: script('test:soak'), needs: [...namespaces, program('strace'), program('gcc')] },
 };
 

@@ -90,6 +90,5 @@ test('the archive runs from any folder, also through a link', async () => {
 
 test('the same commit gives the same bytes', () => {
   make('npm', 'consul');
-  const [npm, links] = readFileSync(join(made, 'SHA256SUMS'), 'utf8').split('\n');
-  expect(readFileSync(join(packages, 'SHA256SUMS'), 'utf8').split('\n').slice(0, 2)).toEqual([npm, links]);
+  expect(readFileSync(join(made, 'SHA256SUMS'), 'utf8')).toBe(readFileSync(join(packages, 'SHA256SUMS'), 'utf8'));
 });
