@@ -1116,6 +1116,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/cli':
+        specifier: workspace:*
+        version: link:../cli
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip

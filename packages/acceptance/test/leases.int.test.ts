@@ -8,80 +8,11 @@ import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 import { ROOT, TRIBUNE } from '../src/child';
 import { call, plainClient } from '../src/plain-grpc';
-import { ServerCluster } from '../src/server-cluster';
 
 interface Leased {
   readonly ID: string;
-  readonly Lease: string;
   readonly Address: string;
 }
-
-const TTL_MS = 4_000;
-const registration = (more: object = {}): object => ({ Name: 'web', Port: 80, TTL: `${TTL_MS}ms`, ...more });
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
-
-describe('instances without an agent', () => {
-  let cluster: ServerCluster;
-  beforeAll(async () => void (cluster = await ServerCluster.start(3)));
-  afterAll(() => cluster.dispose());
-
-  const idsAt = async (agent: AgentProcess): Promise<Set<string>> => {
-    const rows = await agent.http.json<{ Service: { ID: string } }[]>('/v1/health/service/web?passing');
-    return new Set(rows.map(({ Service }) => Service.ID));
-  };
-  const register = async (agent: AgentProcess, more?: object): Promise<Leased> =>
-    JSON.parse(await agent.http.put('/v1/lease/register', registration(more))) as Leased;
-  /** Renews each lease at any server that answers, as its holder does. */
-  const renewAll = (leases: readonly Leased[], at: readonly AgentProcess[]): Promise<number[]> =>
-    Promise.all(
-      leases.map(async ({ ID, Lease }, i) => {
-        for (let attempt = 0; ; attempt++) {
-          const agent = at[(i + attempt) % at.length]!;
-          const path = `/v1/lease/renew/${ID}?lease=${Lease}`;
-          const answer = await agent.http.send('PUT', path).catch(() => undefined);
-          if (answer && answer.status !== 500) return answer.status;
-        }
-      }),
-    );
-
-  it('leave the answers within a second after their TTL when their process is killed', async () => {
-    const [server, other] = cluster.servers;
-    const { ID, Lease } = await register(server!);
-    await other!.http.put(`/v1/lease/renew/${ID}?lease=${Lease}`);
-    const renewedMs = performance.now();
-    await sleep(TTL_MS - 500);
-    expect((await idsAt(other!)).has(ID)).toBe(true);
-    // When the last question was asked that had it in its answer: a slow test must not blame the servers.
-    let seenMs = 0;
-    await eventually('its end', async () => {
-      const askedMs = performance.now();
-      const isGone = !(await idsAt(other!)).has(ID);
-      if (!isGone) seenMs = askedMs;
-      return isGone;
-    });
-    expect(seenMs - renewedMs).toBeLessThan(TTL_MS + 1_000);
-  });
-
-  it('survive the death of the leader, and one that does not run for longer than their TTL', async () => {
-    const leases = await Promise.all(Array.from({ length: 100 }, (_, i) => register(cluster.servers[i % 3]!)));
-    const paused = await cluster.leader();
-    const others = cluster.followersOf(paused);
-    paused.process.signal('SIGSTOP');
-    const until = performance.now() + 2 * TTL_MS;
-    while (performance.now() < until) {
-      expect(new Set(await renewAll(leases, others))).toEqual(new Set([200]));
-      await sleep(TTL_MS / 4);
-    }
-    paused.process.signal('SIGCONT');
-    await renewAll(leases, cluster.servers);
-    expect((await idsAt(paused)).size).toBe(leases.length);
-    const killed = await cluster.leader();
-    await killed.kill();
-    expect(new Set(await renewAll(leases, cluster.running))).toEqual(new Set([200]));
-    expect((await idsAt(cluster.running[0]!)).size).toBe(leases.length);
-    await killed.start().ready();
-  });
-});
 
 describe('a client agent with access control', () => {
   const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
@@ -114,7 +45,7 @@ describe('a client agent with access control', () => {
 
   it('registers an instance with its own address, and the servers check it', async () => {
     const { port } = instance.address() as AddressInfo;
-    const body = registration({ Port: port, TTL: '1m', Checks: [{ HTTP: '/health', Interval: '1s' }] });
+    const body = { Name: 'web', Port: port, TTL: '1m', Checks: [{ HTTP: '/health', Interval: '1s' }] };
     expect((await client.http.send('PUT', '/v1/lease/register', JSON.stringify(body))).status).toBe(403);
     const { ID, Address } = JSON.parse(await client.http.put(as('/v1/lease/register'), body)) as Leased;
     expect(Address).toBe('127.0.0.2');

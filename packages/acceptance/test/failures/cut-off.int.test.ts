@@ -1,5 +1,3 @@
-import { Resolver } from 'node:dns/promises';
-import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,7 +5,6 @@ import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { Child, TRIBUNE } from '../../src/child';
 import { split } from '../../src/links/links';
-import { plainClient } from '../../src/plain-grpc';
 import { ServerCluster } from '../../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -17,10 +14,9 @@ const WITH_ACLS = {
 
 /** Runs the scene with a follower and a client agent that `cut` separates from each other and from the other servers. */
 async function withCluster(
-  configuration: Record<string, unknown>,
   scene: (parts: { leader: AgentProcess; isolated: AgentProcess[]; cut: () => void }) => Promise<void>,
 ) {
-  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, hasGrpc: true, configuration });
+  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: WITH_ACLS });
   try {
     const leader = await cluster.leader();
     const follower = cluster.followersOf(leader)[0]!;
@@ -55,30 +51,8 @@ async function waitingReads(agent: AgentProcess) {
   };
 }
 
-/** Connects as an Envoy. The result checks that the server has sent it away after the cut. */
-async function connectedProxy({ http, ports }: AgentProcess) {
-  await http.put('/v1/agent/service/register', { Name: 'web', Port: 80, Connect: { SidecarService: {} } });
-  const service = 'envoy.service.discovery.v3.AggregatedDiscoveryService';
-  const client = plainClient('envoy/service/discovery/v3/ads.proto', service, ports.grpc);
-  const stream = client.deltaAggregatedResources();
-  const ended = once(stream, 'error').finally(() => client.close());
-  const node = { id: 'web-sidecar-proxy', cluster: 'web' };
-  stream.write({ node, typeUrl: 'type.googleapis.com/envoy.config.cluster.v3.Cluster' });
-  await once(stream, 'data');
-  return async () => expect((await ended)[0].message).toMatch(/RESOURCE_EXHAUSTED: this server has no leader/);
-}
-
-test.concurrent('without ACLs, waiting reads and proxy streams of agents that are cut off fail, and stale reads go on', () =>
-  withCluster({}, async ({ isolated, cut }) => {
-    const ends = [await connectedProxy(isolated[1])];
-    for (const agent of isolated) ends.push(await waitingReads(agent));
-    cut();
-    for (const expectEnd of ends) await expectEnd();
-    for (const { http } of isolated) expect((await http.send('GET', '/v1/kv/watched?stale')).status).toBe(200);
-  }));
-
-test.concurrent('with ACLs they fail, too, and the work under locks and semaphores ends before the next begins', () =>
-  withCluster(WITH_ACLS, async ({ leader, isolated, cut }) => {
+test('at agents that are cut off, waiting reads fail, and the work under locks and semaphores ends before the next begins', () =>
+  withCluster(async ({ leader, isolated, cut }) => {
     const commands: Child[] = [];
     const file = (name: string) => join(leader.folder, name);
     const lock = (agent: AgentProcess, ...words: string[]) =>
@@ -106,40 +80,3 @@ test.concurrent('with ACLs they fail, too, and the work under locks and semaphor
       await Promise.all(commands.map((command) => command.stop('SIGKILL')));
     }
   }));
-
-test.concurrent('a client agent leaves a server that it still reaches but that has lost the others', async () => {
-  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: WITH_ACLS });
-  try {
-    const { http, ports } = cluster.clients[0]!;
-    const resolver = new Resolver({ timeout: 2_000, tries: 1 });
-    resolver.setServers([`127.0.0.1:${ports.dns}`]);
-    const register = (via: AgentProcess, Address: string) =>
-      via.http.send('PUT', '/v1/catalog/register', JSON.stringify({ Node: 'n', Address, Service: { Service: 'web' } }));
-    const query = JSON.stringify({ Name: 'web', Service: { Service: 'web' } });
-    await eventually('the query exists', async () => (await http.send('POST', '/v1/query', query)).status === 200);
-    // The agent forwards the first of these over its tunnel, and the second by gRPC.
-    const reads = [
-      async () => (await http.send('GET', '/v1/query/web/execute?stale')).text,
-      async () => (await resolver.resolve4('web.query.consul')).join(),
-    ];
-    const reachesAgent = async (via: AgentProcess, address: string) => {
-      await eventually('the write', async () => (await register(via, address)).status === 200);
-      for (const read of reads) await eventually(address, async () => (await read()).includes(address));
-    };
-    await reachesAgent(cluster.servers[0]!, '127.0.9.9');
-    // One of the three is the agent's server.
-    for (const lost of [0, 1, 2]) {
-      const others = [0, 1, 2].filter((i) => i !== lost);
-      const index = (await http.decided('GET', '/v1/session/list')).headers['x-consul-index'];
-      const forwardedWait = http.send('GET', `/v1/session/list?stale&index=${index}&wait=10m`);
-      split(cluster.links!, [lost], others);
-      await reachesAgent(cluster.servers[others[0]!]!, `127.0.9.${lost + 1}`);
-      await http.put('/v1/session/create', { Name: `without-${lost}`, Node: 'n', Checks: [] });
-      expect((await forwardedWait).text).toContain(`without-${lost}`);
-      cluster.links!.heal();
-    }
-    expect((await http.send('GET', '/v1/query/web/execute')).text).toContain('127.0.9.3');
-  } finally {
-    await cluster.dispose();
-  }
-});

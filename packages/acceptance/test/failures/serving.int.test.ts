@@ -1,6 +1,4 @@
-import { eventually, WAIT_MAX_MS } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { HttpClient } from '../../src/http';
+import { eventually } from '@tribune/testkit';
 import { ServerCluster } from '../../src/server-cluster';
 import { bound, IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
 import { quantile } from '../../src/workload/steady-writer';
@@ -8,17 +6,12 @@ import { StaleReader } from '../../src/workload/stale-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { Watcher } from '../../src/workload/watcher';
 
-const TTL_MS = 2_000;
-const LOCK_DELAY_MS = 1_000;
-/** TTL of a session that must last for the whole test. */
-const LONG_TTL_MS = 3_600_000;
-
-/** Behaviour for clients during leadership transfers, restarts and a lost quorum. */
+/** Behaviour for clients during leadership transfers and restarts. */
 describe('three servers', () => {
   let cluster: ServerCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { configuration: { session_ttl_min: '1s' } });
+    cluster = await ServerCluster.start(3);
   });
   afterAll(() => cluster.dispose());
 
@@ -136,76 +129,7 @@ describe('three servers', () => {
     },
     ROUND_MS * rounds(1),
   );
-
-  it('pass a lock on when its holder is paused for too long, and refuse its later writes', async () => {
-    const [a, b] = cluster.servers.map(({ http }) => http) as [HttpClient, HttpClient];
-    const session = async (ttlMs: number): Promise<string> => {
-      const body = { TTL: `${ttlMs / 1000}s`, LockDelay: `${LOCK_DELAY_MS / 1000}s`, Checks: [] };
-      return (JSON.parse(await a.put('/v1/session/create', body)) as { ID: string }).ID;
-    };
-    const next = await session(LONG_TTL_MS);
-    let [sleeper, began] = ['', 0];
-    // On an overloaded machine the session can expire before it is used.
-    await eventually('a holder that is paused', async () => {
-      began = performance.now();
-      sleeper = await session(TTL_MS);
-      return (await a.put(`/v1/kv/lock?acquire=${sleeper}`, 'sleeper')) === 'true';
-    });
-    const [held] = await a.json<{ ModifyIndex: number }[]>('/v1/kv/lock');
-    await eventually('the second holder', async () => (await b.put(`/v1/kv/lock?acquire=${next}`, 'next')) === 'true');
-    const waitedMs = performance.now() - began;
-    expect(waitedMs).toBeGreaterThanOrEqual(TTL_MS + LOCK_DELAY_MS);
-    process.stdout.write(`lock of a paused holder: free after ${waitedMs.toFixed(0)} ms\n`);
-    const verb = { Verb: 'check-session', Key: 'lock', Session: sleeper };
-    const write = { Verb: 'set', Key: 'fenced', Value: 'eA==' };
-    const fenced = await a.decided('PUT', '/v1/txn', JSON.stringify([{ KV: verb }, { KV: write }]));
-    expect(fenced.status).toBe(409);
-    expect(await a.put(`/v1/kv/lock?cas=${held!.ModifyIndex}`, 'sleeper')).toBe('false');
-    const again = await a.decided('PUT', `/v1/kv/lock?acquire=${sleeper}`, 'sleeper');
-    expect(again).toMatchObject({ status: 500, text: expect.stringContaining('invalid session') });
-    expect((await a.decided('GET', '/v1/kv/fenced')).status).toBe(404);
-    expect((await b.decided('GET', '/v1/kv/lock?raw')).text).toBe('next');
-  });
-
-  it('serve metrics, health and stale reads by HTTP and DNS without a quorum, and refuse everything else', async () => {
-    const last = await cluster.leader();
-    await eventually('a value', () => last.http.put('/v1/kv/kept', 'value'));
-    await Promise.all(cluster.followersOf(last).map((server) => server.kill()));
-    await eventually(
-      'the lost quorum is detected',
-      async () => (await ask(last, '/v1/status/leader')).text.trim() === '""',
-    );
-    for (let i = 0; i < 50; i++) {
-      expect(await ask(last, '/v1/agent/metrics')).toMatchObject({ status: 200 });
-      expect(await ask(last, '/v1/agent/members')).toMatchObject({ status: 200 });
-      const row = await ask(last, '/v1/kv/kept?stale');
-      expect(row).toMatchObject({ status: 200, headers: { 'x-consul-knownleader': 'false' } });
-      expect(await ask(last, '/v1/health/service/consul?stale')).toMatchObject({ status: 200 });
-      expect(await addressesByDns(last)).toHaveLength(1);
-    }
-    const patient = new HttpClient(last.ports.http, undefined, last.host);
-    const refused = await Promise.all([
-      patient.send('GET', '/v1/kv/kept'),
-      patient.send('GET', '/v1/kv/kept?consistent'),
-      patient.send('PUT', '/v1/kv/kept', 'other'),
-    ]);
-    patient.close();
-    for (const answer of refused) expect(answer).toMatchObject({ status: 500, text: 'No cluster leader' });
-    for (const server of cluster.followersOf(last)) server.start();
-    await cluster.ready();
-    expect((await last.http.decided('GET', '/v1/kv/kept?raw')).text).toBe('value');
-  });
 });
-
-const ask = (server: AgentProcess, path: string): ReturnType<AgentProcess['http']['send']> =>
-  server.http.send('GET', path);
-
-async function addressesByDns(server: AgentProcess): Promise<string[]> {
-  const { Resolver } = await import('node:dns/promises');
-  const resolver = new Resolver({ timeout: WAIT_MAX_MS, tries: 1 });
-  resolver.setServers([`${server.host}:${server.ports.dns}`]);
-  return resolver.resolve4(`${server.name}.node.consul`);
-}
 
 /** Results for docs/reference/figures.md. */
 function report(what: string, values: readonly number[], note: string): void {

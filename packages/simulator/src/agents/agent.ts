@@ -2,16 +2,22 @@ import { setMaxListeners } from 'node:events';
 import type * as Files from 'node:fs';
 import { dirname, join } from 'node:path';
 import type * as Launcher from '@tribune/launcher';
+import { File } from '../machine/disk';
 import type { Machine } from '../machine/machine';
 import type { SimProcess } from '../machine/process';
+import type { Agent } from './deployment';
+import type { Resources } from './history';
+import { DATA_DIR, PORTS } from './settings';
 
 /** This is `tribune agent` without the tuning of V8 and of the host's resolver. */
 const PROGRAM = join(dirname(require.resolve('@tribune/launcher')), 'agent/run-agent.js');
 const CONFIG_FILE = '/tmp/agent.json';
 
 /** The production agent on a simulated machine, through all its restarts. */
-export class SimAgent {
-  /** Why it has ended when nothing told it to. */
+export class SimAgent implements Agent {
+  readonly ports = PORTS;
+  /** Further files that it finds at each start, by path. */
+  files: Readonly<Record<string, string>> = {};
   readonly failures: string[] = [];
   private current: SimProcess | undefined;
   private exit = new AbortController();
@@ -20,7 +26,8 @@ export class SimAgent {
   constructor(
     readonly machine: Machine,
     readonly isServer: boolean,
-    private readonly settings: object,
+    /** The configuration of its next start. */
+    public settings: object,
   ) {}
 
   get name(): string {
@@ -32,7 +39,19 @@ export class SimAgent {
     return this.current;
   }
 
-  /** Aborts when the current process ends. */
+  get address(): string {
+    return this.machine.address;
+  }
+
+  get nodeId(): string | undefined {
+    const file = this.machine.disk.find(join(DATA_DIR, 'node-id'));
+    return file instanceof File ? file.read().toString().trim() : undefined;
+  }
+
+  get resources(): Resources {
+    return { timers: this.process.timerCount, sockets: this.process.socketCount };
+  }
+
   get exited(): AbortSignal {
     return this.exit.signal;
   }
@@ -50,6 +69,11 @@ export class SimAgent {
     started.after(0, () => void this.run(started));
   }
 
+  /** Whether the current process has lately printed such a line. */
+  hasPrinted(pattern: RegExp): boolean {
+    return this.process.lastLines.some((line) => pattern.test(line));
+  }
+
   /** Sends SIGTERM, and waits for the end. */
   async stop(): Promise<void> {
     this.isStopping = true;
@@ -58,9 +82,13 @@ export class SimAgent {
   }
 
   private async run(started: SimProcess): Promise<void> {
-    started.require<typeof Files>('node:fs').writeFileSync(CONFIG_FILE, JSON.stringify(this.settings));
+    for (const [path, text] of Object.entries({ ...this.files, [CONFIG_FILE]: JSON.stringify(this.settings) }))
+      started.require<typeof Files>('node:fs').writeFileSync(path, text);
     const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${CONFIG_FILE}`]);
     if (code === 0 && this.isStopping) started.kill();
-    else started.fail(new Error([`the agent has exited with code ${code}`, ...started.lastLines].join('\n    ')));
+    else
+      started.fail(
+        new Error([`the agent has exited with code ${code}`, ...started.lastLines.slice(-3)].join('\n    ')),
+      );
   }
 }

@@ -4,8 +4,8 @@ import type * as Grpc from '@grpc/grpc-js';
 import type * as Protocol from '@tribune/protocol';
 import * as dns from 'dns-packet';
 import type { SimProcess } from '../machine/process';
-import type { SimAgent } from './agent';
-import { NAMESPACE, PORTS } from './settings';
+import type { Agent } from './deployment';
+import { NAMESPACE } from './settings';
 
 /** No request of the workloads may take this long while its agent runs, so giving up hides no result. */
 const TIMEOUT_MS = 60_000;
@@ -16,8 +16,10 @@ export interface Request {
   /** What follows `/v1`. */
   readonly path: string;
   readonly token: string;
-  /** An object is sent as JSON. */
+  /** An object is sent as JSON, unless it is a `Buffer`. */
   readonly body?: string | object;
+  /** Of the response. @default 'utf8' */
+  readonly encoding?: BufferEncoding;
   /** Gets the body of a successful response as it arrives. Such a request has no time limit. */
   readonly received?: (text: string) => void;
   readonly signal?: AbortSignal;
@@ -29,6 +31,8 @@ export interface Response {
   readonly text: string;
   /** `X-Consul-Index`. */
   readonly index?: number;
+  /** `X-Consul-KnownLeader`. */
+  readonly knowsLeader?: boolean;
 }
 
 export interface Call {
@@ -52,10 +56,11 @@ type Stub = Grpc.Client & Record<string, (...args: unknown[]) => Stream<unknown>
 export class Clients {
   private readonly stubs = new WeakMap<AbortSignal, Map<string, Stub>>();
 
-  constructor(private readonly own: SimProcess) {}
+  constructor(private readonly own: Pick<SimProcess, 'require' | 'after'>) {}
 
-  http(agent: SimAgent, { method = 'GET', path, token, body, received, signal }: Request): Promise<Response> {
-    const target = { host: agent.machine.address, port: PORTS.http, method, path: `/v1${path}` };
+  http(agent: Agent, request: Request): Promise<Response> {
+    const { method = 'GET', path, token, body, received, signal } = request;
+    const target = { host: agent.address, port: agent.ports.http, method, path: `/v1${path}` };
     const sent = this.own
       .require<typeof Http>('node:http')
       .request({ ...target, headers: { 'X-Consul-Token': token } });
@@ -66,13 +71,13 @@ export class Clients {
       signal,
       (resolve) => {
         sent.on('error', ({ message }) => resolve({ status: 0, text: message }));
-        sent.on('response', (response) => void responseOf(response, received).then(resolve));
-        sent.end(typeof body === 'object' ? JSON.stringify(body) : body);
+        sent.on('response', (response) => void responseOf(response, request).then(resolve));
+        sent.end(typeof body === 'object' && !Buffer.isBuffer(body) ? JSON.stringify(body) : body);
       },
     );
   }
 
-  call<T>(agent: SimAgent, { service, method, token, request }: Call): Promise<CallResult<T>> {
+  call<T>(agent: Agent, { service, method, token, request }: Call): Promise<CallResult<T>> {
     let call: Stream<unknown>;
     return this.guarded(
       agent,
@@ -88,12 +93,7 @@ export class Clients {
   }
 
   /** Opens a stream, which is bidirectional if the call has no request. Returns its status. */
-  stream<T>(
-    agent: SimAgent,
-    call: Call,
-    signal: AbortSignal,
-    use: (stream: Stream<T>) => void,
-  ): Promise<CallResult<T>> {
+  stream<T>(agent: Agent, call: Call, signal: AbortSignal, use: (stream: Stream<T>) => void): Promise<CallResult<T>> {
     const args = [...(call.request ? [call.request] : []), this.metadata(call.token)];
     const stream = this.stub(agent, call.service)[call.method]!(...args) as Stream<T>;
     return this.guarded(
@@ -109,7 +109,7 @@ export class Clients {
   }
 
   /** Asks for A records over UDP. The code is `TIMEOUT` if no response comes. */
-  resolve(agent: SimAgent, name: string): Promise<{ readonly code: string; readonly addresses: readonly string[] }> {
+  resolve(agent: Agent, name: string): Promise<{ readonly code: string; readonly addresses: readonly string[] }> {
     const socket = this.own.require<typeof Dgram>('node:dgram').createSocket('udp4');
     return this.guarded(
       agent,
@@ -123,14 +123,20 @@ export class Clients {
           resolve({ code: rcode, addresses: answers.flatMap((answer) => (answer.type === 'A' ? [answer.data] : [])) });
           socket.close();
         });
-        socket.send(dns.encode({ id: 1, questions: [{ type: 'A', name }] }), PORTS.dns, agent.machine.address);
+        socket.send(dns.encode({ id: 1, questions: [{ type: 'A', name }] }), agent.ports.dns, agent.address);
       },
     );
   }
 
+  /** Closes the gRPC connections to an agent. */
+  disconnect({ exited }: Agent): void {
+    for (const stub of this.stubs.get(exited)?.values() ?? []) stub.close();
+    this.stubs.delete(exited);
+  }
+
   /** Cancels a call when its time is up, its signal aborts, or its agent ends. */
   private async guarded<T>(
-    agent: SimAgent,
+    agent: Agent,
     cancel: () => void,
     timeoutMs: number | undefined,
     signal: AbortSignal | undefined,
@@ -149,12 +155,12 @@ export class Clients {
     }
   }
 
-  private stub({ exited, machine }: SimAgent, service: Call['service']): Stub {
+  private stub({ exited, address, ports }: Agent, service: Call['service']): Stub {
     const stubs = this.stubs.get(exited) ?? new Map<string, Stub>();
     this.stubs.set(exited, stubs);
     if (!stubs.has(service)) {
       const { openClient } = this.own.require<typeof Protocol>(require.resolve('@tribune/protocol'));
-      stubs.set(service, openClient<Stub>(service, { address: `${machine.address}:${PORTS.grpc}`, security: 'plain' }));
+      stubs.set(service, openClient<Stub>(service, { address: `${address}:${ports.grpc}`, security: 'plain' }));
     }
     return stubs.get(service)!;
   }
@@ -168,15 +174,17 @@ export class Clients {
   }
 }
 
-function responseOf(response: Http.IncomingMessage, received: Request['received']): Promise<Response> {
+function responseOf(response: Http.IncomingMessage, { received, encoding = 'utf8' }: Request): Promise<Response> {
   const { statusCode = 0, headers } = response;
   const index = headers['x-consul-index'] === undefined ? undefined : Number(headers['x-consul-index']);
+  const knowsLeader =
+    headers['x-consul-knownleader'] === undefined ? undefined : headers['x-consul-knownleader'] === 'true';
   let text = '';
   response
-    .setEncoding('utf8')
+    .setEncoding(encoding)
     .on('data', (part: string) => (received && statusCode === 200 ? received(part) : (text += part)));
   return new Promise((resolve) => {
     response.on('error', () => undefined);
-    response.on('close', () => resolve({ status: response.complete ? statusCode : 0, text, index }));
+    response.on('close', () => resolve({ status: response.complete ? statusCode : 0, text, index, knowsLeader }));
   });
 }

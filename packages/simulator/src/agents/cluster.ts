@@ -1,15 +1,19 @@
 import type * as Http from 'node:http';
+import { dirname, join } from 'node:path';
+import type * as X509 from '@tribune/platform/x509';
 import { Machine } from '../machine/machine';
 import { Network } from '../machine/network';
 import type { SimProcess } from '../machine/process';
 import { Timeline } from '../machine/timeline';
 import { SimAgent } from './agent';
-import { Clients, type Request, type Response } from './clients';
+import { tlsFilesOf, tlsSettingsOf } from './certificates';
+import { Clients } from './clients';
+import { Deployment } from './deployment';
 import { provision } from './provision';
-import { APPLICATIONS_ADDRESS, PORTS, settingsOf, type AgentPlace } from './settings';
+import { APPLICATIONS_ADDRESS, PORTS, settingsOf, TOKENS, type AgentPlace } from './settings';
 
-const RETRY_MS = 500;
-const PATIENCE_MS = 600_000;
+const CLI = join(dirname(require.resolve('@tribune/cli')), 'run.js');
+const TLS_DIRECTORY = '/tmp';
 
 export interface ClusterOptions {
   readonly seed: number;
@@ -17,62 +21,122 @@ export interface ClusterOptions {
   readonly servers?: number;
   /** @default 2 */
   readonly clientAgents?: number;
+  /** The cluster has no ACLs, tenants or services. @default false */
+  readonly isBare?: boolean;
+  /** The agents use TLS among themselves, and client agents get their certificates from the servers. @default false */
+  readonly hasTls?: boolean;
+  /** Further configuration of all agents. */
+  readonly settings?: object;
   /** Gets the logs of all agents, and the faults. */
   readonly print?: (line: string) => void;
 }
 
 /** Production agents on simulated machines, and a further machine for the applications that use them. */
-export class Cluster {
+export class Cluster extends Deployment<SimAgent> {
   readonly network: Network;
   readonly agents: readonly SimAgent[];
-  readonly servers: readonly SimAgent[];
-  readonly clientAgents: readonly SimAgent[];
   readonly clients: Clients;
-  private readonly applications: SimProcess;
+  readonly checkUrl = `http://${APPLICATIONS_ADDRESS}:${PORTS.application}/`;
+  readonly applications: SimProcess;
+  private readonly guests: SimAgent[] = [];
 
   constructor(
-    readonly timeline: Timeline,
-    { servers = 3, clientAgents = 2 }: ClusterOptions,
+    timeline: Timeline,
+    private readonly options: ClusterOptions,
   ) {
+    super(timeline);
     this.network = new Network(timeline);
-    const places = [...placesOf(servers, true), ...placesOf(clientAgents, false)];
-    this.agents = places.map(
-      ({ name, address, isServer }, place) =>
-        new SimAgent(new Machine(name, address, timeline, this.network), isServer, settingsOf(places, place)),
-    );
-    this.servers = this.agents.filter(({ isServer }) => isServer);
-    this.clientAgents = this.agents.filter(({ isServer }) => !isServer);
+    const places = [...placesOf(options.servers ?? 3, true), ...placesOf(options.clientAgents ?? 2, false)];
+    this.agents = places.map((_, place) => this.agentOf(places, place));
     this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
     this.clients = new Clients(this.applications);
   }
 
+  get wallMs(): number {
+    return this.applications.machine.wallMs;
+  }
+
   async start(): Promise<void> {
+    const { isBare, hasTls } = this.options;
     const { createServer } = this.applications.require<typeof Http>('node:http');
     createServer({})
       .on('request', (_request, response) => response.end())
       .listen({ port: PORTS.application });
+    if (hasTls) await this.distributeCertificates();
     for (const agent of this.agents) agent.start();
-    await provision(this);
+    if (!isBare) return provision(this);
+    for (const agent of this.agents) await this.insist({ path: '/catalog/nodes', token: '' }, agent);
   }
 
-  /** Sends a request, to any agent unless one is given, until it succeeds. It must therefore be idempotent. */
-  async insist(request: Request, agent?: SimAgent): Promise<Response> {
-    const endMs = this.timeline.nowMs + PATIENCE_MS;
-    for (;;) {
-      const response = await this.clients.http(agent ?? this.timeline.pick(this.agents), request);
-      if (response.status === 200) return response;
-      const isHopeless = this.timeline.nowMs > endMs || this.agents.some(({ failures }) => failures.length > 0);
-      if (isHopeless) throw new Error(`${request.path} keeps failing: ${response.status} ${response.text}`);
-      await this.timeline.sleep(RETRY_MS);
-    }
+  /** Starts a further server, which is not one of `agents`. */
+  addServer(name: string): SimAgent {
+    const places = [...this.agents, { name, address: `10.0.2.${this.guests.length + 1}`, isServer: true }];
+    const guest = this.agentOf(places, this.agents.length);
+    guest.files = this.agents[0]!.files;
+    // It joins a cluster that exists.
+    guest.settings = { ...guest.settings, bootstrap_expect: 0 };
+    this.guests.push(guest);
+    guest.start();
+    return guest;
+  }
+
+  /** The configuration with which a machine would be a client agent. */
+  clientSettingsOf({ name, address }: SimAgent): object {
+    return this.settingsOf([...this.agents, { name, address, isServer: false }], this.agents.length);
+  }
+
+  /** The server that leads according to itself, once there is one among these. */
+  async leader(among = this.servers): Promise<SimAgent> {
+    let leader: SimAgent | undefined;
+    await this.until('a leader', async () => {
+      for (const server of among) {
+        const { text } = await this.clients.http(server, { path: '/status/leader', token: '' });
+        if (text.includes(`"${server.address}:`)) leader = server;
+      }
+      return leader !== undefined;
+    });
+    return leader!;
+  }
+
+  /** Runs `tribune` with these words against an agent, with the operator's token. */
+  async command(agent: SimAgent, line: string): Promise<{ readonly code: number; readonly printed: string }> {
+    let printed = '';
+    const write = (text: string): void => void (printed += text);
+    const print = (text: string): void => write(`${text}\n`);
+    const env = { CONSUL_HTTP_ADDR: `${agent.address}:${PORTS.http}`, CONSUL_HTTP_TOKEN: TOKENS.operator };
+    const { run } = this.applications.require<{ run(words: string[], terminal: object): Promise<number> }>(CLI);
+    const code = await run(line.split(' '), { env, write, print, printError: print });
+    return { code, printed };
   }
 
   /** Ends all processes. Throws the error of an agent or an application that has failed. */
   async close(): Promise<void> {
-    for (const { machine } of [...this.agents, this.applications]) machine.losePower();
+    const agents = [...this.agents, ...this.guests];
+    for (const { machine } of [...agents, this.applications]) machine.losePower();
     await this.timeline.sleep(1);
-    for (const { name, failures } of this.agents) if (failures.length > 0) throw new Error(`${name}: ${failures[0]}`);
+    for (const { name, failures } of agents) if (failures.length > 0) throw new Error(`${name}: ${failures[0]}`);
     if (this.applications.uncaught) throw this.applications.uncaught.error;
+  }
+
+  private async distributeCertificates(): Promise<void> {
+    const x509 = this.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+    const files = await tlsFilesOf(x509, TLS_DIRECTORY, this.wallMs);
+    for (const agent of this.agents) agent.files = files;
+  }
+
+  private agentOf(places: readonly AgentPlace[], place: number): SimAgent {
+    const { name, address, isServer } = places[place]!;
+    return new SimAgent(
+      new Machine(name, address, this.timeline, this.network),
+      isServer,
+      this.settingsOf(places, place),
+    );
+  }
+
+  private settingsOf(places: readonly AgentPlace[], place: number): object {
+    const { isBare, hasTls, settings } = this.options;
+    const tls = hasTls ? tlsSettingsOf(places[place]!.isServer, TLS_DIRECTORY) : {};
+    return { ...settingsOf(places, place), ...tls, ...(isBare && { acl: {} }), ...settings };
   }
 }
 

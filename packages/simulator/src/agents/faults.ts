@@ -1,15 +1,19 @@
 import type { SimAgent } from './agent';
+import { rollBack } from './backups';
 import type { Cluster } from './cluster';
-import type { History, Outage } from './history';
+import type { Outage } from './history';
 import { registerLocalService } from './provision';
+import type { Workload } from './workloads/workload';
 
 const HOUR_MS = 3_600_000;
+/** The checkers expect little of the time between a backup and its restore, so it is short. */
+const BACKUP_AGE_MS_MAX = 5_000;
 
 /** One fault of one agent, from its start until its repair. */
 interface Strike {
   readonly cluster: Cluster;
   readonly victim: SimAgent;
-  readonly history: History;
+  readonly workload: Workload;
   readonly spanMs: number;
 }
 
@@ -21,7 +25,7 @@ const outage =
   async (strike) => {
     const { timeline } = strike.cluster;
     const recorded: Outage = { agent: strike.victim.name, kind, fromMs: timeline.nowMs, toMs: Infinity };
-    strike.history.outages.push(recorded);
+    strike.workload.history.outages.push(recorded);
     await fault(strike);
     recorded.toMs = timeline.nowMs;
   };
@@ -103,6 +107,7 @@ const FAULTS = {
     machine.skewClock(cluster.timeline.between(-HOUR_MS, HOUR_MS));
     return [() => machine.skewClock(0)];
   }),
+  restore: ({ workload, spanMs }) => rollBack(workload, Math.min(spanMs, BACKUP_AGE_MS_MAX)),
 } satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof FAULTS;
@@ -114,7 +119,7 @@ export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
  */
 export async function injectFaults(
   cluster: Cluster,
-  history: History,
+  workload: Workload,
   kinds: readonly FaultName[],
   endMs: number,
 ): Promise<void> {
@@ -125,7 +130,7 @@ export async function injectFaults(
   const strikeAgain = async (): Promise<void> => {
     for (;;) {
       await timeline.sleep(timeline.between(0, calmMsMax));
-      const hasLostDisk = history.outages.some(({ kind }) => kind === 'lost disk');
+      const hasLostDisk = workload.history.outages.some(({ kind }) => kind === 'lost disk');
       const left = kinds.filter((kind) => kind !== 'lost-disk' || !hasLostDisk);
       if (timeline.nowMs >= endMs || left.length === 0) return;
       const victim = timeline.pick([...cluster.agents, ...cluster.servers].filter((agent) => !struck.has(agent)));
@@ -136,7 +141,7 @@ export async function injectFaults(
       );
       struck.add(victim);
       timeline.log('fault', `${name} of ${victim.name} for ${Math.round(spanMs)} ms`);
-      await FAULTS[name]({ cluster, victim, history, spanMs });
+      await FAULTS[name]({ cluster, victim, workload, spanMs });
       timeline.log('fault', `${name} of ${victim.name} is over`);
       struck.delete(victim);
     }

@@ -64,6 +64,7 @@ export interface Failure {
 
 /** A token that existed for a while. Times that have not come are Infinity. */
 export interface TokenLife {
+  readonly creationSentMs: number;
   readonly createdMs: number;
   deletionSentMs: number;
   deletedMs: number;
@@ -75,6 +76,8 @@ export interface Tenure {
   readonly holder: string;
   /** The node of a session. */
   readonly node?: string;
+  /** When its creation was requested. */
+  readonly sentMs: number;
   validUntilMs: number;
   /** When a renewal said that it had ended. */
   endedMs?: number;
@@ -85,7 +88,7 @@ export interface Tenure {
 
 /** What an agent said about the cluster in a default read. */
 export interface Census {
-  readonly kind: 'voters' | 'members' | 'instances' | 'passing instances';
+  readonly kind: 'voters' | 'members' | 'servers' | 'instances' | 'passing instances';
   readonly agent: string;
   readonly sentMs: number;
   readonly receivedMs: number;
@@ -101,9 +104,29 @@ export interface Outage {
   toMs: number;
 }
 
+/** The certificate that an agent gave to its service. */
+export interface Leaf {
+  readonly agent: string;
+  readonly sentMs: number;
+  readonly state: 'valid' | 'expired' | 'not yet valid' | 'untrusted' | 'missing';
+}
+
+/** A restore, or the loss of all servers' disks. What was written in this time may be gone. */
+export interface Rollback {
+  /** When the backup was requested. */
+  readonly fromMs: number;
+  /** Infinity if the operator never learned the outcome. */
+  toMs: number;
+  /** The servers had no state for a part of this time, so any response was possible. */
+  readonly isRebuild: boolean;
+  /** The versions that were certainly written after the backup and before its restore. */
+  readonly undone: number[];
+}
+
 /** What an idle agent holds. */
 export interface Resources {
-  readonly timers: number;
+  /** Those of a real process are unknown. */
+  readonly timers?: number;
   readonly sockets: number;
 }
 
@@ -118,7 +141,9 @@ export class History {
   readonly tokens = new Map<string, TokenLife>();
   readonly tenures: Tenure[] = [];
   readonly censuses: Census[] = [];
+  readonly leaves: Leaf[] = [];
   readonly outages: Outage[] = [];
+  readonly rollbacks: Rollback[] = [];
   readonly resources: { readonly agent: string; readonly before: Resources; readonly after: Resources }[] = [];
   /** From this time on, the cluster must have recovered from all faults. */
   recoveredMs = Infinity;

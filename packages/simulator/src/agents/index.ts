@@ -1,3 +1,3 @@
 export { withCluster, type Cluster, type ClusterOptions } from './cluster';
-export { NAMESPACE, TOKENS } from './settings';
+export { DATA_DIR, NAMESPACE, TOKENS } from './settings';
 export { simulateAgents, type AgentsResult, type AgentsRun } from './simulate-agents';

@@ -1,12 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { FAULT_NAMES, type FaultName } from './faults';
+import { DISASTER_NAMES } from './disasters';
+import { FAULT_NAMES } from './faults';
 import { simulateAgents, type AgentsRun } from './simulate-agents';
+
+const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
 
 const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its own mix of faults
 sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
     --seconds 120                    how long faults are injected
-    --faults crash,pause             only these, of: ${FAULT_NAMES.join(', ')}
+    --faults crash,pause             only these, of: ${NAMES.join(', ')}
 `;
 
 const text = { type: 'string' } as const;
@@ -60,9 +63,9 @@ function integer(what: string, given: string | undefined): number | undefined {
   return given === undefined ? undefined : Number(given);
 }
 
-function faultName(given: string): FaultName {
-  const name = FAULT_NAMES.find((known) => known === given);
-  if (!name) throw new Error(`fault ${given} must be one of ${FAULT_NAMES.join(', ')}`);
+function faultName(given: string): (typeof NAMES)[number] {
+  const name = NAMES.find((known) => known === given);
+  if (!name) throw new Error(`fault ${given} must be one of ${NAMES.join(', ')}`);
   return name;
 }
 

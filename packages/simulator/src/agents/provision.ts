@@ -1,6 +1,5 @@
-import type { SimAgent } from './agent';
-import type { Cluster } from './cluster';
-import { agentTokenOf, APPLICATIONS_ADDRESS, LOCAL_SERVICE, NAMESPACE, PORTS, TOKENS } from './settings';
+import type { Agent, Deployment } from './deployment';
+import { agentTokenOf, LOCAL_SERVICE, NAMESPACE, PORTS, TOKENS } from './settings';
 
 const OTHER_NAMESPACE = 'other';
 
@@ -18,16 +17,19 @@ export const applicationToken = (secret: string, Namespace = NAMESPACE): object 
   Policies: [{ Name: 'application' }],
 });
 
+/** The body that creates the token with which the agent at a place registers its node. */
+export const agentToken = (place: number, NodeName: string): object => ({
+  ...{ SecretID: agentTokenOf(place), AccessorID: accessorOf(agentTokenOf(place)) },
+  NodeIdentities: [{ NodeName, Datacenter: 'dc1' }],
+});
+
 export const accessorOf = (secret: string): string => `a${secret.slice(1)}`;
 
 /** Does what an operator does with a new cluster: it enables tenancy, and creates namespaces, tokens and services. */
-export async function provision(cluster: Cluster): Promise<void> {
+export async function provision(cluster: Deployment): Promise<void> {
   const put = (path: string, body: object) =>
     cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
-  const token = (secret: string, grants: object) =>
-    put('/acl/token', { SecretID: secret, AccessorID: accessorOf(secret), ...grants });
-  for (const [place, { name }] of cluster.agents.entries())
-    await token(agentTokenOf(place), { NodeIdentities: [{ NodeName: name, Datacenter: 'dc1' }] });
+  for (const [place, { name }] of cluster.agents.entries()) await put('/acl/token', agentToken(place, name));
   await put('/operator/tenancy', { Enabled: true });
   for (const Namespace of [NAMESPACE, OTHER_NAMESPACE]) {
     await put('/namespace', { Name: Namespace });
@@ -36,15 +38,15 @@ export async function provision(cluster: Cluster): Promise<void> {
   await put('/acl/token', applicationToken(TOKENS.application));
   await put('/acl/token', applicationToken(TOKENS.stranger, OTHER_NAMESPACE));
   await put('/acl/policy', { Name: 'dns', Rules: DNS_RULES });
-  await token(TOKENS.dns, { Policies: [{ Name: 'dns' }] });
+  await put('/acl/token', { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns), Policies: [{ Name: 'dns' }] });
   for (const agent of cluster.agents) await registerLocalService(cluster, agent);
 }
 
-export async function registerLocalService(cluster: Cluster, agent: SimAgent): Promise<void> {
+export async function registerLocalService(cluster: Deployment, agent: Agent): Promise<void> {
   const Upstreams = [{ DestinationName: 'web', LocalBindPort: 9000 }];
   const body = {
     ...{ Name: LOCAL_SERVICE, Namespace: NAMESPACE, Port: PORTS.application },
-    Check: { HTTP: `http://${APPLICATIONS_ADDRESS}:${PORTS.application}/`, Interval: '10s' },
+    Check: { HTTP: cluster.checkUrl, Interval: '10s' },
     Connect: { SidecarService: { Proxy: { Upstreams } } },
   };
   await cluster.insist({ method: 'PUT', path: '/agent/service/register', token: TOKENS.application, body }, agent);

@@ -2,6 +2,7 @@
 export const NAMESPACE = 'shop';
 export const PORTS = { http: 8500, grpc: 8502, dns: 8600, application: 8080 } as const;
 export const APPLICATIONS_ADDRESS = '10.0.9.1';
+export const DATA_DIR = '/var/lib/tribune';
 
 export const secretOf = (number: number): string => `00000000-0000-4000-8000-${String(number).padStart(12, '0')}`;
 
@@ -37,7 +38,7 @@ export function settingsOf(places: readonly AgentPlace[], place: number): object
     ...(isServer && { initial_management: TOKENS.operator }),
   };
   return {
-    ...{ node_name: name, data_dir: '/var/lib/tribune', bind_addr: address, client_addr: '0.0.0.0' },
+    ...{ node_name: name, data_dir: DATA_DIR, bind_addr: address, client_addr: '0.0.0.0' },
     ...{ server: isServer, retry_join: servers, leave_on_terminate: false },
     // Snapshots are frequent, so that short runs have some, too.
     ...(isServer && { bootstrap_expect: servers.length, raft_snapshot_threshold: 64, raft_trailing_logs: 32 }),

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import { constants } from 'node:os';
-import { Writable } from 'node:stream';
-import { TLSSocket } from 'node:tls';
+import { Transform, Writable } from 'node:stream';
 import * as zlib from 'node:zlib';
 import { cryptoOf } from './crypto';
 import { only } from './errors';
@@ -11,6 +10,7 @@ import type { NodeApi } from './module-registry';
 import { http2Of, httpOf, netOf } from './net';
 import type { SimProcess } from './process';
 import { clocksOf, timerPromisesOf, timersOf, TURN_MS } from './timers';
+import { tlsOf } from './tls';
 import { UdpSocket } from './udp';
 
 /** These modules of Node only compute. */
@@ -25,7 +25,7 @@ export function nodeApiOf(owner: SimProcess): NodeApi {
   const ownProcess = processOf(owner, clocks.performance.now);
   const modules: Record<string, object> = {
     ...{ fs: files.fs, 'fs/promises': files.promises, level: levelOf(owner) },
-    ...{ net: netOf(owner), http: httpOf(owner), http2: http2Of(owner), tls: only('tls', { TLSSocket }) },
+    ...{ net: netOf(owner), http: httpOf(owner), http2: http2Of(owner), tls: tlsOf(owner) },
     ...{ timers, 'timers/promises': timerPromisesOf(owner), process: ownProcess, os: osOf(owner) },
     ...{ crypto: cryptoOf(owner), zlib: zlibOf(owner), ...resolversOf(owner) },
     dgram: only('dgram', { createSocket: ({ reusePort }: { reusePort?: boolean }) => new UdpSocket(owner, reusePort) }),
@@ -114,8 +114,24 @@ function zlibOf(owner: SimProcess): object {
   const synchronous = Object.entries(zlib).filter(([name]) => /Sync$|^crc32$|^constants$/.test(name));
   return only('zlib', {
     ...Object.fromEntries(synchronous),
+    createGzip: (options: zlib.ZlibOptions) => convertingAtEnd((bytes) => zlib.gzipSync(bytes, options)),
+    createGunzip: () => convertingAtEnd(zlib.gunzipSync),
     gzip(bytes: Buffer, options: zlib.ZlibOptions, done: (error: null, packed: Buffer) => void): void {
       owner.after(TURN_MS, () => done(null, zlib.gzipSync(bytes, options)));
+    },
+  });
+}
+
+function convertingAtEnd(convert: (bytes: Buffer) => Buffer): Transform {
+  const chunks: Buffer[] = [];
+  return new Transform({
+    transform: (chunk: Buffer, _encoding, done) => done(void chunks.push(chunk)),
+    flush(done): void {
+      try {
+        done(null, convert(Buffer.concat(chunks)));
+      } catch (error) {
+        done(error as Error);
+      }
     },
   });
 }

@@ -5,6 +5,8 @@ import { ModuleRegistry } from './module-registry';
 import { nodeApiOf } from './node-api';
 import type { Actor, Timeline } from './timeline';
 
+const LINES_MAX = 200;
+
 /** A process of Node on a simulated machine. It has its own copy of every module, which sees only that machine. */
 export class SimProcess implements Actor {
   readonly timeline: Timeline;
@@ -66,7 +68,7 @@ export class SimProcess implements Actor {
 
   print(line: string): void {
     if (!this.isAlive) return;
-    this.lastLines = [...this.lastLines.slice(-2), line];
+    this.lastLines = [...this.lastLines.slice(1 - LINES_MAX), line];
     this.timeline.log(this.machine.name, line);
   }
 

@@ -89,6 +89,6 @@ export const convergence: Checker = function* (history) {
       yield describe(reading);
   }
   for (const { kind, agent, sentMs, nodes } of history.censuses.filter(isLate))
-    if (nodes?.toSorted().join() !== (kind === 'voters' ? servers : agents).toSorted().join())
+    if (nodes?.toSorted().join() !== (kind === 'voters' || kind === 'servers' ? servers : agents).toSorted().join())
       yield `at ${seconds(sentMs)}, the ${kind} at ${agent} are: ${nodes?.join() ?? 'unknown'}`;
 };

@@ -13,7 +13,15 @@ const subscription = (closedMs: number, failsWhenCutOff = true): Subscription =>
   ...{ ...reader, failsWhenCutOff, openedMs: 20, closedMs, readings: [reading(1, 20)] },
 });
 const tenure = (lockedMs: number, rest: Partial<Tenure> = {}): Tenure => ({
-  ...{ kind: 'session', holder: `${lockedMs}`, node: 'a', lockedMs, validUntilMs: lockedMs + 100, ...rest },
+  ...{
+    kind: 'session',
+    holder: `${lockedMs}`,
+    node: 'a',
+    sentMs: lockedMs,
+    lockedMs,
+    validUntilMs: lockedMs + 100,
+    ...rest,
+  },
 });
 const index = (value: number, sentMs: number) => ({
   path: '/kv/a',
@@ -36,13 +44,18 @@ function findingsOf(add: (history: History) => unknown): string[] {
   const history = Object.assign(new History(['a', 'b'], ['a', 'b']), { recoveredMs: 100_000 });
   history.writes.push({ subject: 'key', version: 1, sentMs: 0, acknowledgedMs: 10 });
   history.writes.push({ subject: 'key', version: 2, sentMs: 100, acknowledgedMs: 110 });
-  history.tokens.set(TEMPORARY, { createdMs: 20, deletionSentMs: 50, deletedMs: 60 });
+  history.tokens.set(TEMPORARY, { creationSentMs: 19, createdMs: 20, deletionSentMs: 50, deletedMs: 60 });
   add(history);
   return check(history).map((finding) => finding.split(':')[0]!);
 }
 
 function withLeader(history: History): History {
   for (let sentMs = 200; sentMs < 40_000; sentMs += 1_000) history.readings.push(reading(2, sentMs));
+  return history;
+}
+
+function restored(history: History, fromMs = 40): History {
+  history.rollbacks.push({ fromMs, toMs: 200, isRebuild: false, undone: fromMs < 100 ? [2] : [] });
   return history;
 }
 
@@ -76,7 +89,18 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['oneLockHolder', 'two holders', (h) => h.tenures.push(tenure(0), tenure(99))],
   ['noEarlyExpiry', 'a session that ends early', (h) => h.tenures.push(tenure(0, { endedMs: 99 }))],
   ['noRemovals', 'a removed voter', (h) => h.censuses.push(voters(['a'], 20))],
-  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(200))],
+  [
+    'noRemovals',
+    'the removed successor of a lost disk',
+    (h) => {
+      h.outages.push({ agent: 'b', kind: 'lost disk', fromMs: 10, toMs: 30 });
+      h.censuses.push(voters(['a', 'b'], 20), voters(['a'], 25));
+    },
+  ],
+  ['validCertificates', 'an expired one', (h) => h.leaves.push({ agent: 'a', sentMs: 100_001, state: 'expired' })],
+  ['completeRestores', 'a read of what was undone', (h) => restored(h).readings.push(reading(2, 201))],
+  ['linearizableReads', 'a loss before the backup', (h) => restored(h, 111).readings.push(reading(1, 201))],
+  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(63))],
   ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],
   ['convergence', 'a lagging read after it', (h) => h.readings.push(reading(1, 100_001, stale))],
 ];
@@ -97,6 +121,14 @@ test('what the manual allows is no finding', () => {
     h.outages.push({ agent: 'b', kind: 'lost disk', fromMs: 10, toMs: 30 });
     h.censuses.push(voters(['a'], 20), voters(['b', 'a'], 100_001));
     h.resources.push(held(60));
+  });
+  expect(findings).toEqual([]);
+});
+
+test('a restore may bring back a version and a token, and end a session', () => {
+  const findings = findingsOf((h) => {
+    restored(h).readings.push(reading(1, 201), reading(1, 201, { token: TEMPORARY }));
+    h.tenures.push(tenure(150, { endedMs: 201 }));
   });
   expect(findings).toEqual([]);
 });

@@ -1,15 +1,22 @@
-import type { History, Tenure } from '../history';
+import type { Census, History, Outage, Tenure } from '../history';
 import { seconds, type Checker } from './findings';
 
-/** An idle agent may have this many more timers or sockets than at its start, such as those of a leader or of pools. */
-const SLACK = { timers: 60, sockets: 30 };
+/** An idle agent may keep this many more timers or sockets, for the connections of other agents and for cached reads. */
+const SLACK = 12;
 
-/** A node that has lost its disk comes back as a new one, so its sessions, its instances and its vote may go. */
-const lostDiskMs = ({ outages }: History, node: string | undefined): number =>
-  outages.find(({ agent, kind }) => agent === node && kind === 'lost disk')?.fromMs ?? Infinity;
+/** The leader replaces the node of a lost disk, with its instances, within this time. */
+const REGISTRATION_MS = 60_000;
 
-const endOf = (history: History, { validUntilMs, unlockedMs = Infinity, node }: Tenure): number =>
-  Math.min(validUntilMs, unlockedMs, lostDiskMs(history, node));
+const lostDisks = ({ outages }: History, node: string | undefined): Outage[] =>
+  outages.filter(({ agent, kind }) => agent === node && kind === 'lost disk');
+
+/** A node that has lost its disk comes back as a new one, so the sessions that it had until then may go. */
+const endOf = (history: History, { sentMs, validUntilMs, unlockedMs = Infinity, node }: Tenure): number =>
+  Math.min(
+    validUntilMs,
+    unlockedMs,
+    ...lostDisks(history, node).flatMap(({ fromMs, toMs }) => (sentMs < toMs ? [fromMs] : [])),
+  );
 
 /** Nobody gets a lock while another holder may still rely on it. */
 export const oneLockHolder: Checker = function* (history) {
@@ -33,20 +40,42 @@ export const noEarlyExpiry: Checker = function* (history) {
   }
 };
 
+/** Whether a node has lost its disk, and its successor has not been counted since. */
+function isReplaced(history: History, node: string, { kind, sentMs, receivedMs }: Census): boolean {
+  const lost = lostDisks(history, node).findLast(({ fromMs }) => fromMs <= receivedMs);
+  if (!lost) return false;
+  // Instances have no ID of their node, so only one that is counted after the repair is the successor's.
+  const sinceMs = kind === 'voters' ? lost.fromMs : lost.toMs + REGISTRATION_MS;
+  return !history.censuses.some(
+    (one) => one.kind === kind && one.sentMs > sinceMs && one.receivedMs < sentMs && one.nodes?.includes(node),
+  );
+}
+
 /** No voter and no registered instance is removed, unless its machine has lost its disk. */
 export const noRemovals: Checker = function* (history) {
-  for (const { kind, agent, receivedMs, nodes } of history.censuses) {
+  for (const census of history.censuses) {
+    const { kind, agent, receivedMs, nodes } = census;
     if (!nodes || (kind !== 'voters' && kind !== 'instances')) continue;
     for (const node of kind === 'voters' ? history.servers : history.agents)
-      if (!nodes.includes(node) && receivedMs < lostDiskMs(history, node))
+      if (!nodes.includes(node) && !isReplaced(history, node, census))
         yield `at ${seconds(receivedMs)}, the ${kind} at ${agent} lack ${node}`;
   }
 };
 
-/** After the workloads have ended, an agent's timers and sockets return to their former level. */
-export const noLeaks: Checker = function* ({ resources }) {
-  for (const { agent, before, after } of resources)
-    for (const kind of ['timers', 'sockets'] as const)
-      if (after[kind] > before[kind] + SLACK[kind])
-        yield `${agent} had ${before[kind]} ${kind}, and now has ${after[kind]}`;
+/** Once the cluster has had time to recover, every agent gives its service a certificate that is valid and trusted. */
+export const validCertificates: Checker = function* ({ leaves, recoveredMs }) {
+  for (const { agent, sentMs, state } of leaves)
+    if (sentMs > recoveredMs && state !== 'valid')
+      yield `at ${seconds(sentMs)}, the certificate at ${agent} is ${state}`;
+};
+
+/** After the workloads have ended, an agent's timers and sockets return to the level that its role had before. */
+export const noLeaks: Checker = function* ({ resources, servers }) {
+  for (const { agent, after } of resources)
+    for (const kind of ['timers', 'sockets'] as const) {
+      // Any server can have become the leader.
+      const alike = resources.filter((one) => servers.includes(one.agent) === servers.includes(agent));
+      const level = Math.max(...alike.map(({ before }) => before[kind] ?? 0));
+      if ((after[kind] ?? 0) > level + SLACK) yield `${agent} has ${after[kind]} ${kind} instead of ${level}`;
+    }
 };

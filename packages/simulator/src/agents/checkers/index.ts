@@ -1,18 +1,21 @@
 import type { History } from '../history';
 import { convergence, noHangs, noMissedChanges } from './changes';
-import { noEarlyExpiry, noLeaks, noRemovals, oneLockHolder } from './cluster';
+import { noEarlyExpiry, noLeaks, noRemovals, oneLockHolder, validCertificates } from './cluster';
 import { linearizableReads, noFalseAnswers, revocation, risingIndexes } from './reads';
+import { completeRestores, stillPromised } from './rollbacks';
 
 /** The manual refers to the checkers by these names. */
 export const CHECKERS = {
   ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs },
-  ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, convergence },
+  ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, validCertificates, completeRestores, convergence },
 };
 
 const SHOWN_MAX = 3;
 
 /** The first findings of each checker, each after the checker's name. */
-export const check = (history: History): string[] =>
-  Object.entries(CHECKERS).flatMap(([name, checker]) =>
-    [...checker(history)].slice(0, SHOWN_MAX).map((finding) => `${name}: ${finding}`),
+export function check(history: History): string[] {
+  const promised = stillPromised(history);
+  return Object.entries(CHECKERS).flatMap(([name, checker]) =>
+    [...checker(promised)].slice(0, SHOWN_MAX).map((finding) => `${name}: ${finding}`),
   );
+}

@@ -1,4 +1,4 @@
-import type { SimAgent } from '../agent';
+import type { Agent } from '../deployment';
 import type { Census } from '../history';
 import { LOCAL_SERVICE, TOKENS } from '../settings';
 import type { Workload } from './workload';
@@ -6,7 +6,7 @@ import type { Workload } from './workload';
 interface Question {
   readonly path: string;
   readonly token?: string;
-  nodesIn(body: never): readonly string[];
+  nodesIn(body: never, agents: readonly Agent[]): readonly string[];
 }
 
 const ALIVE = 1;
@@ -16,25 +16,31 @@ const instanceNodes = (rows: { Node: { Node: string } }[]): string[] => rows.map
 const QUESTIONS: Record<Census['kind'], Question> = {
   voters: {
     ...{ path: '/operator/raft/configuration', token: TOKENS.operator },
-    nodesIn: ({ Servers }: { Servers: { Address: string; Voter: boolean }[] }) =>
-      // A server's name is unknown while gossip does not list it, but its address is not.
-      Servers.filter(({ Voter }) => Voter).map(({ Address }) => Address.replace(/^.*\.(\d+):.*$/, 'server-$1')),
+    // A server with a new disk is not the voter that had its name and address.
+    nodesIn: ({ Servers }: { Servers: { ID: string; Voter: boolean }[] }, agents) =>
+      agents.filter(({ nodeId }) => Servers.some(({ ID, Voter }) => Voter && ID === nodeId)).map(({ name }) => name),
   },
   members: {
     path: '/agent/members',
-    nodesIn: (members: { Name: string; Status: number }[]) =>
-      members.filter(({ Status }) => Status === ALIVE).map(({ Name }) => Name),
+    nodesIn: (members: { Name: string; Status: number }[], agents) =>
+      agents
+        .map(({ name }) => name)
+        .filter((name) => members.some(({ Name, Status }) => Name === name && Status === ALIVE)),
   },
+  servers: { path: '/health/service/consul?passing', token: TOKENS.operator, nodesIn: instanceNodes },
   instances: { path: `/health/service/${LOCAL_SERVICE}`, nodesIn: instanceNodes },
   'passing instances': { path: `/health/service/${LOCAL_SERVICE}?passing`, nodesIn: instanceNodes },
 };
 
-/** Asks an agent for the voters, the members and the instances that the agents have registered. */
-export async function takeCensus(workload: Workload, agent: SimAgent): Promise<void> {
-  for (const [kind, { path, token, nodesIn }] of Object.entries(QUESTIONS) as [Census['kind'], Question][]) {
-    const sentMs = workload.nowMs;
-    const { status, text } = await workload.http(agent, { path, token });
-    const nodes = status === 200 ? nodesIn(JSON.parse(text) as never) : undefined;
-    workload.history.censuses.push({ kind, agent: agent.name, sentMs, receivedMs: workload.nowMs, nodes });
-  }
+export async function count(workload: Workload, agent: Agent, kind: Census['kind']): Promise<void> {
+  const { path, token, nodesIn } = QUESTIONS[kind];
+  const sentMs = workload.nowMs;
+  const { status, text } = await workload.http(agent, { path, token });
+  const nodes = status === 200 ? nodesIn(JSON.parse(text) as never, workload.cluster.agents) : undefined;
+  workload.history.censuses.push({ kind, agent: agent.name, sentMs, receivedMs: workload.nowMs, nodes });
+}
+
+/** Asks an agent for the voters, the members, and the instances of the servers and of the agents' service. */
+export async function takeCensus(workload: Workload, agent: Agent): Promise<void> {
+  for (const kind of Object.keys(QUESTIONS) as Census['kind'][]) await count(workload, agent, kind);
 }

@@ -1,4 +1,4 @@
-import type { SimAgent } from '../agent';
+import type { Agent } from '../deployment';
 import type { Call } from '../clients';
 import type { Outcome, Subject } from '../history';
 import { TOKENS } from '../settings';
@@ -11,7 +11,7 @@ interface Read {
   readonly isLinearizable: boolean;
   /** The token that applies whichever the application has. */
   readonly token?: string;
-  send(workload: Workload, agent: SimAgent, token: string): Promise<{ outcome: Outcome; text: string }>;
+  send(workload: Workload, agent: Agent, token: string): Promise<{ outcome: Outcome; text: string }>;
 }
 
 export const HTTP_PATHS: readonly (readonly [Subject, string])[] = [
@@ -62,7 +62,7 @@ const READS: readonly Read[] = [
   ...[DNS_READ, DNS_READ, DNS_READ, DNS_READ],
 ];
 
-async function perform(workload: Workload, agent: SimAgent, read: Read): Promise<void> {
+async function perform(workload: Workload, agent: Agent, read: Read): Promise<void> {
   const { subject, via, isLinearizable, token = workload.anyToken() } = read;
   const sentMs = workload.nowMs;
   const { outcome, text } = await read.send(workload, agent, token);
@@ -80,7 +80,7 @@ async function perform(workload: Workload, agent: SimAgent, read: Read): Promise
 }
 
 /** Reads any subject through any interface, with any token. */
-export const readAny = (workload: Workload, agent: SimAgent): Promise<void> =>
+export const readAny = (workload: Workload, agent: Agent): Promise<void> =>
   perform(workload, agent, workload.timeline.pick(READS));
 
-export const readByDns = (workload: Workload, agent: SimAgent): Promise<void> => perform(workload, agent, DNS_READ);
+export const readByDns = (workload: Workload, agent: Agent): Promise<void> => perform(workload, agent, DNS_READ);

@@ -1,5 +1,5 @@
 import type { KvAction, KvAnswer, KvRow } from '../../checkers/kv-history';
-import type { SimAgent } from '../agent';
+import type { Agent } from '../deployment';
 import { TOKENS } from '../settings';
 import { KV } from './subjects';
 import type { Workload } from './workload';
@@ -9,7 +9,7 @@ const KEY_LIFE_MS = 20_000;
 
 type Action = Extract<KvAction, { kind: 'get' | 'put' | 'cas' | 'delete' }>;
 /** Returns undefined if the outcome is unknown. */
-type Interface = (workload: Workload, agent: SimAgent, key: string, action: Action) => Promise<KvAnswer | undefined>;
+type Interface = (workload: Workload, agent: Agent, key: string, action: Action) => Promise<KvAnswer | undefined>;
 
 const rowOf = (value: string, modifyIndex: number): KvRow => ({ value, modifyIndex, lockIndex: 0, session: '' });
 

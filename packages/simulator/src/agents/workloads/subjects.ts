@@ -1,4 +1,4 @@
-import type { SimAgent } from '../agent';
+import type { Agent } from '../deployment';
 import type { CallResult, Response } from '../clients';
 import type { Outcome, Subject, Write } from '../history';
 import { NAMESPACE, TOKENS } from '../settings';
@@ -36,7 +36,7 @@ export const outcomeOfCall = ({ code, response }: CallResult<unknown>): Outcome 
   code === 0 ? versionIn(textOfMessage(response)) : outcomeOfStatus(code);
 
 /** Returns whether the write was acknowledged. */
-type Writer = (workload: Workload, agent: SimAgent, text: string) => Promise<boolean>;
+type Writer = (workload: Workload, agent: Agent, text: string) => Promise<boolean>;
 
 const put =
   (path: string, bodyOf: (text: string) => string | object, token: string = TOKENS.application): Writer =>

@@ -1,4 +1,4 @@
-import type { SimAgent } from '../agent';
+import type { Agent } from '../deployment';
 import type { Call, Stream } from '../clients';
 import type { Outcome, Subject, Subscription } from '../history';
 import { LOCAL_SERVICE, NAMESPACE } from '../settings';
@@ -13,7 +13,7 @@ const TYPES = {
 
 interface Subscriber {
   readonly workload: Workload;
-  readonly agent: SimAgent;
+  readonly agent: Agent;
   readonly token: string;
   readonly signal: AbortSignal;
   /** @param sentMs when the request was sent, if it was a linearizable one */
@@ -119,7 +119,7 @@ const KINDS: readonly Kind[] = [
 ];
 
 /** Follows any subject through any interface, with any token, until that fails or a random time is up. */
-export async function subscribeToAny(workload: Workload, agent: SimAgent): Promise<void> {
+export async function subscribeToAny(workload: Workload, agent: Agent): Promise<void> {
   const { timeline, history } = workload;
   const { follow, ...kind } = timeline.pick(KINDS);
   const reader = { subject: kind.subject, via: kind.via, agent: agent.name, token: workload.anyToken() };

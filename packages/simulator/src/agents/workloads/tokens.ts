@@ -20,9 +20,10 @@ export function rotateTokens(workload: Workload): Promise<void> {
   let count = 0;
   return workload.repeat(500, async () => {
     const secret = secretOf(FIRST_SECRET + count++);
+    const creationSentMs = workload.nowMs;
     const request = { method: 'PUT', path: '/acl/token', token: TOKENS.operator, body: applicationToken(secret) };
     if ((await workload.http(workload.anyAgent(), request)).status !== 200) return;
-    const life = { createdMs: workload.nowMs, deletionSentMs: Infinity, deletedMs: Infinity };
+    const life = { creationSentMs, createdMs: workload.nowMs, deletionSentMs: Infinity, deletedMs: Infinity };
     history.tokens.set(secret, life);
     if (temporaryTokens.push(secret) > 2) temporaryTokens.shift();
     await timeline.sleep(timeline.between(3_000, 25_000));
@@ -32,7 +33,7 @@ export function rotateTokens(workload: Workload): Promise<void> {
 
 /** Deletes the token of DNS, and queries every agent three seconds later. */
 export async function revokeDnsToken(workload: Workload): Promise<void> {
-  const life = { createdMs: 0, deletionSentMs: Infinity, deletedMs: Infinity };
+  const life = { creationSentMs: 0, createdMs: 0, deletionSentMs: Infinity, deletedMs: Infinity };
   workload.history.tokens.set(TOKENS.dns, life);
   await revoke(workload, TOKENS.dns, life);
   await workload.timeline.sleep(3_000);

@@ -1,8 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Timeline } from '../../machine/timeline';
-import type { SimAgent } from '../agent';
+import type { Agent, Deployment } from '../deployment';
 import type { Clients, Request, Response } from '../clients';
-import type { Cluster } from '../cluster';
 import type { History } from '../history';
 import { TOKENS } from '../settings';
 
@@ -16,7 +15,7 @@ export class Workload {
   private readonly ending = new AbortController();
 
   constructor(
-    readonly cluster: Cluster,
+    readonly cluster: Deployment,
     readonly history: History,
   ) {
     ({ timeline: this.timeline, clients: this.clients } = cluster);
@@ -52,7 +51,7 @@ export class Workload {
   }
 
   /** Most applications talk to a client agent. */
-  anyAgent(): SimAgent {
+  anyAgent(): Agent {
     const { agents, clientAgents } = this.cluster;
     return this.timeline.pick([...agents, ...clientAgents]);
   }
@@ -64,7 +63,7 @@ export class Workload {
   }
 
   /** Sends a request, by default with the applications' token, and records that token's failures and the indexes of its default reads. */
-  async http(agent: SimAgent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
+  async http(agent: Agent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
     const { method = 'GET', path, token = TOKENS.application } = request;
     const sentMs = this.nowMs;
     const response = await this.clients.http(agent, { ...request, token });

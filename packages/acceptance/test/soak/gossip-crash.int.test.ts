@@ -1,9 +1,8 @@
 import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { Child, TRIBUNE } from '../src/child';
+import { AgentProcess } from '../../src/agent-process';
+import { rounds as roundsOf } from '../../src/soak';
 
-/** `CRASH_ROUNDS=20 npx jest gossip-crash` runs many rounds and prints the results. */
-const ROUNDS = Number(process.env.CRASH_ROUNDS ?? 2);
+const ROUNDS = roundsOf(2);
 const IS_LONG_RUN = ROUNDS >= 10;
 /** Consul 1.8.7 with as many agents: first detection 5.9 s (median), all agents 6.9 s at most. */
 const FIRST_MEDIAN_MS = IS_LONG_RUN ? 4_000 : Infinity;
@@ -13,12 +12,6 @@ const FIRST_MEDIAN_MS = IS_LONG_RUN ? 4_000 : Infinity;
  */
 const ALL_MS = (IS_LONG_RUN ? 1 : 5) * (8 * 1_000 + 8 * 1_000 + 24_000);
 const STATUS_FAILED = 4;
-
-/** A row of `/v1/coordinate/nodes`; all in seconds. */
-interface Placed {
-  readonly Node: string;
-  readonly Coord: { readonly Vec: readonly number[]; readonly Height: number; readonly Adjustment: number };
-}
 
 interface Round {
   readonly first: number;
@@ -105,52 +98,10 @@ describe('kill -9 of one of eight agents', () => {
     expect(sorted('all').at(-1)).toBeLessThanOrEqual(ALL_MS);
     expect(sorted('catalog').at(-1)).toBeLessThanOrEqual(ALL_MS);
   });
-
-  it('keeps coordinates for sorting and round-trip estimates on the others', async () => {
-    const [server, client] = [agents[0]!, agents[7]!];
-    const coordinates = (): Promise<Placed[]> => server.http.json('/v1/coordinate/nodes');
-    // An agent sends its first coordinate after 15 to 30 s; these have not been killed in a short run.
-    const wanted = ['s0', 's1', 's2', 'c4'];
-    await eventually('nodes have coordinates', async () => {
-      const names = (await coordinates()).map(({ Node }) => Node);
-      return wanted.every((name) => names.includes(name));
-    });
-    const near = await eventually('no coordinate changes while they are compared', async () => {
-      const before = await coordinates();
-      const nodes = await server.http.json<{ Node: string }[]>(`/v1/catalog/nodes?near=${client.name}`);
-      const [own] = await server.http.json<Placed[]>(`/v1/coordinate/node/${client.name}`);
-      const isSame = JSON.stringify(before) === JSON.stringify(await coordinates());
-      return isSame && { own, nodes: nodes.map(({ Node }) => before.find((placed) => placed.Node === Node)) };
-    });
-    expect(near.nodes).toHaveLength(8);
-    expect(near.nodes).toContainEqual(near.own);
-    // Those without a coordinate are infinitely far.
-    const distances = near.nodes.map((placed) => (placed ? distance(near.own!.Coord, placed.Coord) : Infinity));
-    for (const [i, next] of distances.slice(1).entries()) expect(next + 1e-9).toBeGreaterThanOrEqual(distances[i]!);
-
-    const areas =
-      await server.http.json<{ Datacenter: string; AreaID: string; Coordinates: Placed[] }[]>(
-        '/v1/coordinate/datacenters',
-      );
-    expect(areas).toMatchObject([{ Datacenter: 'dc1', AreaID: 'wan' }]);
-    expect(areas[0]!.Coordinates.map(({ Node }) => Node)).toContain(server.name);
-
-    const rtt = new Child('rtt', [TRIBUNE, 'rtt', `-http-addr=127.0.0.1:${server.ports.http}`, 's0', client.name]);
-    const line = /^Estimated s0 <-> c4 rtt: (\d+\.\d{3}) ms \(using LAN coordinates\)$/m;
-    expect((await rtt.ended).code).toBe(0);
-    expect(Number(line.exec(rtt.output)?.[1])).toBeGreaterThan(0);
-  });
 });
 
 /** Interval between requests to the seven agents. */
 async function pause(): Promise<false> {
   await new Promise((resolve) => setTimeout(resolve, 80));
   return false;
-}
-
-/** Estimated round-trip time, as serf computes it. */
-function distance(a: Placed['Coord'], b: Placed['Coord']): number {
-  const raw = Math.hypot(...a.Vec.map((component, i) => component - b.Vec[i]!)) + a.Height + b.Height;
-  const adjusted = raw + a.Adjustment + b.Adjustment;
-  return adjusted > 0 ? adjusted : raw;
 }

@@ -1,0 +1,73 @@
+import type { KvOperation } from '../../checkers/kv-history';
+import type { History, Reading, Rollback, Subscription, TokenLife } from '../history';
+import { allReadings, describe, seconds, type Checker } from './findings';
+
+/** Once a restore is acknowledged, no default read returns what it has undone. */
+export const completeRestores: Checker = function* (history) {
+  for (const { toMs, undone } of history.rollbacks)
+    for (const reading of allReadings(history))
+      if (reading.isLinearizable && reading.sentMs > toMs && undone.some((version) => version === reading.outcome))
+        yield `${describe(reading)}, which a restore had undone by ${seconds(toMs)}`;
+};
+
+/** The history without the promises that its restores and rebuilds have lifted. All others still hold across them. */
+export const stillPromised = (history: History): History =>
+  history.rollbacks.reduce(
+    (rest, rollback) => withoutUndone(rollback.isRebuild ? withoutBlank(rest, rollback) : rest, rollback),
+    history,
+  );
+
+const changed = (history: History, changes: Partial<History>): History => Object.assign({}, history, changes);
+
+function withoutUndone(history: History, rollback: Rollback): History {
+  const { fromMs, toMs } = rollback;
+  return changed(history, {
+    operations: operationsOutside(history.operations, rollback),
+    writes: history.writes.map((write) =>
+      write.acknowledgedMs >= fromMs && write.sentMs <= toMs ? { ...write, acknowledgedMs: Infinity } : write,
+    ),
+    tokens: new Map([...history.tokens].map(([secret, life]) => [secret, lifeAcross(life, rollback)])),
+    tenures: history.tenures.map((tenure) =>
+      tenure.sentMs <= toMs ? { ...tenure, validUntilMs: Math.min(tenure.validUntilMs, fromMs) } : tenure,
+    ),
+  });
+}
+
+function operationsOutside(operations: readonly KvOperation[], { fromMs, toMs }: Rollback): KvOperation[] {
+  const keysOf = (isChosen: (one: KvOperation) => boolean) =>
+    new Set(operations.filter(isChosen).map(({ key }) => key));
+  const begun = keysOf(({ calledAt }) => calledAt <= toMs);
+  const unfinished = keysOf(({ answer, calledAt, returnedAt }) => (answer ? returnedAt : calledAt) >= fromMs);
+  return operations.filter(({ key }) => !begun.has(key) || !unfinished.has(key));
+}
+
+/** A token that was created meanwhile may vanish, and one that was deleted meanwhile may return. */
+function lifeAcross(life: TokenLife, { fromMs, toMs, isRebuild }: Rollback): TokenLife {
+  const { createdMs, deletionSentMs, deletedMs } = life;
+  const mayVanish = createdMs > 0 && (isRebuild || createdMs >= fromMs) && life.creationSentMs <= toMs;
+  return {
+    ...life,
+    deletionSentMs: mayVanish ? Math.min(deletionSentMs, fromMs) : deletionSentMs,
+    deletedMs: deletedMs >= fromMs && deletionSentMs <= toMs ? Infinity : deletedMs,
+  };
+}
+
+function withoutBlank(history: History, { fromMs, toMs }: Rollback): History {
+  const isOutside = ({ sentMs, receivedMs }: Pick<Reading, 'sentMs' | 'receivedMs'>): boolean =>
+    receivedMs < fromMs || sentMs > toMs;
+  const resumed = (one: Subscription): Subscription => ({
+    ...one,
+    openedMs: one.closedMs < fromMs ? one.openedMs : Math.max(one.openedMs, toMs),
+    readings: one.readings.flatMap((reading) => {
+      if (isOutside(reading)) return [reading];
+      return typeof reading.outcome === 'number' ? [{ ...reading, isLinearizable: false }] : [];
+    }),
+  });
+  return changed(history, {
+    readings: history.readings.filter(isOutside),
+    subscriptions: history.subscriptions.map(resumed),
+    indexes: history.indexes.filter(({ sentMs }) => sentMs > toMs),
+    failures: history.failures.filter(({ sentMs }) => sentMs > toMs || sentMs < fromMs),
+    censuses: history.censuses.filter((census) => census.kind === 'voters' || isOutside(census)),
+  });
+}

@@ -1,0 +1,67 @@
+import type { Agent, Deployment } from './deployment';
+import { History } from './history';
+import { takeCensus } from './workloads/census';
+import { fetchLeaf } from './workloads/leaves';
+import { readAny } from './workloads/reads';
+import { useRegisters } from './workloads/registers';
+import { SUBJECTS, writeNext } from './workloads/subjects';
+import { subscribeToAny } from './workloads/subscriptions';
+import { competeForLock, holdLease } from './workloads/tenures';
+import { revokeDnsToken, rotateTokens } from './workloads/tokens';
+import { Workload } from './workloads/workload';
+
+/** The first checks run and all agents get their first state within this time. */
+const SETTLING_MS = 15_000;
+/** This long after the last fault, the cluster must have recovered. */
+const RECOVERY_MS = 60_000;
+/** The applications go on for this part of the recovery. They rest for the other, which costs less. */
+const AFTERMATH_MS = 10_000;
+const OBSERVATION_MS = 10_000;
+/** Agents drop a subscription a minute after its last use. */
+const IDLE_MS = 75_000;
+
+/** Runs all workloads while `disturb` injects faults, and on until the cluster must have recovered. */
+export async function exercise(cluster: Deployment, disturb: (workload: Workload) => Promise<void>): Promise<History> {
+  const { timeline, servers, agents, clients } = cluster;
+  const history = new History(namesOf(servers), namesOf(agents));
+  const workload = new Workload(cluster, history);
+  for (const subject of SUBJECTS)
+    if (!(await writeNext(workload, subject))) throw new Error(`cannot write the ${subject}`);
+  await timeline.sleep(SETTLING_MS);
+  const before = agents.map(({ resources }) => resources);
+  const applications = Promise.all(startApplications(workload));
+  await disturb(workload);
+  history.recoveredMs = timeline.nowMs + RECOVERY_MS;
+  await timeline.sleep(AFTERMATH_MS);
+  await workload.rest(RECOVERY_MS - AFTERMATH_MS);
+  await timeline.sleep(OBSERVATION_MS);
+  for (const agent of agents) await Promise.all([takeCensus(workload, agent), fetchLeaf(workload, agent)]);
+  workload.end();
+  await applications;
+  await revokeDnsToken(workload);
+  for (const agent of agents) clients.disconnect(agent);
+  await timeline.sleep(IDLE_MS);
+  agents.forEach(({ name, resources }, at) =>
+    history.resources.push({ agent: name, before: before[at]!, after: resources }),
+  );
+  return history;
+}
+
+/** Each agent has readers of its own, so that one that hangs does not keep them from the others. */
+function startApplications(workload: Workload): Promise<void>[] {
+  return [
+    ...SUBJECTS.map((subject) => workload.repeat(4_000, () => writeNext(workload, subject))),
+    ...[1, 2, 3].map((client) => useRegisters(workload, client)),
+    ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
+    rotateTokens(workload),
+    ...workload.cluster.agents.flatMap((agent) => [
+      ...times(agent.isServer ? 1 : 3, () => workload.repeat(2_000, () => readAny(workload, agent))),
+      ...times(agent.isServer ? 3 : 6, () => workload.repeat(2_500, () => subscribeToAny(workload, agent))),
+      workload.repeat(12_000, () => takeCensus(workload, agent)),
+      workload.repeat(8_000, () => fetchLeaf(workload, agent)),
+    ]),
+  ];
+}
+
+const times = <T>(length: number, make: () => T): T[] => Array.from({ length }, make);
+const namesOf = (agents: readonly Agent[]): string[] => agents.map(({ name }) => name);

@@ -1,0 +1,79 @@
+import type { SimAgent } from '../agent';
+import { DATA_DIR, withCluster } from '../outside-jest';
+
+const SERVERS = { seed: 1, isBare: true, clientAgents: 0 };
+
+test('a server without a quorum serves metrics, health and stale reads by HTTP and DNS, and refuses everything else', () =>
+  withCluster(SERVERS, async (cluster) => {
+    const last = await cluster.leader();
+    const ask = (line: string, body?: string) => cluster.ask(last, line, body);
+    const others = cluster.servers.filter((server) => server !== last);
+    await cluster.json(last, 'PUT /kv/kept', 'value');
+    await cluster.until('the node', async () => (await cluster.json(last, `GET /catalog/node/${last.name}`)) !== null);
+    for (const { process } of others) process.kill();
+    await cluster.until('the lost quorum', async () => (await cluster.json(last, 'GET /status/leader')) === '');
+    for (let round = 0; round < 10; round++) {
+      for (const path of ['/agent/metrics', '/agent/members', '/health/service/consul?stale'])
+        expect(await ask(`GET ${path}`)).toMatchObject({ status: 200 });
+      expect(await ask('GET /kv/kept?stale')).toMatchObject({ status: 200, knowsLeader: false });
+      expect((await cluster.clients.resolve(last, `${last.name}.node.consul`)).addresses).toHaveLength(1);
+      await cluster.timeline.sleep(500);
+    }
+    const refused = await Promise.all([
+      ask('GET /kv/kept'),
+      ask('GET /kv/kept?consistent'),
+      ask('PUT /kv/kept', 'other'),
+    ]);
+    for (const response of refused) expect(response).toMatchObject({ status: 500, text: 'No cluster leader' });
+    for (const server of others) server.start();
+    await cluster.leader();
+    expect((await ask('GET /kv/kept?raw')).text).toBe('value');
+  }));
+
+// It keeps its identity: its volume is not mounted, or the directory was deleted.
+test.each([
+  ['the directory with its log', 'was cut off', (entry: string) => entry === 'raft'],
+  // As with node_id in the configuration, or when only node-id was restored.
+  ['everything except its node-id', 'was down', (entry: string) => entry !== 'node-id'],
+])('a server without %s does not elect one that %s, and no acknowledged write is lost', (_what, before, isLost) =>
+  withCluster(SERVERS, async (cluster) => {
+    const { network, timeline } = cluster;
+    const [one, two, three] = cluster.servers as [SimAgent, SimAgent, SimAgent];
+    const keys = Array.from({ length: 30 }, (_, at) => `kept/${String(at).padStart(2, '0')}`);
+    const keysAt = (server: SimAgent) => cluster.json(server, 'GET /kv/kept/?keys&consistent');
+    const repairs = [one, two].flatMap(({ machine }) => [
+      network.cut(machine, three.machine),
+      network.cut(three.machine, machine),
+    ]);
+    if (before === 'was down') three.process.kill();
+    const leader = await cluster.leader([one, two]);
+    for (const key of keys) await cluster.json(leader, `PUT /kv/${key}`, key);
+    // A killed process would leave its unsent packets to the system, which repeats them.
+    for (const { machine } of [one, two]) machine.losePower();
+    await timeline.sleep(1);
+    const { entries } = two.machine.disk.directory(DATA_DIR);
+    for (const entry of [...entries.keys()].filter(isLost)) entries.delete(entry);
+
+    for (const repair of repairs) repair();
+    for (const server of [two, three]) if (!server.process.isAlive) server.start();
+    await cluster.until(
+      'the candidacy',
+      () => two.hasPrinted(/does not vote/) && three.hasPrinted(/starting election/),
+    );
+    await timeline.sleep(1_000);
+    // In each of these election timeouts, the third server requests a vote of the second.
+    for (let round = 0; round < 30; round++) {
+      for (const server of [two, three]) expect(await cluster.json(server, 'GET /status/leader')).toBe('');
+      await timeline.sleep(300);
+    }
+
+    one.start();
+    await cluster.leader();
+    await cluster.until('the restored log', () => two.hasPrinted(/log restored/));
+    for (const server of cluster.servers) expect(await keysAt(server)).toEqual(keys);
+    // Now its vote counts again.
+    one.process.kill();
+    await cluster.leader([two, three]);
+    expect(await keysAt(two)).toEqual(keys);
+  }),
+);
