@@ -172,6 +172,11 @@ spec:
               mountPath: /tribune/data
             - name: tmp
               mountPath: /tmp
+          # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+          lifecycle:
+            preStop:
+              exec:
+                command: [sh, -c, kill -QUIT 1]
           ports:
             - { name: http, containerPort: 8500 }
             - { name: grpc, containerPort: 8502 }

@@ -189,7 +189,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   private async restore(): Promise<void> {
-    await this.registry.load();
+    await this.registry.load(this.settings.restartMs);
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
     await this.formerTenants.start();

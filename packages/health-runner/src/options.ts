@@ -48,6 +48,8 @@ export interface HealthRunnerOptions {
   readonly tokens?: Partial<AgentTokenSecrets>;
   /** On a server: runs its share of the checks of instances without an agent. @default false */
   readonly runsLeasedChecks?: boolean;
+  /** The agent was restarting for this many milliseconds, in which no TTL could be renewed. @default 0 */
+  readonly restartMs?: number;
   /** Where the Docker engine listens. @default `DOCKER_HOST`, or else unix:///var/run/docker.sock */
   readonly dockerHost?: string;
 }
@@ -101,6 +103,7 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   exposePorts: { min: 21_500, max: 21_755 },
   tokens: {},
   runsLeasedChecks: false,
+  restartMs: 0,
   dockerHost: 'unix:///var/run/docker.sock',
 };
 

@@ -44,6 +44,23 @@ test('registrations, TTL states and maintenance survive a restart', async () => 
   });
 });
 
+test('the time of an announced restart does not count for a TTL', async () => {
+  await withAgent({}, async (agent) => {
+    await agent.runner.registerCheck(check({ name: 'beat', ttlNs: 10e9 }));
+    await agent.runner.updateTtl('beat', 'passing', '');
+  });
+  const checksAfter = async (awayMs: number, restartMs: number): Promise<string[]> => {
+    const agent = new RunnerFixture({ dataDir, restartMs });
+    await agent.clock.elapse(awayMs);
+    await agent.start();
+    return agent.localChecks().finally(() => agent.stop());
+  };
+  expect([await checksAfter(20_000, 20_000), await checksAfter(20_000, 0)]).toEqual([
+    ['beat passing'],
+    ['beat critical'],
+  ]);
+});
+
 test('a definition in a file has precedence over a stored one and is not stored itself', async () => {
   await withAgent({}, (agent) => agent.register({ name: 'web', port: 1 }));
   await withAgent({ services: [service({ name: 'web', port: 2 })] }, async (agent) => {

@@ -185,6 +185,7 @@ export {
   servingTags,
   waitingTags,
   memoryTags,
+  RESTART_TAG,
   serverOf,
   type Member,
   type MemberStatus,

@@ -63,6 +63,9 @@ export function servingTags(tags: Member['tags']): Member['tags'] {
 /** The gossip tag with an agent's version of Tribune. The tag `build` names the compatible version of Consul, which clients parse. */
 export const VERSION_TAG = 'tribune';
 
+/** An agent sets this tag before it stops for a restart. Its next process does not have it. */
+export const RESTART_TAG = 'restarts';
+
 const MEMORY_TAG = 'memory';
 const MIB = 1_048_576;
 

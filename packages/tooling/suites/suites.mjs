@@ -63,6 +63,7 @@ export const SUITES = {
       rootUser,
       program('python3'),
       program('rpm'),
+      program('systemctl', 'systemd'),
       program('qemu-aarch64', 'qemu-user'),
       requirement('libstdc++6-arm64-cross', () => existsSync('/usr/aarch64-linux-gnu/lib/libstdc++.so.6')),
     ],

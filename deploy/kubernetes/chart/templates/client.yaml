@@ -4,6 +4,30 @@
 {{- $config := dict "server" false "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
 {{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
+{{- $keepsData := .Values.client.dataHostPath }}
+{{- if $keepsData }}
+# The hook before a pod's end reads the DaemonSet, and nothing else.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $name }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}
+rules:
+  - { apiGroups: [apps], resources: [daemonsets], resourceNames: [{{ $name }}], verbs: [get] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
+subjects:
+  - { kind: ServiceAccount, name: {{ $name }}, namespace: {{ .Release.Namespace }} }
+---
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -56,6 +80,23 @@ spec:
       tolerations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- if $keepsData }}
+      serviceAccountName: {{ $name }}
+      # Kubernetes creates the directory for root.
+      initContainers:
+        - name: own-data
+          image: {{ include "tribune.image" . }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [chown, "1000:1000", /tribune/data]
+          securityContext:
+            runAsNonRoot: false
+            runAsUser: 0
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL], add: [CHOWN] }
+          volumeMounts:
+            - { name: data, mountPath: /tribune/data }
+      {{- end }}
       containers:
         - name: agent
           args:
@@ -70,7 +111,26 @@ spec:
             - name: POD_IP
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            {{- if $keepsData }}
+            - name: TEMPLATE_GENERATION
+              valueFrom:
+                fieldRef: { fieldPath: "metadata.labels['pod-template-generation']" }
+            {{- end }}
           {{- include "tribune.container" . | nindent 10 }}
+          {{- if $keepsData }}
+            - { name: api, mountPath: /tribune/api, readOnly: true }
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - node
+                  - -e
+                  - |
+                    {{- .Files.Get "files/pre-stop.js" | trim | nindent 20 }}
+                  - /tribune/api
+                  - /apis/apps/v1/namespaces/{{ .Release.Namespace }}/daemonsets/{{ $name }}
+                  - "1"
+          {{- end }}
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
           resources:
@@ -81,7 +141,17 @@ spec:
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, items: [{ key: ca.crt, path: ca.crt }] }
         {{- end }}
+        {{- if $keepsData }}
+        - name: api
+          projected:
+            sources:
+              - serviceAccountToken: { path: token }
+              - configMap: { name: kube-root-ca.crt }
+        - name: data
+          hostPath: { path: {{ $keepsData | quote }}, type: DirectoryOrCreate }
+        {{- else }}
         # Applications register again when their agent is new.
         - name: data
           emptyDir: {}
+        {{- end }}
 {{- end }}

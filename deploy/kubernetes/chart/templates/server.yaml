@@ -131,6 +131,13 @@ spec:
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
           {{- include "tribune.container" . | nindent 10 }}
+          {{- if not $config.leave_on_terminate }}
+          # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+          lifecycle:
+            preStop:
+              exec:
+                command: [sh, -c, kill -QUIT 1]
+          {{- end }}
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
             - { name: rpc, containerPort: 8300 }

@@ -6,6 +6,7 @@ import { Server as NetServer, type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import {
+  inheritedSockets,
   listenDualStack,
   takesReservedDescriptor,
   type Logger,
@@ -232,9 +233,11 @@ export class HttpServer implements Startable {
     if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
     server.on('connection', (socket) => this.keepReserve(socket));
     if ('path' in address && !isShared) await unlink(address.path).catch(() => undefined);
-    const bind = (target: typeof address): Promise<unknown> =>
+    const bind = (target: object): Promise<unknown> =>
       once(server.listen({ ...target, backlog: BACKLOG }), 'listening');
-    await ('path' in address ? bind(address) : listenDualStack(address.host, (host) => bind({ ...address, host })));
+    await ('path' in address
+      ? bind(address)
+      : listenDualStack(address.host, (host) => bind(inheritedSockets.listenTarget(host, address.port))));
     server.on('error', (error) => this.logger.error('http server failed', { error }));
     return server;
   }

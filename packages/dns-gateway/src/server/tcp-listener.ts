@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import { BoundedMap, type Clock, type Startable } from '@tribune/platform';
+import { BoundedMap, inheritedSockets, type Clock, type Startable } from '@tribune/platform';
 import type { DnsBounds } from '../options';
 import type { Answering } from './answering';
 import { readTurn, type TurnQueue } from './turn-queue';
@@ -42,7 +42,7 @@ export class TcpListener implements Startable {
   async start(): Promise<void> {
     if (this.server) return;
     const server = createServer({ allowHalfOpen: true, pauseOnConnect: false }, (socket) => this.accept(socket));
-    server.listen(this.requestedPort, this.host);
+    server.listen(inheritedSockets.listenTarget(this.host, this.requestedPort));
     await once(server, 'listening');
     server.on('error', () => undefined);
     this.server = server;

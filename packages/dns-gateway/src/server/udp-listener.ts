@@ -1,7 +1,7 @@
 import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram';
 import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
-import type { Startable } from '@tribune/platform';
+import { forbidAddressReuse, inheritedSockets, type Startable } from '@tribune/platform';
 import type { Answering } from './answering';
 import { readTurn } from './turn-queue';
 
@@ -15,6 +15,8 @@ const SHARED = { reusePort: process.platform === 'linux' };
 
 /** One address. */
 export class UdpListener implements Startable {
+  /** The socket was open before this process started. */
+  isInherited = false;
   private socket: Socket | undefined;
   private receivedCount = 0;
   /** Queries that wait for the catalog or a recursor. */
@@ -36,12 +38,13 @@ export class UdpListener implements Startable {
 
   async start(): Promise<void> {
     if (this.socket) return;
-    const type = isIPv4(this.host) ? 'udp4' : 'udp6';
+    const inherited = inheritedSockets.take('udp', this.host, this.requestedPort);
+    const type = isIPv4(inherited?.host ?? this.host) ? 'udp4' : 'udp6';
     // Addresses are literals always; Node's own look-up would cost a turn of the event loop per response.
     const options: SocketOptions = { type, lookup: (name, _options, done) => done(null, name, 0) };
     const socket = createSocket(this.sharesPort ? { ...options, ...SHARED } : options);
     const listening = once(socket, 'listening');
-    socket.bind({ port: this.requestedPort, address: this.host });
+    socket.bind(inherited ? { fd: inherited.fd } : { port: this.requestedPort, address: this.host });
     try {
       await listening;
     } catch (thrown) {
@@ -49,6 +52,8 @@ export class UdpListener implements Startable {
       // In a cluster worker, `listenErrorText` could not tell this error from that of the TCP port.
       throw Object.assign(thrown as Error, { network: 'udp' });
     }
+    if (inherited) forbidAddressReuse(inherited.fd);
+    this.isInherited = inherited !== undefined;
     try {
       socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
     } catch {

@@ -152,6 +152,8 @@ export class WildcardListener implements Startable {
     } catch (thrown) {
       // Other errors are those of an address that is lost again, or that the system still checks: the next look tries it.
       if (!this.common || (thrown as NodeJS.ErrnoException).code !== 'EADDRINUSE') return;
+      // Closing it would not free the port.
+      if (this.common.isInherited) return;
       await this.common.stop();
       this.common = undefined;
       await this.open(key, address);

@@ -54,8 +54,10 @@ export class CheckRegistry {
     this.exposed = new ExposedChecks(collaborators.exposePorts);
   }
 
-  async load(): Promise<void> {
-    this.storedTtls = await this.collaborators.store.ttls.load();
+  /** Stored TTLs last longer by `restartMs`. */
+  async load(restartMs: number): Promise<void> {
+    const stored = [...(await this.collaborators.store.ttls.load())];
+    this.storedTtls = new Map(stored.map(([id, ttl]) => [id, { ...ttl, expiresAtMs: ttl.expiresAtMs + restartMs }]));
     await this.collaborators.results.load();
   }
 
@@ -172,7 +174,9 @@ export class CheckRegistry {
     const isFresh = stored !== undefined && stored.expiresAtMs > this.collaborators.clock.wallMs();
     const last = isFresh ? stored : this.collaborators.results.of(definition)?.result;
     const start = last ?? { status: definition.status || 'critical', output: '' };
-    return initialState(start, definition, this.nowMs, last !== undefined);
+    const state = initialState(start, definition, this.nowMs, last !== undefined);
+    // A status from before a restart changes only after as many results as its thresholds ask for.
+    return last?.output ? { ...state, successes: 0, failures: 0 } : state;
   }
 
   private get nowMs(): number {

@@ -100,7 +100,8 @@ export class LastResults {
   }
 }
 
-const isRun = ({ intervalNs, ttlNs }: CheckDefinition): boolean => intervalNs > 0 && ttlNs === 0;
+/** These are probes and aliases. TTL checks have files of their own. */
+const isRun = ({ ttlNs }: CheckDefinition): boolean => ttlNs === 0;
 
 /** Definitions may contain secrets, which are not stored twice. */
 const fingerprints = new WeakMap<CheckDefinition, string>();

@@ -13,6 +13,8 @@ const ONLY_CONSUL =
 
 /** The server RPC addresses of this datacenter, as gossip knows them; a client agent dials them in this order. */
 export class ServerList {
+  /** The agent has run for longer than joining takes. */
+  hasWaited = false;
   private readonly order: ServerRotation;
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
@@ -20,7 +22,6 @@ export class ServerList {
   private readonly consulServers = new Set<string>();
   private readonly listeners = new Set<() => void>();
   private readonly stopping = new AbortController();
-  private hasWaited = false;
 
   constructor(
     private readonly datacenter: string,

@@ -1,5 +1,5 @@
 import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
-import { levelOf, levelTags } from '@tribune/model';
+import { levelOf, levelTags, RESTART_TAG } from '@tribune/model';
 import {
   hostMetrics,
   joinHostPort,
@@ -290,6 +290,17 @@ export class Agent {
   /** Leaves the cluster. Idempotent. */
   leave(): Promise<void> {
     return (this.leaving ??= this.leaveOnce());
+  }
+
+  /** Tells the cluster that this agent is about to stop and will return, so that its absence is no failure. Never rejects. */
+  async announceRestart(): Promise<void> {
+    if (!this.config.pieces.here.includes('gossip')) return;
+    const { membership } = this.composition;
+    try {
+      await membership.setTags({ ...(await membership.localMember()).tags, [RESTART_TAG]: '1' });
+    } catch (error) {
+      this.ports.logger.warn('the restart was not announced', { reason: messageOf(error) });
+    }
   }
 
   /** The agent stops even if the leave fails. */

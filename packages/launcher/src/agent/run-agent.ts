@@ -25,12 +25,15 @@ import { hostWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
-import { notifySystemd } from '../host/systemd';
+import { markRestart, takeRestartMark } from '../host/restart-mark';
+import { notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
 
 type StartedUp = (options: HeapOptions) => void;
 
 /** Limit for a graceful leave, as in Consul. */
 const LEAVE_TIMEOUT_MS = 15_000;
+/** Limit for announcing a restart. */
+const ANNOUNCE_TIMEOUT_MS = 5_000;
 /** Limit for an orderly stop. */
 const STOP_TIMEOUT_MS = 5_000;
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
@@ -41,6 +44,7 @@ const ANSWER_GRACE_MS = 50;
  * everything is loaded and runs.
  */
 export async function runAgent(argv: readonly string[], startedUp: StartedUp = () => undefined): Promise<number> {
+  const sockets = new SystemdSockets(process.env);
   const given = parseFlags(argv);
   try {
     const first = loadConfig(given);
@@ -49,10 +53,10 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     const run = new Run(flags, complete, received);
-    const code = await run.untilStopped(startedUp);
+    const code = await run.untilStopped(sockets, startedUp);
     if (run.serverWithoutTenancy === undefined) return code;
     const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);
-    return await next.untilStopped(run.hasStarted ? () => undefined : startedUp);
+    return await next.untilStopped(sockets, run.hasStarted ? () => undefined : startedUp);
   } catch (error) {
     return print(process.stderr, errorText(error), 1);
   }
@@ -116,10 +120,13 @@ class Run {
     this.ended = new Promise((resolve) => (this.end = resolve));
   }
 
-  async untilStopped(startedUp: StartedUp): Promise<number> {
+  async untilStopped(sockets: SystemdSockets, startedUp: StartedUp): Promise<number> {
     const { config, logger } = this;
     const folder = openDataFolder(config, systemRandom);
-    const identity = { nodeId: folder.nodeId, dataPath: folder.path };
+    // Components in processes of their own can share the data directory.
+    const markPath = config.pieces.here.includes('health-runner') ? folder.path : '';
+    const restartMs = takeRestartMark(markPath, systemClock.wallMs());
+    const identity = { nodeId: folder.nodeId, dataPath: folder.path, restartMs };
     const lastSeen = new LastSeen(folder.path, { clock: systemClock, logger });
     const isLasting = config.pieces.here.includes('raft-core') && !config.isDev;
     if (isLasting) lastSeen.check(config.keys.server_rejoin_age_max);
@@ -146,8 +153,10 @@ class Run {
     );
     const admin = this.adminServers(agent, metrics);
     if (config.keys.auto_reload_config) this.watcher = this.configWatcher(agent);
+    const watchdog = systemdWatchdog(process.env, systemClock, logger);
     const signals = followSignals({
       stop: (signal) => this.onSignal(signal, agent),
+      restart: () => void this.restart(agent, sockets, markPath),
       reload: () => void agent.reload(),
       // Where Consul writes them.
       metrics: () => void agent.metricsText().then((text) => process.stderr.write(text)),
@@ -156,12 +165,14 @@ class Run {
     const alive = setInterval(() => undefined, 60_000);
     try {
       await lag.start();
+      await watchdog.start();
       await admin.start();
       await this.watcher?.start();
       if (isLasting) await lastSeen.start();
       // A signal ends the start, too.
       if (await Promise.race([agent.start().then(() => true), this.ended.then(() => false)])) {
         this.hasStarted = true;
+        sockets.closeUnused(logger);
         startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
         if (process.env.TRIBUNE_NOTIFY === 'started') notifySystemd(process.env.NOTIFY_SOCKET, logger);
         logger.info('Consul agent running!');
@@ -173,6 +184,7 @@ class Run {
       await this.watcher?.stop();
       await lastSeen.stop();
       await lag.stop();
+      await watchdog.stop();
       signals.stop();
       if (config.keys.pid_file !== '') rmSync(config.keys.pid_file, { force: true });
       folder.release();
@@ -220,6 +232,17 @@ class Run {
     );
   }
 
+  /** Stops without leaving. Whoever has sent the signal starts the next agent. */
+  private async restart(agent: Agent, sockets: SystemdSockets, dataPath: string): Promise<void> {
+    this.logger.info('caught signal, stopping for a restart', { signal: 'SIGQUIT' });
+    this.isSignalled = true;
+    this.serverWithoutTenancy = undefined;
+    markRestart(dataPath, systemClock.wallMs(), this.logger);
+    await within(ANNOUNCE_TIMEOUT_MS, agent.announceRestart());
+    sockets.store(clientPorts(this.config), this.logger);
+    this.end(0);
+  }
+
   private fail(reason: Error): void {
     if (reason instanceof TenancyOffError && !this.isSignalled) this.serverWithoutTenancy = reason.detail.server;
     else this.logger.error('the agent cannot continue', { reason: messageOf(reason) });
@@ -231,6 +254,10 @@ class Run {
   }
 }
 
+/** Other agents use further ports. They should turn to another server at once, not wait for this one. */
+const clientPorts = ({ http, https, grpc, grpcTls, dns }: AgentConfig): readonly number[] =>
+  [...http, ...https, ...grpc, ...grpcTls, ...dns].flatMap((address) => ('port' in address ? address.port : []));
+
 /** Whether `work` was done in time; it goes on in any case. */
 async function within(limitMs: number, work: Promise<void>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
@@ -240,21 +267,32 @@ async function within(limitMs: number, work: Promise<void>): Promise<boolean> {
 
 export interface SignalHandlers {
   stop(signal: 'SIGINT' | 'SIGTERM'): void;
+  restart(): void;
   reload(): void;
   metrics(): void;
 }
 
-/** SIGHUP reloads; SIGUSR1 prints the metrics; the first SIGINT or SIGTERM stops in order, the second at once. */
+/**
+ * SIGHUP reloads, and SIGUSR1 prints the metrics. The first SIGINT or SIGTERM stops in order, the second at once. SIGQUIT stops for
+ * a restart, which a later SIGTERM does not change: Kubernetes sends one after its hook.
+ */
 export function followSignals(handlers: SignalHandlers): { stop(): void } {
   let isStopping = false;
+  let isRestarting = false;
   const stop = (signal: 'SIGINT' | 'SIGTERM') => (): void => {
     if (isStopping) process.exit(1);
     isStopping = true;
-    handlers.stop(signal);
+    if (!isRestarting) handlers.stop(signal);
+  };
+  const restart = (): void => {
+    if (isStopping || isRestarting) return;
+    isRestarting = true;
+    handlers.restart();
   };
   const listeners = {
     SIGINT: stop('SIGINT'),
     SIGTERM: stop('SIGTERM'),
+    SIGQUIT: restart,
     SIGHUP: () => handlers.reload(),
     SIGUSR1: () => handlers.metrics(),
   } as const;

@@ -3,7 +3,7 @@ import { loadConfig, parseFlags } from '@tribune/config';
 import { silentLogger, systemClock, systemRandom, TransportSecurity, type IssuedCertificate } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
 import { enrolmentService, GrpcServer, type EnrolmentApi } from '@tribune/protocol';
-import { issuedCertificate } from './issued-certificate';
+import { issuedCertificate, type IssuedCertificateCollaborators } from './issued-certificate';
 
 let ca: TestAuthority;
 let formerCa: TestAuthority;
@@ -38,19 +38,24 @@ test.each([
   const config = loadConfig(parseFlags([...flags, '-hcl', hcl, '-hcl', tls]));
   const received: string[] = [];
   let use = (_issued: IssuedCertificate): void => undefined;
-  const renewal = issuedCertificate(
-    config,
-    {
-      ...{ clock: systemClock, random: systemRandom, logger: silentLogger },
-      ...{ membership: { members: async () => [] }, token: () => '' },
-      received: (one) => received.push(one.settings),
-      use: (issued) => use(issued),
-    },
-    await issuedBy(formerCa),
-  );
+  const collaborators: IssuedCertificateCollaborators = {
+    ...{ clock: systemClock, random: systemRandom, logger: silentLogger },
+    ...{ membership: { members: async () => [] }, token: () => '' },
+    received: (one) => received.push(one.settings),
+    use: (issued) => use(issued),
+  };
+  const renewal = issuedCertificate(config, collaborators, await issuedBy(formerCa));
   await renewal.start();
   const renewed = new Promise<IssuedCertificate>((resolve) => (use = resolve));
   renewal.wasRefused();
   expect([(await renewed).certificate, received]).toEqual([certificate.certificate, expected]);
   await renewal.stop();
+  if (expected.length > 0) return;
+  // The next agent starts with that certificate, without a server.
+  await server.stop();
+  const next = issuedCertificate(config, collaborators);
+  const kept = new Promise<IssuedCertificate>((resolve) => (use = resolve));
+  await next.start();
+  expect(await kept).toEqual(await renewed);
+  await next.stop();
 });

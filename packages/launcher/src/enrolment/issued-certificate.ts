@@ -6,6 +6,7 @@ import { discoverAddresses } from '../host/discovery';
 import { introToken, keepReceived, type ReceivedConfig } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';
+import { KeptCertificate } from './kept-certificate';
 
 export interface IssuedCertificateCollaborators extends RequestCollaborators {
   readonly membership: Pick<MembershipApi, 'members'>;
@@ -45,13 +46,21 @@ export function issuedCertificate(
     if (hasCertificate || !config.autoConfig.isEnabled) return signed;
     return signed.catch(() => api.configure(introToken(config), request));
   };
-  return new CertificateRenewal(first, {
+  const { data_dir: dataPath } = config.keys;
+  // The file of `auto_config` has its certificate.
+  const isKept = dataPath !== '' && !config.autoConfig.isEnabled;
+  const file = isKept ? new KeptCertificate(dataPath, options, collaborators.logger) : undefined;
+  const kept = file?.read();
+  return new CertificateRenewal(first ?? kept, {
     ...collaborators,
+    // Each start gets a new certificate, but does not wait for it.
+    isObsolete: (issued) => issued === kept,
     async request(signal, previous) {
       const {
         issued,
         answer: { settings },
       } = await requests.ask(servers, signal, call, previous);
+      file?.write(issued);
       if (settings === undefined) return issued;
       keep(config, { settings, issued }, collaborators.logger);
       received({ settings, issued });

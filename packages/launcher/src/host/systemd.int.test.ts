@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RecordingLogger } from '@tribune/testkit';
-import { notifySystemd } from './systemd';
+import { RecordingLogger, SimClock } from '@tribune/testkit';
+import { notifySystemd, systemdWatchdog } from './systemd';
 import { libc as systemLibc } from '@tribune/platform';
 
 const folder = mkdtempSync(join(tmpdir(), 'systemd-'));
@@ -36,4 +36,19 @@ test('does nothing without a socket, and logs a warning when sending fails', () 
   expect(logger.records).toEqual([]);
   notifySystemd(join(folder, 'none'), logger);
   expect(logger.records).toMatchObject([{ level: 'warn', message: 'systemd notification failed' }]);
+});
+
+test('feeds the watchdog three times in each period, unless it is that of another process', async () => {
+  const [clock, logger] = [new SimClock(), new RecordingLogger()];
+  const env = { NOTIFY_SOCKET: join(folder, 'watchdog'), WATCHDOG_USEC: '30000000' };
+  const receive = listen(env.NOTIFY_SOCKET);
+  await systemdWatchdog({ ...env, WATCHDOG_PID: '0', NOTIFY_SOCKET: join(folder, 'none') }, clock, logger).start();
+  const watchdog = systemdWatchdog(env, clock, logger);
+  await watchdog.start();
+  expect(receive()).toBe('WATCHDOG=1');
+  // The socket is closed now, so each further message is a warning.
+  await clock.elapse(30_000);
+  await watchdog.stop();
+  await clock.elapse(30_000);
+  expect(logger.records).toHaveLength(3);
 });

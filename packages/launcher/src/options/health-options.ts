@@ -19,6 +19,7 @@ export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): H
     discardCheckOutput: config.keys.discard_check_output,
     sidecarPorts: config.sidecarPorts,
     exposePorts: config.exposePorts,
+    restartMs: identity.restartMs ?? 0,
     runsLeasedChecks: config.mode === 'server',
   };
 }

@@ -6,6 +6,8 @@ import type { LocalNode } from '@tribune/protocol';
 export interface AgentIdentity {
   readonly nodeId: string;
   readonly dataPath: string;
+  /** How long the agent was away, if it had stopped for a restart. */
+  readonly restartMs?: number | undefined;
 }
 
 /** This node as the catalog shows it. */

@@ -17,7 +17,7 @@ import { withRecentStatus } from './recent-status';
  * the copies are of what the tokens of its clients may read, and servers answer the rest. Each process has a link of its own.
  */
 export function serverLink(input: CompositionInput, membership: MembershipApi): StatePiece {
-  const { config, ports, security, tokens } = input;
+  const { config, identity, ports, security, tokens } = input;
   const servers = new ServerList(config.datacenter, { ...ports, membership });
   const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
   const agentCount = (): number => servers.agentCount;
@@ -60,7 +60,8 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(
     { ...data, state: isEnabled ? withRecentStatus(own, ports.clock) : own },
-    () => serverCount() > 0,
+    // Clients that have waited at a socket during a restart go on waiting until the agent has rejoined.
+    () => serverCount() > 0 || (identity.restartMs !== undefined && !servers.hasWaited),
   );
   return {
     components: [

@@ -1,5 +1,6 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
+import { passDescriptorsOn } from '../network/inherited-sockets';
 
 const MIB = 1_048_576;
 
@@ -61,5 +62,6 @@ export function restartWithinMemoryLimit(): void {
   const option = `${HEAP_OPTION}=${Math.floor(heapBytes / 1_048_576)}`;
   // These versions can also leave the debugger closed from the start (`tooling/bundle/signals.cjs`).
   const options = [...execArgv, '--disable-sigusr1', option];
+  passDescriptorsOn(env);
   execve(execPath, [execPath, ...options, ...argv.slice(1)], { ...MALLOC, ...env });
 }

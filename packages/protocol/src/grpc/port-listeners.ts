@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type ListenOptions, type Server, type Socket } from 'node:net';
-import { CAN_SHARE_PORTS, splitHostPort } from '@tribune/platform';
+import { CAN_SHARE_PORTS, inheritedSockets, splitHostPort } from '@tribune/platform';
 
 /** This many connections can wait to be accepted. With Node's 511, those of other servers are lost when all agents reconnect. */
 const BACKLOG = 4_096;
@@ -26,7 +26,7 @@ export async function listenAt(
     return { port: 1, listeners: [await listen({ path: address.slice('unix:'.length) }, accept)] };
   const target = splitHostPort(address);
   // This listener does not share its port, so it fails if another agent already has it.
-  const exclusive = await listen({ ...target }, accept);
+  const exclusive = await listen({ ...(target && inheritedSockets.listenTarget(target.host, target.port)) }, accept);
   const { port } = exclusive.address() as AddressInfo;
   if (count === 1 || !CAN_SHARE_PORTS) return { port, listeners: [exclusive] };
   exclusive.close();
@@ -41,7 +41,10 @@ export async function listenAt(
   }
 }
 
-async function listen(target: ListenOptions, accept: (socket: Socket) => void): Promise<Server> {
+async function listen(
+  target: ListenOptions & { readonly fd?: number },
+  accept: (socket: Socket) => void,
+): Promise<Server> {
   const listener = createServer({ noDelay: true }, accept).listen({ ...target, backlog: BACKLOG });
   await once(listener, 'listening');
   return listener;

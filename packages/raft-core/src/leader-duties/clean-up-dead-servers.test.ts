@@ -144,3 +144,24 @@ test('a dead server with a session loses its vote at once, and its node when the
   duty.end();
   await world.members.stop();
 });
+
+test('a server that has announced a restart is not dead for a minute', async () => {
+  const world = new DutyWorld();
+  const left: string[] = [];
+  const control = { status: () => ({ id: 'a-id', peers: peers(4) }) } as never;
+  const duty = new CleanUpDeadServers(control, world.members, () => autopilotDefaults, {
+    ...world.collaborators,
+    forceLeave: async (name) => void left.push(name),
+  });
+  const servers = NAMES.slice(0, 4).map((name, i) => serverMember({ name, id: `${name}-id`, rpcPort: i + 1 }));
+  await world.join(...servers);
+  duty.begin();
+  world.pool.set({ ...servers[3]!, tags: { ...servers[3]!.tags, restarts: '1' } });
+  world.pool.setStatus('d', 'failed');
+  await world.settle(59_000);
+  expect(left).toEqual([]);
+  await world.settle(10_000);
+  expect(left).toEqual(['d']);
+  duty.end();
+  await world.members.stop();
+});

@@ -75,7 +75,7 @@ export class CleanUpDeadServers implements Duty {
 
   private async work(): Promise<void> {
     if (!this.members.isComplete) return;
-    for (const server of deadServers(this.control.status(), this.members.servers(), this.settings())) {
+    for (const server of deadServers(this.control.status(), this.servers(), this.settings())) {
       // A removal takes seconds: the next server may have returned meanwhile.
       if (this.isStillGone(server.id)) await this.tryToRemove(server);
     }
@@ -84,6 +84,12 @@ export class CleanUpDeadServers implements Duty {
       const server = member && this.members.server(member);
       if (server && this.isLeftOver(server)) await this.tryToRemove(server);
     }
+  }
+
+  /** A server that is restarting counts as alive. */
+  private servers(): readonly GossipServer[] {
+    const { members } = this;
+    return members.servers().map((one) => (members.restartGraceMs(one.name) > 0 ? { ...one, status: 'alive' } : one));
   }
 
   /** It has failed, and neither Raft nor a session needs it. */
@@ -107,7 +113,7 @@ export class CleanUpDeadServers implements Duty {
 
   private isStillGone(id: string): boolean {
     const peer = this.control.status().peers.find((one) => one.id === id);
-    return peer !== undefined && isGone(peer, this.members.servers());
+    return peer !== undefined && isGone(peer, this.servers());
   }
 
   private async remove({ name, id }: DeadServer): Promise<void> {

@@ -102,6 +102,20 @@ describe('members in the catalog', () => {
     expect(health('c1')).toBe('passing: Agent alive and reachable');
   });
 
+  it('that have announced a restart become critical only a minute after they fail', async () => {
+    const restarting = (name: string) => member(name, { tags: { ...client(name).tags, restarts: '1' } });
+    await world.join(restarting('returns'), restarting('stays-away'));
+    duty.begin();
+    await world.settle();
+    for (const name of ['returns', 'stays-away']) world.pool.setStatus(name, 'failed');
+    await world.settle(59_000);
+    expect([health('returns'), health('stays-away')]).toEqual(Array(2).fill('passing: Agent alive and reachable'));
+    world.pool.set(client('returns'));
+    await world.settle(2_000);
+    expect(health('returns')).toMatch(/^passing/);
+    expect(health('stays-away')).toMatch(/^critical/);
+  });
+
   it('are deregistered when they leave, and when gossip has reaped them', async () => {
     await world.join(client('c1'), client('c2'), client('c3'));
     duty.begin();

@@ -25,6 +25,8 @@ export class ReconcileMembers implements Duty {
   readonly name = 'reconcile-members';
   private readonly waiting = new Map<string, MemberChange>();
   private readonly absentSince = new Map<string, number>();
+  /** These timers end the grace of members that are restarting. */
+  private readonly graces = new Map<string, Timer>();
   private working = false;
   private leading = false;
   private timer: Timer | undefined;
@@ -49,6 +51,8 @@ export class ReconcileMembers implements Duty {
     this.leading = false;
     this.unfollow?.();
     this.timer?.cancel();
+    for (const timer of this.graces.values()) timer.cancel();
+    this.graces.clear();
     this.waiting.clear();
     this.absentSince.clear();
   }
@@ -63,7 +67,16 @@ export class ReconcileMembers implements Duty {
 
   // Only the newest status of a member waits: a member that changes rapidly causes one write, not a queue of them.
   private enqueue(change: MemberChange): void {
-    this.waiting.set(change.member.name, change);
+    const { name } = change.member;
+    this.graces.get(name)?.cancel();
+    this.graces.delete(name);
+    const graceMs = this.members.restartGraceMs(name);
+    if (graceMs > 0)
+      return void this.graces.set(
+        name,
+        this.collaborators.clock.setTimer(graceMs, () => this.enqueue(change)),
+      );
+    this.waiting.set(name, change);
     if (!this.working) void this.work();
   }
 

@@ -4,6 +4,7 @@ import {
   LEVEL,
   nodeOfMember,
   PARTITION_TAG,
+  RESTART_TAG,
   serverOf,
   servingTags,
   type Member,
@@ -31,6 +32,8 @@ export interface MemberChange {
 }
 
 const RETRY_MS = 250;
+/** An agent that has announced a restart may be away for this long after gossip has missed it. */
+const RESTART_GRACE_MS = 60_000;
 
 /** Agents of different partitions can have the same name, so each gets the stored name of its node. */
 const asNode = (member: Member): NodeMember =>
@@ -42,6 +45,8 @@ export class LanMembers implements Startable {
   /** Needed for every request; there are few servers among thousands of members. */
   private readonly serversByName = new Map<string, GossipServer>();
   private readonly consulByName = new Map<string, NodeMember>();
+  /** When the grace of each restarting member ends, on the monotonic clock. */
+  private readonly graceEndsMs = new Map<string, number>();
   private readonly listeners = new Set<(change: MemberChange) => void>();
   private readonly abort = new AbortController();
   private watching: Promise<void> | undefined;
@@ -81,6 +86,11 @@ export class LanMembers implements Startable {
 
   servers(): readonly GossipServer[] {
     return [...this.serversByName.values()];
+  }
+
+  /** Returns how much longer the failure of a member does not count because it is restarting, or 0. */
+  restartGraceMs(name: StoredName): number {
+    return Math.max(0, (this.graceEndsMs.get(name) ?? -Infinity) - this.collaborators.clock.monotonicMs());
   }
 
   /** Servers of Consul in this datacenter that are alive. */
@@ -160,6 +170,7 @@ export class LanMembers implements Startable {
 
   private keep(member: NodeMember): void {
     this.byName.set(member.name, member);
+    this.noteRestart(member);
     const server = this.server(member);
     if (server) this.serversByName.set(member.name, server);
     else this.serversByName.delete(member.name);
@@ -169,8 +180,14 @@ export class LanMembers implements Startable {
     this.compareLevels();
   }
 
+  private noteRestart({ name, status, tags }: NodeMember): void {
+    if (status !== 'failed' || tags[RESTART_TAG] === undefined) this.graceEndsMs.delete(name);
+    else if (!this.graceEndsMs.has(name))
+      this.graceEndsMs.set(name, this.collaborators.clock.monotonicMs() + RESTART_GRACE_MS);
+  }
+
   private forget(name: string): void {
-    for (const members of [this.byName, this.serversByName, this.consulByName]) members.delete(name);
+    for (const members of [this.byName, this.serversByName, this.consulByName, this.graceEndsMs]) members.delete(name);
     this.compareLevels();
   }
 
