@@ -122,6 +122,17 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     expect(paste(web, `tribune validate examples\n${register}\n${report}`)).toMatch(/is valid.*cache.*mailer/s);
   });
 
+  const external = blocks.claim('health-checks', 'billing-db');
+  test('a server checks an external node', async () => {
+    const server = await start('external', { external_checks: { enabled: true, allowed_networks: ['127.0.0.1/32'] } });
+    const own = external.replace('10.20.0.15:5432', '127.0.0.1:8500').replace('10.20.0.15', '127.0.0.1');
+    paste(server, own.replace('"5s"', '"1s"'));
+    await eventually(
+      'the passing instance',
+      async () => (await server.http.json<unknown[]>('/v1/health/service/billing-db?passing')).length === 1,
+    );
+  });
+
   const stream = blocks.claim('applications', '/v1/watch');
   test('an event stream, until curl reaches its time limit', () => {
     expect(paste(web, stream, 28)).toMatch(/^event: snapshot$/m);

@@ -1,4 +1,11 @@
-import { levelTags, PARTITION_TAG, READ_REPLICA_TAGS, segmentAddressTag, VERSION_TAG } from '@tribune/model';
+import {
+  EXTERNAL_CHECKS_TAG,
+  levelTags,
+  PARTITION_TAG,
+  READ_REPLICA_TAGS,
+  segmentAddressTag,
+  VERSION_TAG,
+} from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
 import { BUILD, CONSUL_VERSION, joinHostPort, usesTls } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';
@@ -53,6 +60,7 @@ function neededTags(config: AgentConfig, nodeId: string): Readonly<Record<string
     // For servers of Consul in other datacenters: this one has federation states, and intentions as configuration entries.
     ...{ ft_fs: '1', ft_si: '1' },
     ...grpcPortTags(config),
+    ...(config.keys.external_checks.enabled && { [EXTERNAL_CHECKS_TAG]: '1' }),
     // For agents of Consul: without it, they speak gRPC in plain text.
     ...(usesTls(config.tls.internalRpc) && { use_tls: '1' }),
     ...(config.isReadReplica && Object.fromEntries(READ_REPLICA_TAGS.map((tag) => [tag, '1']))),

@@ -20,8 +20,12 @@ import type {
 import { tenancyOf } from '@tribune/state-store';
 import { inPartition, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
-import { CheckRunners, type Report } from './checks/check-runners';
+import { CheckRunners } from './checks/check-runners';
+import type { AddressGuard } from './checks/probe';
+import { addressGuard } from './external/address-guard';
+import { ExternalChecks } from './external/external-checks';
 import { LeasedChecks } from './leased/leased-checks';
+import type { ServerChecksCollaborators } from './leased/server-checks';
 import { CheckRegistry } from './local/check-registry';
 import { FormerTenants } from './local/former-tenants';
 import { LastResults } from './local/last-results';
@@ -68,6 +72,7 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly reaper: Reaper;
   private readonly overrides: ServerOverrides;
   private readonly leasedChecks: LeasedChecks;
+  private readonly externalChecks: ExternalChecks | undefined;
   private readonly syncTokens: SyncTokens;
   private readonly syncer: Syncer;
   private readonly syncWait: SyncWait;
@@ -86,7 +91,8 @@ export class HealthRunner implements AgentApi, Startable {
     const { clock, random, view, state } = collaborators;
     const { local, settings } = this;
     const logger = (this.logger = readableLog(collaborators.logger));
-    const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local));
+    const externalCount = (): number => this.externalChecks?.size ?? 0;
+    const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local, externalCount));
     const report: CheckRegistry['report'] = (...seen) => this.registry.report(...seen);
     this.store = openAgentStore(settings.dataDir, logger);
     this.runners = new CheckRunners(
@@ -98,7 +104,8 @@ export class HealthRunner implements AgentApi, Startable {
       },
       { clock, random, logger, metrics, report },
     );
-    this.leasedChecks = this.createLeasedChecks(collaborators);
+    this.leasedChecks = new LeasedChecks(this.forServerChecks(collaborators));
+    this.externalChecks = this.createExternalChecks(collaborators);
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
     const { adopt } = this.overrides;
@@ -161,22 +168,28 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   /** With runners of their own: their ids are those of another node, and the agent's certificate is not for them. */
-  private createLeasedChecks({
-    state,
-    view,
-    serverToken: token = () => '',
-    ...ports
-  }: HealthRunnerCollaborators): LeasedChecks {
-    const { clock, random } = ports;
+  private forServerChecks(
+    { state, view, serverToken: token = () => '', clock, random }: HealthRunnerCollaborators,
+    guard?: AddressGuard,
+  ): ServerChecksCollaborators {
     const { logger, metrics } = this;
     const { probesMax, checkOutputMaxSize: outputBytesMax, dockerHost } = this.settings;
-    const report: Report = (checkId, seen) => leased.report(checkId, seen);
-    const runners = new CheckRunners(
-      { probesMax, outputBytesMax, dockerHost },
-      { clock, random, logger, metrics, report },
+    const limits = { probesMax, outputBytesMax, dockerHost, guard };
+    return {
+      ...{ node: () => this.localNode.node, state, view, token, clock, logger },
+      createRunners: (report) => new CheckRunners(limits, { clock, random, logger, metrics, report }),
+    };
+  }
+
+  private createExternalChecks(collaborators: HealthRunnerCollaborators): ExternalChecks | undefined {
+    const { externalChecks: given, checkUpdateIntervalNs } = this.settings;
+    if (!given) return undefined;
+    const guard = addressGuard(given);
+    const output = { outputIntervalMs: checkUpdateIntervalNs / 1e6, discardsOutput: () => this.discardsOutput };
+    return new ExternalChecks(
+      { nodeMeta: given.nodeMeta, guard, ...output },
+      this.forServerChecks(collaborators, guard),
     );
-    const leased = new LeasedChecks({ node: () => this.localNode.node, runners, state, view, token, clock, logger });
-    return leased;
   }
 
   /**
@@ -198,6 +211,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.overrides.start();
     this.exposingProxies.start();
     if (this.settings.runsLeasedChecks) this.leasedChecks.start();
+    this.externalChecks?.start();
     if (!this.settings.awaitDefinitions || this.hasDefinitions) this.syncer.start();
   }
 
@@ -210,6 +224,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.overrides.stop();
     this.exposingProxies.stop();
     this.leasedChecks.stop();
+    this.externalChecks?.stop();
     this.runners.stopAll();
     this.aliases.stop();
     await this.syncer.stop();

@@ -13,7 +13,11 @@ export interface LocalCounts {
 }
 
 /** The metrics of this package. */
-export function healthRunnerMetrics(metrics: Metrics, local: LocalCounts): HealthRunnerMetrics {
+export function healthRunnerMetrics(
+  metrics: Metrics,
+  local: LocalCounts,
+  externalChecks: () => number,
+): HealthRunnerMetrics {
   const probes = metrics.counter('tribune_health_runner_probes_total', 'Probes by type and status.', [
     'type',
     'status',
@@ -33,6 +37,11 @@ export function healthRunnerMetrics(metrics: Metrics, local: LocalCounts): Healt
     LATENCY_BUCKETS,
   );
   metrics.computed('tribune_health_runner_services', 'Services of this agent.', () => local.services().length);
+  metrics.computed(
+    'tribune_health_runner_external_checks',
+    'Checks of external nodes that this server runs.',
+    externalChecks,
+  );
   metrics.computed(
     'tribune_health_runner_checks',
     'Checks of this agent by status.',

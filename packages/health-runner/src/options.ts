@@ -5,6 +5,7 @@ import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribu
 import type { View } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenancy } from '@tribune/tenancy';
 import type { ViewOfToken } from './checks/alias/token-views';
+import type { AddressRules } from './external/address-guard';
 
 export interface HealthRunnerOptions {
   readonly node: LocalNode;
@@ -50,6 +51,8 @@ export interface HealthRunnerOptions {
   readonly runsLeasedChecks?: boolean;
   /** The agent was restarting for this many milliseconds, in which no TTL could be renewed. @default 0 */
   readonly restartMs?: number;
+  /** On a server: runs its share of the checks of external nodes. @default it runs none */
+  readonly externalChecks?: AddressRules & { readonly nodeMeta: Readonly<Record<string, string>> };
   /** Where the Docker engine listens. @default `DOCKER_HOST`, or else unix:///var/run/docker.sock */
   readonly dockerHost?: string;
 }
@@ -59,8 +62,8 @@ export interface PortRange {
   readonly max: number;
 }
 
-export type HealthRunnerSettings = Required<Omit<HealthRunnerOptions, 'dataDir'>> &
-  Pick<HealthRunnerOptions, 'dataDir'>;
+export type HealthRunnerSettings = Required<Omit<HealthRunnerOptions, 'dataDir' | 'externalChecks'>> &
+  Pick<HealthRunnerOptions, 'dataDir' | 'externalChecks'>;
 
 export interface HealthRunnerCollaborators {
   readonly state: StateApi;
@@ -79,7 +82,7 @@ export interface HealthRunnerCollaborators {
   readonly tenancy?: Tenancy;
   /** Number of members of the cluster, for the interval of full syncs. @default the nodes in the view */
   readonly clusterSize?: () => number;
-  /** With which a server writes the results of leased instances' checks. @default none */
+  /** With which a server writes the results of the checks that belong to no agent. @default none */
   readonly serverToken?: () => string;
   /** Checks over TLS use it, too. @default the authorities of the system, and no certificate */
   readonly agentTls?: AgentTls;

@@ -192,6 +192,12 @@ export {
   type ServerTags,
 } from './member';
 export { EMPTY_CHECK_DEFINITION } from './check-definition';
+export {
+  catalogDefinitionProblem,
+  EXTERNAL_CHECKS_TAG,
+  externalDefinitionFrom,
+  hasOwnCheckFields,
+} from './definitions/external-check';
 export { bodyPattern, expectationProblems, statusTest, type BodyPattern } from './definitions/check-expectations';
 export {
   leaseRegistrationIn,

@@ -5,6 +5,7 @@ import { checkRequestRate } from './checks/request-rate';
 import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
 import { gapsIn } from './checks/coverage';
 import { checkDns } from './checks/dns';
+import { checkExternalNodes, EXTERNAL_CHECKS } from './checks/external-checks';
 import { checkOtherReads } from './checks/other-reads';
 import { checkHttpReads } from './checks/reads';
 import { reporting } from './checks/report';
@@ -16,7 +17,7 @@ const world = new World();
 let withoutTenants: Buffer;
 
 beforeAll(async () => {
-  await world.start({ ...blockingAt('servers'), ...VALUE_LIMIT }, blockingAt('client'));
+  await world.start({ ...blockingAt('servers'), ...VALUE_LIMIT, ...EXTERNAL_CHECKS }, blockingAt('client'));
   withoutTenants = await world.cluster.save();
 });
 afterAll(() => world.stop());
@@ -72,6 +73,7 @@ describe('with tenancy', () => {
     test('the request rate applies on all paths', () => reporting((report) => checkRequestRate(world, report, SHOP)));
     testSettings(SHOP);
   });
+  test('servers check the external nodes of every tenant', () => checkExternalNodes(world, tenants));
   // Writes come last, because the objects that they leave make every list longer.
   describe.each(tenants)('in $partition/$namespace', (tenant) => testWrites(tenant));
 });

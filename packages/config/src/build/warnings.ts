@@ -8,6 +8,10 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
   const warnings = nameWarnings(nodeName);
   if (given.enable_script_checks && !given.acl.enabled && given.http_config.allow_write_http_from.length === 0)
     warnings.push(SCRIPT_WARNING);
+  const { enabled, ...external } = given.external_checks;
+  if (!enabled && Object.values(external).some((value) => Object.keys(value).length > 0))
+    warnings.push('external_checks has no effect without enabled = true');
+  if (enabled && !given.server) warnings.push('external_checks has no effect on a client agent');
   if (clientHosts.length === 0)
     warnings.push('client_addr is empty, client services (DNS, HTTP, gRPC) will not be listening for connections');
   if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(datacenter))

@@ -39,6 +39,13 @@ export const discoveryTopics: readonly Topic[] = [
       enable_script_checks:
         'Also allows them in HTTP registrations, which [lets API clients run commands](../concepts/security.md#script-checks-and-remote-execution).',
       enable_agent_tls_for_checks: "Checks use the agent's CA and client certificate.",
+      'external_checks.enabled':
+        'This server runs its share of the [checks of external nodes](../guides/health-checks.md#external-nodes).',
+      'external_checks.node_meta':
+        'The metadata that marks a node as external. The default is `{ external-node = "true" }`.',
+      'external_checks.allowed_networks':
+        'The only networks, in CIDR notation, to which these checks may connect. By default they [may reach](../concepts/security.md#checks-that-servers-run) all but loopback, link-local and similar addresses.',
+      'external_checks.denied_networks': 'Networks to which they may not connect, even if those are allowed.',
       watches:
         'Commands (`args`) or HTTP handlers that the agent calls when data of a `type` changes, as [`tribune watch`](commands.md#tribune-watch) does.',
       disable_remote_exec: 'With `false`, the agent runs the commands of `tribune exec`.',

@@ -1,5 +1,6 @@
 import { bool, choice, duration, int, object, objects, text, textMap, texts } from './kinds';
 import { group, ignored } from './field';
+import { networks } from './network';
 
 const LOCAL_COPY = 'DNS always responds from the local replica of the catalog';
 const UINT32_MAX = 4294967295;
@@ -22,6 +23,13 @@ export const discoveryFields = {
   enable_local_script_checks: bool(false, {
     flag: 'enable-local-script-checks',
     help: 'Enables health check scripts from configuration file.',
+  }),
+  /** Not in Consul. */
+  external_checks: group({
+    enabled: bool(false),
+    node_meta: textMap(),
+    allowed_networks: networks(),
+    denied_networks: networks(),
   }),
   disable_remote_exec: bool(true),
 

@@ -18,7 +18,8 @@ import { group, ignored, inert } from './field';
 const OWN_RPC = 'the RPC between agents has limits of its own';
 const STREAMS = 'changes are always streamed';
 
-const networks = (options: LeafOptions) => texts(options, (given) => (isNetwork(given) ? undefined : 'invalid cidr'));
+export const networks = (options: LeafOptions = {}) =>
+  texts(options, (given) => (isNetwork(given) ? undefined : 'invalid cidr'));
 
 /** Where this agent listens and which addresses it advertises. Addresses may be go-sockaddr templates. */
 export const networkFields = {

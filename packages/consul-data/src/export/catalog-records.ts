@@ -1,5 +1,5 @@
 import * as api from '@tribune/http-api';
-import { FEDERATION_STATE, type FederationState, type Node } from '@tribune/model';
+import { FEDERATION_STATE, hasOwnCheckFields, type FederationState, type Node } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { formOf } from '../forms/described';
 import { float, floats, integers, list, structure, text, texts, time } from '../forms/form';
@@ -24,8 +24,11 @@ function* registrationsOf(node: Node, { services, checks }: ReadTables): Generat
     yield recordOf(RECORD.register, registration, { ...request, Service: instanceRecord(service) });
     if (service.lease) yield { what: 'leases (their instances stay until they are deregistered)', name: service.id };
   }
-  for (const check of checks.onNode(node.node))
+  for (const check of checks.onNode(node.node)) {
     yield recordOf(RECORD.register, registration, { ...request, Check: checkRecord(check) });
+    if (hasOwnCheckFields(check.definition))
+      yield { what: 'the expectations, start periods and thresholds of checks', name: check.checkId };
+  }
 }
 
 export function* catalogRecords(tables: ReadTables): Generator<Exported> {

@@ -22,6 +22,8 @@ export const DIFFERENCES: Readonly<Record<string, Readonly<Record<string, Form<u
   // Only in JSON.
   'structs.HealthCheckDefinition': {
     ...{ IntervalDuration: null, TimeoutDuration: null, DeregisterCriticalServiceAfterDuration: null },
+    ...{ ExpectedStatus: null, ExpectedBody: null, StartPeriod: null },
+    ...{ SuccessBeforePassing: null, FailuresBeforeWarning: null, FailuresBeforeCritical: null },
   },
   'structs.MeshConfigEntry': { Kind: null },
   'structs.ExportedServicesConfigEntry': { Kind: null },

@@ -6,6 +6,7 @@ import type { HealthRunnerMetrics } from '../metrics';
 import { TimerQueue } from '../schedule/timer-queue';
 import { IntervalRunner } from '../schedule/interval-runner';
 import { Slots } from '../schedule/slots';
+import type { Probe } from './probe';
 import { kindOf, outputBytesMaxOf, probeOf, type ProbeLimits } from './probe-of';
 import { TtlCheck } from './ttl/ttl-check';
 
@@ -45,8 +46,10 @@ export class CheckRunners {
    */
   start(definition: CheckDefinition, lastOutput = '', firstWithinMs?: number): void {
     this.stop(definition.checkId);
-    if (kindOf(definition) === 'ttl') this.startTtl(definition, lastOutput);
-    else this.startInterval(definition, firstWithinMs);
+    const type = kindOf(definition);
+    if (type === 'ttl') return this.startTtl(definition, lastOutput);
+    const probe = probeOf(definition, this.options);
+    if (probe) this.startProbe(definition, probe, type, firstWithinMs);
   }
 
   stop(checkId: string): void {
@@ -76,12 +79,11 @@ export class CheckRunners {
     ttl.start(lastOutput);
   }
 
-  private startInterval(definition: CheckDefinition, firstWithinMs: number | undefined): void {
-    const probe = probeOf(definition, this.options);
-    if (!probe) return;
+  /** Runs a probe at the interval of the definition. `type` is its name in the metrics. */
+  startProbe(definition: CheckDefinition, probe: Probe, type: string, firstWithinMs?: number): void {
+    this.stop(definition.checkId);
     const { metrics, report, random, logger } = this.collaborators;
     const { checkId, intervalNs } = definition;
-    const type = kindOf(definition);
     const runner = new IntervalRunner(
       { checkId, intervalMs: intervalNs / 1e6, firstWithinMs },
       {

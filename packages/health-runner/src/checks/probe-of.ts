@@ -2,9 +2,10 @@ import type { CheckDefinition } from '@tribune/model';
 import { OUTPUT_BYTES_MAX } from '../core/output';
 import { dockerProbe } from './docker/docker-probe';
 import { grpcProbe } from './grpc/grpc-probe';
+import { guardedProbe } from './guarded-probe';
 import { h2pingProbe } from './h2ping/h2ping-probe';
 import { httpProbe } from './http/http-probe';
-import { timeoutMsOf, type AgentTls, type Probe } from './probe';
+import { timeoutMsOf, type AddressGuard, type AgentTls, type Probe } from './probe';
 import { SCRIPT_TIMEOUT_MS, scriptProbe } from './script/script-probe';
 import { tcpProbe } from './tcp/tcp-probe';
 import { udpProbe } from './udp/udp-probe';
@@ -41,6 +42,8 @@ export interface ProbeLimits {
   readonly outputBytesMax: number;
   readonly dockerHost: string;
   readonly agentTls?: AgentTls;
+  /** With it, checks reach only the addresses that it returns, and run no programs. */
+  readonly guard?: AddressGuard;
 }
 
 export const outputBytesMaxOf = (check: CheckDefinition, agentMax = OUTPUT_BYTES_MAX): number =>
@@ -48,19 +51,29 @@ export const outputBytesMaxOf = (check: CheckDefinition, agentMax = OUTPUT_BYTES
 
 /** The probe of a definition that runs at intervals; undefined for `ttl` and `alias`. */
 export function probeOf(check: CheckDefinition, limits: ProbeLimits): Probe | undefined {
+  const kind = kindOf(check);
+  if (!limits.guard || kind === 'http') return directProbeOf(check, limits);
+  if (kind !== 'tcp' && kind !== 'udp' && kind !== 'grpc' && kind !== 'h2ping') return undefined;
+  return guardedProbe(check[kind], limits.guard, ({ target, host, authority }) => {
+    const resolved = { ...check, [kind]: target, tlsServerName: check.tlsServerName || host };
+    return directProbeOf(resolved, limits, authority)!;
+  });
+}
+
+function directProbeOf(check: CheckDefinition, limits: ProbeLimits, authority?: string): Probe | undefined {
   const timeoutMs = timeoutMsOf(check.timeoutNs);
   const outputBytesMax = outputBytesMaxOf(check, limits.outputBytesMax);
   const { agentTls } = limits;
   const tls = { tlsServerName: check.tlsServerName, tlsSkipVerify: check.tlsSkipVerify, agentTls };
   switch (kindOf(check)) {
     case 'http':
-      return httpProbe({ ...check, ...tls, url: check.http, timeoutMs, outputBytesMax });
+      return httpProbe({ ...check, ...tls, url: check.http, guard: limits.guard, timeoutMs, outputBytesMax });
     case 'tcp':
       return tcpProbe({ ...tls, target: check.tcp, useTls: check.tcpUseTls, timeoutMs });
     case 'udp':
       return udpProbe({ target: check.udp, timeoutMs });
     case 'grpc':
-      return grpcProbe({ ...tls, target: check.grpc, useTls: check.grpcUseTls, timeoutMs });
+      return grpcProbe({ ...tls, target: check.grpc, authority, useTls: check.grpcUseTls, timeoutMs });
     case 'h2ping':
       return h2pingProbe({ ...tls, target: check.h2ping, useTls: check.h2pingUseTls, timeoutMs });
     case 'script':

@@ -1,11 +1,15 @@
 import { crc32 } from 'node:zlib';
-import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, type ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 
 /** Nodes of the servers that are alive, as the catalog says: so all servers agree, except for moments. */
-export const aliveServers = ({ services, checks }: ReadTables): readonly string[] =>
+export const aliveServers = (
+  { services, checks }: ReadTables,
+  isWanted: (server: ServiceInstance) => boolean = () => true,
+): readonly string[] =>
   services
     .named(CONSUL_SERVICE_NAME)
+    .filter(isWanted)
     .map(({ node }) => node)
     .filter((node) => checks.get(node, SERF_HEALTH_CHECK_ID)?.status === 'passing');
 

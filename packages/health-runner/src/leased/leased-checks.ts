@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
+import { messageOf, type Timer } from '@tribune/platform';
 import {
   aimedCheck,
   CONSUL_SERVICE_NAME,
@@ -12,12 +11,11 @@ import {
   type CheckDefinition,
   type HealthCheck,
 } from '@tribune/model';
-import { ownChange, type StateApi, type Topic } from '@tribune/protocol';
-import { encodeCommand, type Delta, type View } from '@tribune/state-store';
+import type { Topic } from '@tribune/protocol';
+import type { Delta } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
-import type { CheckRunners } from '../checks/check-runners';
-import { initialState, isStarting, observe, type CheckState, type Observation } from '../core/check-state';
 import { aliveServers, ownerOf } from './check-owner';
+import { ServerChecks, type ServerChecksCollaborators } from './server-checks';
 
 const TOPICS: readonly Topic[] = [
   { kind: 'service', service: CONSUL_SERVICE_NAME },
@@ -29,37 +27,19 @@ const REVIEW_MS = 50;
 const SERVERS_MS = 1_000;
 const FULL_REVIEW_MS = 60_000;
 const RETRY_MS = 5_000;
-/** Results that are being written. The others are written with the next run of their check. */
-const WRITES_MAX = 64;
-
-export interface LeasedChecksCollaborators {
-  readonly node: () => string;
-  readonly runners: CheckRunners;
-  readonly state: StateApi;
-  readonly view: View;
-  /** With which servers write what no client has asked for. */
-  readonly token: () => string;
-  readonly clock: Clock;
-  readonly logger: Logger;
-}
-
-interface Running {
-  readonly definition: CheckDefinition;
-  state: CheckState;
-  isWriting: boolean;
-}
 
 /** Runs the checks of instances without an agent. Each check belongs to one of the servers that are alive. */
 export class LeasedChecks {
-  private readonly running = new Map<StoredName, Running>();
+  private readonly checks: ServerChecks;
   private readonly changed = new Set<StoredName>();
   private servers: readonly string[] = [];
   private review: Timer | undefined;
   private fullReview: Timer | undefined;
-  private writes = 0;
   private end: (() => void) | undefined;
 
-  constructor(private readonly collaborators: LeasedChecksCollaborators) {}
+  constructor(private readonly collaborators: ServerChecksCollaborators) {
+    this.checks = new ServerChecks(collaborators);
+  }
 
   start(): void {
     let end!: () => void;
@@ -73,8 +53,7 @@ export class LeasedChecks {
     this.end = undefined;
     this.review?.cancel();
     this.fullReview?.cancel();
-    this.collaborators.runners.stopAll();
-    this.running.clear();
+    this.checks.stop();
   }
 
   private async follow(ended: Promise<void>): Promise<void> {
@@ -153,65 +132,22 @@ export class LeasedChecks {
     const known = this.leasedNodes()
       .flatMap((node) => tables.checks.onNode(node))
       .map(({ checkId }) => checkId);
-    for (const id of new Set([...known, ...this.running.keys()])) this.look(id);
+    for (const id of new Set([...known, ...this.checks.keys()])) this.look(id);
     this.planFullReview(FULL_REVIEW_MS);
   }
 
   /** Starts, changes or stops a check, as the catalog says. */
   private look(checkId: StoredName): void {
     const { tables } = this.collaborators.view;
-    const { runners, clock, node } = this.collaborators;
     const row = tables.checks.get(leasedNodeOf(checkId), checkId);
-    const isOwn = row !== undefined && ownerOf(row.checkId, this.servers) === node();
+    const isOwn = row !== undefined && ownerOf(row.checkId, this.servers) === this.collaborators.node();
     const definition = isOwn ? this.definitionOf(row) : undefined;
-    const running = this.running.get(checkId);
-    if (isDeepStrictEqual(running?.definition, definition)) return;
-    if (!definition) {
-      runners.stop(checkId);
-      this.running.delete(checkId);
-      return;
-    }
-    const state = initialState(row!, definition, clock.monotonicMs());
-    this.running.set(checkId, { definition, state, isWriting: false });
-    runners.start(definition);
+    this.checks.assign(checkId, row && definition && { row, definition });
   }
 
   private definitionOf({ checkId, serviceId, definition }: HealthCheck): CheckDefinition | undefined {
     const instance = this.collaborators.view.tables.services.get(leasedNodeOf(serviceId), serviceId);
     const given = instance?.lease && leasedDefinitionFrom(definition, checkId);
     return given && aimedCheck(given, instance);
-  }
-
-  /** The result of a run. */
-  readonly report = (checkId: StoredName, seen: Observation): void => {
-    const running = this.running.get(checkId);
-    const row = this.collaborators.view.tables.checks.get(leasedNodeOf(checkId), checkId);
-    if (!running || !row) return;
-    running.state = observe(running.state, running.definition, seen, this.collaborators.clock.monotonicMs());
-    const { status, output } = running.state;
-    // Changes of output alone are not worth an entry in the log, except for the first and the end of the start period.
-    const isNew =
-      status !== row.status || (row.output === '' && output !== '') || isStarting(output) !== isStarting(row.output);
-    if (isNew && !running.isWriting && this.writes < WRITES_MAX) void this.write(running, { ...row, status, output });
-  };
-
-  private async write(
-    running: Running,
-    { createIndex: _created, modifyIndex: index, ...check }: HealthCheck,
-  ): Promise<void> {
-    const { state, token, node, logger } = this.collaborators;
-    // If somebody has changed the check meanwhile, the next result is written.
-    const operation = { kind: 'check', verb: 'cas', check, index } as const;
-    const origin = ownChange(node(), 'check by a server');
-    this.writes++;
-    running.isWriting = true;
-    try {
-      await state.propose(encodeCommand({ type: 'txn', operations: [operation] }), token(), origin);
-    } catch (thrown) {
-      logger.debug('the result of a check was not written', { check: check.checkId, error: messageOf(thrown) });
-    } finally {
-      this.writes--;
-      running.isWriting = false;
-    }
   }
 }

@@ -19,6 +19,7 @@ import {
   type Type,
 } from '../type';
 import { asItIs } from '../type/type';
+import { statusCodes } from './check-expectations';
 import { indexes, peerName } from './parts';
 import { localText, namespaceField, partitionField } from '../tenancy/fields';
 
@@ -49,6 +50,13 @@ const definitionFields = {
   AliasService: omitEmpty(text),
   SessionName: omitEmpty(text),
   TTL: omitEmpty(duration),
+  // Consul does not have these. They are for the checks that servers run.
+  ExpectedStatus: omitEmpty(statusCodes),
+  ExpectedBody: omitEmpty(text),
+  StartPeriod: durationText,
+  SuccessBeforePassing: omitEmpty(int),
+  FailuresBeforeWarning: omitEmpty(int),
+  FailuresBeforeCritical: omitEmpty(int),
 };
 /** Other names of the same. */
 const durations = {

@@ -5,6 +5,7 @@ import { localNodeOf, type AgentIdentity } from './identity';
 const NS_PER_MS = 1e6;
 
 export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): HealthRunnerOptions {
+  const external = config.keys.external_checks;
   return {
     node: localNodeOf(config, identity),
     partition: config.partition,
@@ -21,5 +22,13 @@ export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): H
     exposePorts: config.exposePorts,
     restartMs: identity.restartMs ?? 0,
     runsLeasedChecks: config.mode === 'server',
+    ...(external.enabled &&
+      config.mode === 'server' && {
+        externalChecks: {
+          nodeMeta: external.node_meta,
+          allowedNetworks: external.allowed_networks,
+          deniedNetworks: external.denied_networks,
+        },
+      }),
   };
 }

@@ -22,6 +22,8 @@ export interface ChannelSettings {
   readonly address: string;
   /** Own credentials are for clients of services that are not Tribune's. */
   readonly security: Security | ChannelCredentials;
+  /** The `:authority` of its calls. @default the address */
+  readonly authority?: string | undefined;
   readonly keepalive?: Keepalive;
   /** A server calls another one of its datacenter. @default false */
   readonly isAmongServers?: boolean;
@@ -53,6 +55,7 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
   return new Constructor(targetOf(address), credentials, {
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,
+    ...(settings.authority !== undefined && { 'grpc.default_authority': settings.authority }),
     ...(messageBytesMax !== undefined && { 'grpc.max_receive_message_length': messageBytesMax }),
     ...(keepalive && {
       'grpc.keepalive_time_ms': keepalive.timeMs,

@@ -5,6 +5,8 @@ import { probeCredentials, type ProbeTls } from './probe-credentials';
 
 export interface HealthProbeSettings extends ProbeTls {
   readonly useTls: boolean;
+  /** The `host:port` that the address was resolved from. */
+  readonly authority?: string | undefined;
 }
 
 export type HealthProbeResult =
@@ -21,6 +23,7 @@ export interface HealthProbeClient {
 export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClient {
   const client: Client = openClient('grpc.health.v1.Health', {
     address: settings.address,
+    authority: settings.authority,
     security: settings.useTls ? probeCredentials(settings) : 'plain',
   });
   const ask: Ask<HealthProto['Health'], [timeoutMs: number]> = (method, request, timeoutMs) =>

@@ -1,4 +1,11 @@
-import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, type Member, type Node, type ServerTags } from '@tribune/model';
+import {
+  CONSUL_SERVICE_NAME,
+  EXTERNAL_CHECKS_TAG,
+  SERF_HEALTH_CHECK_ID,
+  type Member,
+  type Node,
+  type ServerTags,
+} from '@tribune/model';
 import type { RegisterCommand } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { type NodeMember } from '../server/lan-members';
@@ -69,6 +76,7 @@ export function serverServiceRecord(member: Member, server: ServerTags): Service
     meta: {
       ...(member.tags.grpc_port ? { grpc_port: member.tags.grpc_port } : {}),
       ...(member.tags.grpc_tls_port ? { grpc_tls_port: member.tags.grpc_tls_port } : {}),
+      ...(member.tags[EXTERNAL_CHECKS_TAG] ? { [EXTERNAL_CHECKS_TAG]: 'true' } : {}),
       non_voter: String(server.isReadReplica),
       raft_version: member.tags.raft_vsn ?? '3',
       read_replica: String(server.isReadReplica),

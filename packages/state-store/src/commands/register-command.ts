@@ -1,5 +1,6 @@
 import type { importedHealthRecord, registerRequest, txnCheck, txnInstance, txnNode, ValueOf } from '@tribune/http-api';
 import {
+  catalogDefinitionProblem,
   defaultPortOf,
   indexedCheck,
   indexedNode,
@@ -38,7 +39,8 @@ export function registerCommand(
     (request.address === '' && !request.skipNodeUpdate
       ? 'Must provide address if SkipNodeUpdate is not set'
       : undefined) ??
-    (service ? instanceProblem(service, hasTenants) : undefined);
+    (service ? instanceProblem(service, hasTenants) : undefined) ??
+    checks.map(({ definition }) => catalogDefinitionProblem(definition)).find(Boolean);
   if (problem !== undefined) return problem;
   return {
     type: 'register',

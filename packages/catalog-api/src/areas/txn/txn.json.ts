@@ -14,6 +14,7 @@ import {
   uint64,
   type ValueOf,
 } from '@tribune/http-api';
+import { catalogDefinitionProblem } from '@tribune/model';
 import {
   checkOf,
   completeInstance,
@@ -197,7 +198,7 @@ function serviceOperationOf(
 
 function checkOperationOf(op: NonNullable<TxnOp['Check']>): Local<TxnOperation> | string {
   const { Verb: verb, Check: given } = op;
-  const problem = peerProblem([given]);
+  const problem = peerProblem([given]) ?? catalogDefinitionProblem(given.definition);
   if (problem !== undefined) return problem;
   if (!isCatalogVerb(verb)) return `unknown Check verb ${JSON.stringify(verb)}`;
   return { kind: 'check', verb, check: checkOf(given, given.node), index: given.modifyIndex };

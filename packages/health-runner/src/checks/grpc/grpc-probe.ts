@@ -5,6 +5,8 @@ import { critical, passing, withLocalHost, type AgentTls, type Probe } from '../
 export interface GrpcProbeOptions {
   /** `host:port`, or `host:port/service`. */
   readonly target: string;
+  /** The `host:port` that the target was resolved from. */
+  readonly authority?: string | undefined;
   readonly useTls: boolean;
   readonly tlsServerName: string;
   readonly tlsSkipVerify: boolean;

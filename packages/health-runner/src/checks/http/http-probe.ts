@@ -11,7 +11,7 @@ import {
   throughProxy,
 } from '@tribune/platform/http';
 import { cutHead } from '../../core/output';
-import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
+import { critical, passing, type AddressGuard, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
 import { Expectations, type ExpectationOptions } from './expectations';
 import { urlProblem } from './url-problem';
 
@@ -26,6 +26,8 @@ export interface HttpProbeOptions extends ExpectationOptions {
   readonly tlsSkipVerify: boolean;
   /** `enable_agent_tls_for_checks` */
   readonly agentTls?: AgentTls;
+  /** It is asked before each request, also after a redirect. No proxy is used then, because that would resolve the host again. */
+  readonly guard?: AddressGuard | undefined;
   readonly timeoutMs: number;
   /** Bytes of the body that are stored; then the connection is closed. */
   readonly outputBytesMax: number;
@@ -52,7 +54,7 @@ export function httpProbe(options: HttpProbeOptions): Probe {
         if (expected.accepts(code)) return unmet ? critical(output) : passing(output);
         return code === 429 ? warning(output) : critical(output);
       } catch (thrown) {
-        return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, url, limit)}`);
+        return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, url, limit, !options.guard)}`);
       }
     },
   };
@@ -93,19 +95,23 @@ async function follow(
   }
 }
 
-function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): Promise<IncomingMessage> {
+async function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): Promise<IncomingMessage> {
   const { url, method, header, body } = hop;
+  if (url.protocol !== 'http:' && url.protocol !== 'https:')
+    throw new Error(`unsupported protocol scheme "${url.protocol.slice(0, -1)}"`);
+  const target = urlToHttpOptions(url);
+  const address = options.guard && (await options.guard(target.hostname!));
   return new Promise((resolve, reject) => {
-    if (url.protocol !== 'http:' && url.protocol !== 'https:') {
-      return reject(new Error(`unsupported protocol scheme "${url.protocol.slice(0, -1)}"`));
-    }
     const tls = url.protocol === 'https:' && {
       ...options.agentTls?.(),
       ...expectedServer(options.tlsServerName, url.hostname),
       rejectUnauthorized: !options.tlsSkipVerify,
     };
     const settings = { method, headers: header, agent: false, signal, maxHeaderSize: 64 << 10 } as const;
-    const asked = throughProxy({ ...urlToHttpOptions(url), ...tls, ...settings });
+    const named = { ...target, ...tls, ...settings };
+    const asked = address
+      ? { ...named, hostname: address, headers: { host: url.host, ...header } }
+      : throughProxy(named);
     acceptSloppyAnswer(sendRequest(asked, body, resolve)).on('error', reject);
   });
 }
@@ -127,7 +133,7 @@ async function readHead(response: IncomingMessage, bytesMax: number): Promise<Bu
   return Buffer.concat(chunks);
 }
 
-function reasonOf(thrown: unknown, url: string, limit: AbortSignal): string {
+function reasonOf(thrown: unknown, url: string, limit: AbortSignal, mayUseProxy: boolean): string {
   if (limit.aborted) return 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
   const { code } = thrown as { code?: string };
   if (code === 'ERR_INVALID_URL') return `unsupported protocol scheme ""`;
@@ -136,7 +142,7 @@ function reasonOf(thrown: unknown, url: string, limit: AbortSignal): string {
     return 'http: server gave HTTP response to HTTPS client';
   if (code === undefined || code.startsWith('ERR_')) return messageOf(thrown);
   const failed = dialErrorText('tcp', targetOf(url), thrown);
-  return proxyOf(urlToHttpOptions(new URL(url))) ? `proxyconnect tcp: ${failed}` : failed;
+  return mayUseProxy && proxyOf(urlToHttpOptions(new URL(url))) ? `proxyconnect tcp: ${failed}` : failed;
 }
 
 function targetOf(url: string): string {

@@ -1,0 +1,147 @@
+import { isDeepStrictEqual } from 'node:util';
+import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import type { CheckDefinition, HealthCheck } from '@tribune/model';
+import { ownChange, type StateApi } from '@tribune/protocol';
+import { encodeCommand, type TxnOperation, type View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
+import type { CheckRunners, Report } from '../checks/check-runners';
+import type { Probe } from '../checks/probe';
+import { initialState, isOverdue, isStarting, observe, type CheckState, type Observation } from '../core/check-state';
+
+/** Results that are being written. The others are written with the next run of their check. */
+const WRITES_MAX = 64;
+
+export interface ServerChecksCollaborators {
+  readonly node: () => string;
+  /** Creates runners that no other checks use. */
+  readonly createRunners: (report: Report) => CheckRunners;
+  readonly state: StateApi;
+  readonly view: View;
+  /** With which servers write what no client has asked for. */
+  readonly token: () => string;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+export interface ServerChecksOptions {
+  /** A change of the output alone is written at most this often. @default never */
+  readonly outputIntervalMs?: number;
+  /** Whether an instance is removed when this failure has lasted for `DeregisterCriticalServiceAfter`. @default never */
+  readonly mayDeregister?: (output: string) => boolean;
+  /** Whether only the status is written. @default never */
+  readonly discardsOutput?: () => boolean;
+}
+
+/** A check of the catalog that this server runs. */
+export interface Assignment {
+  /** Its row. With `modifyIndex` 0, the first result creates it. */
+  readonly row: HealthCheck;
+  readonly definition: CheckDefinition;
+  /** Creates the probe, if the definition does not describe it. */
+  readonly ping?: () => Probe;
+}
+
+interface Running {
+  readonly row: HealthCheck;
+  readonly definition: CheckDefinition;
+  state: CheckState;
+  writtenAtMs: number;
+  isWriting: boolean;
+}
+
+/** Runs checks that belong to no agent, and writes their results to the catalog. */
+export class ServerChecks {
+  private readonly running = new Map<StoredName, Running>();
+  private readonly runners: CheckRunners;
+  private writes = 0;
+
+  constructor(
+    private readonly collaborators: ServerChecksCollaborators,
+    private readonly options: ServerChecksOptions = {},
+  ) {
+    this.runners = collaborators.createRunners((key, seen) => this.report(key, seen));
+  }
+
+  get size(): number {
+    return this.running.size;
+  }
+
+  keys(): IterableIterator<StoredName> {
+    return this.running.keys();
+  }
+
+  /** Starts or changes the check with this key, or stops it if there is no assignment. */
+  assign(key: StoredName, assignment: Assignment | undefined): void {
+    const definition = assignment && { ...assignment.definition, checkId: key };
+    if (isDeepStrictEqual(this.running.get(key)?.definition, definition)) return;
+    if (!assignment || !definition) {
+      this.runners.stop(key);
+      this.running.delete(key);
+      return;
+    }
+    const { row, ping } = assignment;
+    const state = initialState(row, definition, this.collaborators.clock.monotonicMs());
+    this.running.set(key, { row, definition, state, writtenAtMs: -Infinity, isWriting: false });
+    if (ping) this.runners.startProbe(definition, ping(), 'ping');
+    else this.runners.start(definition);
+  }
+
+  stop(): void {
+    this.runners.stopAll();
+    this.running.clear();
+  }
+
+  private report(key: StoredName, seen: Observation): void {
+    const running = this.running.get(key);
+    if (!running) return;
+    const { view, clock } = this.collaborators;
+    const first = running.row;
+    const row = view.tables.checks.get(first.node, first.checkId) ?? (first.modifyIndex === 0 ? first : undefined);
+    if (!row) return;
+    const nowMs = clock.monotonicMs();
+    const observation = this.options.discardsOutput?.() ? { ...seen, output: '' } : seen;
+    running.state = observe(running.state, running.definition, observation, nowMs);
+    if (running.isWriting || this.writes >= WRITES_MAX) return;
+    const removal = this.removalOf(running, row, seen, nowMs);
+    if (!removal && !this.isWorthWriting(running, row, nowMs)) return;
+    const { createIndex: _created, modifyIndex: index, ...check } = row;
+    const { status, output } = running.state;
+    // If somebody has changed the check meanwhile, the next result is written.
+    const update = { kind: 'check', verb: 'cas', check: { ...check, status, output }, index } as const;
+    running.writtenAtMs = nowMs;
+    void this.write(running, removal ? [update, removal] : [update]);
+  }
+
+  /** A change of the output alone is rarely worth an entry in the log, except for the first and at the end of the start period. */
+  private isWorthWriting({ state, writtenAtMs }: Running, row: HealthCheck, nowMs: number): boolean {
+    if (state.status !== row.status || row.modifyIndex === 0) return true;
+    if (state.output === row.output) return false;
+    const { outputIntervalMs } = this.options;
+    const isDue = outputIntervalMs !== undefined && nowMs - writtenAtMs >= outputIntervalMs;
+    return isDue || row.output === '' || isStarting(state.output) !== isStarting(row.output);
+  }
+
+  private removalOf(running: Running, row: HealthCheck, seen: Observation, nowMs: number): TxnOperation | undefined {
+    const afterMs = running.definition.deregisterCriticalServiceAfterNs / 1e6;
+    const isFailing = seen.status === 'critical' && row.status === 'critical';
+    if (!isFailing || !isOverdue(running.state, afterMs, nowMs) || !this.options.mayDeregister?.(seen.output))
+      return undefined;
+    const service = this.collaborators.view.tables.services.get(row.node, row.serviceId);
+    return service && { kind: 'service', verb: 'delete-cas', node: row.node, service, index: service.modifyIndex };
+  }
+
+  private async write(running: Running, operations: readonly TxnOperation[]): Promise<void> {
+    const { state, token, node, logger } = this.collaborators;
+    const origin = ownChange(node(), operations.length > 1 ? 'critical for too long' : 'check by a server');
+    this.writes++;
+    running.isWriting = true;
+    try {
+      await state.propose(encodeCommand({ type: 'txn', operations }), token(), origin);
+    } catch (thrown) {
+      logger.debug('the result of a check was not written', { check: running.row.checkId, error: messageOf(thrown) });
+    } finally {
+      this.writes--;
+      running.isWriting = false;
+    }
+  }
+}
