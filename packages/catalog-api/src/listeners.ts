@@ -1,6 +1,7 @@
 import type { Agent } from 'node:http';
 import type { INestApplicationContext } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
+import { fairnessOf } from '@tribune/client-limits';
 import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation';
 import { clientAddress, relayedSender } from '@tribune/forwarding';
 import { createPipeline, type PipelineSettings } from '@tribune/pipeline';
@@ -79,12 +80,14 @@ export function listenersOf(
 function sharedBy(
   context: INestApplicationContext,
   { datacenter, primaryDatacenter, leaderHoldMs, server }: CatalogApiOptions,
-  { state, view, clock, random, logger, gateway, clientLimits: limits }: CatalogApiCollaborators,
+  { state, view, clock, random, logger, metrics, gateway, clientLimits: limits }: CatalogApiCollaborators,
 ): Shared {
   const tokens = context.get(RequestTokens);
   const datacenters = context.get(Datacenters);
   const lookup = server && !context.get(PrimaryDatacenter).isHere ? context.get(TokenLookup) : undefined;
   const agentFor = (name: string): Agent | undefined => datacenters.agentFor(name) ?? gateway;
+  const fairness = fairnessOf({ clock, logger, metrics });
+  fairness.nameTokensWith((token) => accessorOf(token, tokens));
   return {
     router: routerOf(context.get(DiscoveryService)),
     tokens,
@@ -99,6 +102,7 @@ function sharedBy(
       clock,
       random,
       limits,
+      fairness,
     },
     federated: {
       findToken: lookup && ((secret) => lookup.find(secret)),
@@ -172,9 +176,10 @@ function forPeers({ router, pipeline, dispatcher }: Shared, options: CatalogApiO
 }
 
 /** Returns '' for a token that is not known. */
-async function accessorOf(token: string, { access }: RequestTokens): Promise<string> {
+function accessorOf(token: string, { access }: RequestTokens): string | Promise<string> {
   try {
-    return (await access.resolve(token)).accessor;
+    const grant = access.resolve(token, false);
+    return grant instanceof Promise ? grant.then(({ accessor }) => accessor).catch(() => '') : grant.accessor;
   } catch {
     return '';
   }

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { catalogApiDefaults } from '../src/index';
 import { startHarness, type Harness } from './harness/agent-harness';
-import { asking, textOf } from './harness/ask';
+import { asking, jsonOf, textOf } from './harness/ask';
 
 async function withHarness(
   overrides: Parameters<typeof startHarness>[0],
@@ -323,6 +323,19 @@ describe('costly queries', () => {
       expect((await ask('GET /v1/kv/large/1?recurse')).status).toBe(200);
       const trees = Array.from({ length: 3 }, () => ({ KV: { Verb: 'get-tree', Key: 'large/' } }));
       expect((await ask('PUT /v1/txn', trees)).status).toBe(413);
+    });
+  });
+});
+
+test('the costliest client and route come first in the top list', async () => {
+  await withHarness({}, async (harness) => {
+    const ask = asking(harness);
+    for (let i = 0; i < 4; i++) await ask('PUT /v1/kv/large', 'x'.repeat(400_000));
+    const top = jsonOf<{ Clients: object[] }>(await ask('GET /v1/operator/top?local'));
+    expect(top.Clients[0]).toMatchObject({
+      Client: expect.stringMatching(/^agent /) as string,
+      Route: 'PUT /v1/kv/',
+      Share: expect.closeTo(1, 1) as number,
     });
   });
 });

@@ -150,6 +150,7 @@ test('every listing is available as JSON', async () => {
     ['health history -format=json', expect.objectContaining({ StepSeconds: 240, FailedNodes: [] })],
     ['operator raft terms -format=json', [expect.objectContaining({ Node: 'here', Cause: 'elected' })]],
     ['operator gossip log -format=json', [expect.objectContaining({ Node: 'here', Event: 'joined' })]],
+    ['top -format=json', { Clients: expect.any(Array) as unknown[], ServersMissing: 0 }],
     ['operator usage instances -format=json', { Usage: { dc1: expect.objectContaining({ Nodes: 1 }) as object } }],
     ['config list -format=json -kind service-defaults', []],
     ['intention list -format=json', []],

@@ -1,17 +1,10 @@
 import { limitRules, LIMIT_KINDS, type LimitRule } from '@tribune/config-entry';
-import {
-  BoundedMap,
-  isLocalClient,
-  Metrics,
-  TokenBucket,
-  type Clock,
-  type Counter,
-  type Logger,
-} from '@tribune/platform';
+import { BoundedMap, Metrics, TokenBucket, type Clock, type Counter, type Logger } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import { quoteGo, type RequestCategory } from '@tribune/http-api';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
+import { machineOf } from './fairness/accounts';
 import { LimitedClients } from './limited-clients';
 import { NamespaceRates } from './namespace-rates';
 import { Spending, type Spent } from './spending';
@@ -183,7 +176,3 @@ export class ClientLimits {
     });
   }
 }
-
-/** Clients on the machine of an agent all have the same address, whichever machine it is. */
-const machineOf = ({ node, address }: Pick<LimitedRequest, 'node' | 'address'>): string =>
-  isLocalClient(address) ? `agent ${node}` : address;

@@ -1,8 +1,12 @@
 /**
- * Rate limits for clients, as configuration entries set them.
+ * Fair shares for clients, and the rate limits that configuration entries set.
  * @packageDocumentation
  */
 export { ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits';
 export { LIMITED_CLIENT_METRIC } from './limited-clients';
 export type { Spent } from './spending';
 export { teamOf } from './namespace-rates';
+export type { Account } from './fairness/account';
+export type { Ticket } from './fairness/fair-queue';
+export { FairRoom, type Holder } from './fairness/fair-room';
+export { COST_METRICS, fairnessOf, OTHERS, type Fairness } from './fairness/fairness';

@@ -8,6 +8,7 @@ import {
   type Requirement,
   type Resource,
 } from '@tribune/acl';
+import type { Account } from '@tribune/client-limits';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
@@ -16,6 +17,8 @@ import { chain } from './chain';
 /** Who asks: the token of a request, what it may do, and where the request comes from. */
 export class Caller implements Requester {
   hasWritten = false;
+  /** The cost of the request is charged to this. The stage `fairness` sets it. */
+  account: Account | undefined;
   private granted: Grant | Promise<Grant> | undefined;
   private found: Pick<Grant, 'tenant'> | { readonly error: unknown } | undefined;
 

@@ -6,7 +6,7 @@ export { Caller } from './caller';
 export { chain } from './chain';
 export { GrantedWaits } from './granted-waits';
 export { keyOf } from './key';
-export type { Operation, Reader } from './operation';
+export type { Demand, Operation, Reader } from './operation';
 export { answeredHere, Forward, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
 export { readOwnRows } from './own-read';
 export { createPipeline, type Pipeline } from './pipeline';

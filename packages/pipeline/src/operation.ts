@@ -34,8 +34,24 @@ export interface Operation<Response = unknown> {
   readonly rejection: Response | undefined;
   /** Turns {@link hasTenants} on, before the handler has parsed anything. @default the operation stays as it is */
   decodeWithTenants?(): void;
+  /** What the request asks of this process. Without it, the request is an agent's own, and is not counted. */
+  readonly demand?: Demand;
   /** Parses the arguments and does the work. The handler reads the state through `reader`. */
   handle(reader: Reader): Outcome<Response>;
+}
+
+/** What the stage `fairness` needs to know of a request. */
+export interface Demand {
+  /** These name the kind of request in reports. Neither may contain anything that the client has chosen. */
+  readonly method: string;
+  readonly route: string;
+  /** The request never waits for a share, because it keeps something alive or lets an operator see what happens. */
+  readonly goesFirst: boolean;
+  readonly bodyBytes: number;
+  /** False if the body stays in the connection until the handler reads it. */
+  readonly isBodyInMemory: boolean;
+  /** The client has left. */
+  readonly isOver: boolean;
 }
 
 /** Sends a query through the stages that follow the handler. */

@@ -8,6 +8,7 @@ import { blockedPaths, validity, writers } from './stages/access-rules';
 import { consistency } from './stages/consistency';
 import { deferredFence } from './stages/deferred-fence';
 import { evaluation, responseCache } from './stages/evaluation';
+import { fairness } from './stages/fairness';
 import { forwarding } from './stages/forwarding';
 import { handler } from './stages/handler';
 import { keyBatch } from './stages/key-batch';
@@ -22,6 +23,7 @@ const STAGES = Stages.of<Operation>()
   .add(blockedPaths)
   .add(validity)
   .add(writers)
+  .add(fairness)
   .add(foreignToken)
   .add(forwarding)
   .add(tokenTenant)

@@ -54,8 +54,8 @@ export interface CachedQuery<Response, Result extends CachedResult = CachedResul
   peek(key: string): Result | undefined;
   /** Returns the cached result, or computes it. */
   obtain(key: string, read: GrantedRead): Result | Promise<Result>;
-  /** Throws if no further blocking query is allowed. */
-  requireRoom(): void;
+  /** Throws if no further blocking query is allowed for this token. */
+  requireRoom(grant: Grant): void;
   /**
    * Calls `end` once: with the first result above the read's index, or with the latest one at the timeout or a disconnect.
    * Returns a function that ends the wait, or undefined if it has ended already.

@@ -1,5 +1,5 @@
 import type { AccessControl } from '@tribune/acl';
-import type { ClientLimits } from '@tribune/client-limits';
+import type { ClientLimits, Fairness } from '@tribune/client-limits';
 import type { Clock, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import type { Fence, KeyReads, LeaderWatch, Permits } from '@tribune/replica';
@@ -26,6 +26,8 @@ export interface PipelineSettings {
   readonly random: Random;
   /** Only servers count reads. */
   readonly limits?: ClientLimits | undefined;
+  /** @default requests never wait for a share */
+  readonly fairness?: Fairness | undefined;
   /** Only a client agent with ACLs has them. */
   readonly permits?: Permits | undefined;
   /** Fetches an unknown token from the primary datacenter, and never rejects. @default tokens are not looked for */

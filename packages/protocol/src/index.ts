@@ -163,7 +163,7 @@ export { callUnary, openClient, unreachableReason } from './grpc/channel';
 export { RefusalLog } from './grpc/refusal-log';
 export { senderOf, vouchedSender, type Callers, type CallSender } from './grpc/call-sender';
 export { httpErrorOfRpc } from './grpc/http-error';
-export { rateLimited, rateLimitReason, RETRY_ELSEWHERE, RETRY_LATER } from './grpc/rate-limit';
+export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER } from './grpc/rate-limit';
 export { permissionDenied, permissionDeniedReason, tokenOf } from './grpc/permission';
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';

@@ -78,6 +78,12 @@ test('all clients together have a limit, and its event leads to the difference',
   await page.getByRole('heading', { name: 'rate-limit', level: 1 }).waitFor();
 });
 
+test('the page names the costliest client', async () => {
+  for (let i = 0; i < 5; i++)
+    await fetch(`${servers.url(0)}/v1/kv/large`, { method: 'PUT', body: 'x'.repeat(400_000) });
+  await (await open()).getByRole('table', { name: 'Costliest clients' }).getByText('PUT /v1/kv/').waitFor();
+});
+
 test('the counts say when a server is missing', async () => {
   await servers.kill((await servers.leader()) === 2 ? 1 : 2);
   await (await open()).getByText('The counts lack 1 server that did not respond.').waitFor();

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { noteBuffer } from '@tribune/platform';
 import { inviteBody } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { LARGE_BODY_BYTES, largeBodies } from './large-bodies';
@@ -36,6 +37,7 @@ export function readBody(
     });
     request.on('end', () => {
       const body = chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks.splice(0), size);
+      noteBuffer(size);
       resolve(size < LARGE_BODY_BYTES ? body : inTurn(body, response));
     });
     request.on('error', (error) => reject(new HttpError(400, 'Request body was cut off', { cause: error })));

@@ -4,6 +4,7 @@ import { passedBy } from '@tribune/forwarding';
 import {
   answeredHere,
   type Caller,
+  type Demand,
   type GrantedRead,
   type Operation,
   type Outcome,
@@ -61,7 +62,7 @@ export interface Decoded {
 }
 
 /** An HTTP request for a route, as an operation of the pipeline. */
-export class Call implements Operation<Reply> {
+export class Call implements Operation<Reply>, Demand {
   readonly method: string;
   readonly reach: KnownReach;
   readonly path: string;
@@ -117,6 +118,23 @@ export class Call implements Operation<Reply> {
 
   get isRead(): boolean {
     return this.method === 'GET';
+  }
+
+  get demand(): Demand {
+    return this;
+  }
+
+  get goesFirst(): boolean {
+    return this.reach.isRenewal || this.reach.limitedAs === 'none';
+  }
+
+  /** A body of unknown length is counted when it has been read. */
+  get bodyBytes(): number {
+    return Number(this.headers['content-length'] ?? 0);
+  }
+
+  get isBodyInMemory(): boolean {
+    return false;
   }
 
   get subject(): string {
@@ -210,7 +228,9 @@ export class Call implements Operation<Reply> {
 
   /** The whole body; answers 413 as soon as more than `bytesMax` bytes are announced or have arrived. */
   async body(bytesMax: number, tooLarge?: (bytes: number) => string): Promise<Buffer> {
-    return (this.bodyRead = await readBody(this.request, this.response, bytesMax, tooLarge));
+    const body = await readBody(this.request, this.response, bytesMax, tooLarge);
+    if (this.bodyBytes === 0) this.caller.account?.spendRequestBytes(body.length);
+    return (this.bodyRead = body);
   }
 
   /**

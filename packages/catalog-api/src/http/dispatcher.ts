@@ -16,7 +16,7 @@ import type { Forwarder } from './forwarder';
 import type { CatalogApiOptions } from './options';
 import { cleanPath, isPrintable } from './path';
 import { atPrimary } from './placement';
-import { empty, text, type Answering, type Reply } from './reply';
+import { empty, encodedLength, text, type Answering, type Reply } from './reply';
 import type { RequestMetrics } from './request-metrics';
 import { redirect, splitTarget } from './request-target';
 import type { RequestTokens } from './request-tokens';
@@ -219,7 +219,10 @@ export class Dispatcher {
   private settle(exchange: Exchange, call: Call, outcome: Answering): void {
     if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
     else if (outcome instanceof Forward) this.forward(exchange, call, outcome);
-    else this.responses.answer(exchange, outcome);
+    else {
+      call.caller.account?.spendResponseBytes(encodedLength(outcome));
+      this.responses.answer(exchange, outcome);
+    }
   }
 
   private wait(exchange: Exchange, call: Call, waiting: Waiting<Reply>): void {

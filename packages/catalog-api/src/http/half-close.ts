@@ -3,6 +3,9 @@ import type { Socket } from 'node:net';
 
 /** An answer has this time after the client's FIN. It is longer than the wait for a leader. */
 const ANSWER_MS = 10_000;
+/** Every response begins with this. Its characters can be sent in advance, the first after this time and then at doubling intervals. */
+const FIRST_CHARACTERS = 'HTTP/1.';
+const PROBE_MS = 50;
 const BLOCKING = /[?&](index|hash)=/;
 
 /**
@@ -15,6 +18,28 @@ export function closeWhenAnswered(socket: Socket): void {
   if (!isAwaited) return closeAtOnce(socket);
   const limit = setTimeout(() => response.writableEnded || socket.destroy(), ANSWER_MS).unref();
   socket.once('close', () => clearTimeout(limit));
+  probe(socket, response);
+}
+
+/**
+ * Finds out whether a client that has sent its FIN still reads, so that the work for one that has left stops. Only a write can
+ * tell: the client's system resets the connection, and the next write fails. So the response's first characters are sent early.
+ */
+function probe(socket: Socket, response: ServerResponse): void {
+  const write = socket.write.bind(socket) as (...given: unknown[]) => boolean;
+  let sent = 0;
+  let timer = setTimeout(sendNext, PROBE_MS).unref();
+  function sendNext(): void {
+    if (!socket.writable || response.headersSent) return;
+    write(FIRST_CHARACTERS[sent++]);
+    if (sent < FIRST_CHARACTERS.length) timer = setTimeout(sendNext, PROBE_MS << sent).unref();
+  }
+  socket.write = (data: string | Uint8Array, ...rest: unknown[]): boolean => {
+    if (data.length === 0) return write(data, ...rest);
+    clearTimeout(timer);
+    socket.write = write;
+    return write(typeof data === 'string' ? data.slice(sent) : data.subarray(sent), ...rest);
+  };
 }
 
 /**

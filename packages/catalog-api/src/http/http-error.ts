@@ -1,7 +1,7 @@
 import { AccessError, ObjectError, RulesError } from '@tribune/acl';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
+import { ABOVE_SHARE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
 import { HistoryError } from './history-error';
 
@@ -12,7 +12,8 @@ const HISTORY_STATUS = { NOT_KEPT: 410, NO_SUCH_REVISION: 400, TOO_MANY_CHANGES:
 export const tooManyQueries = (): HttpError =>
   new HttpError(429, 'Too many blocking queries on this agent', { retryAfterS: 1 });
 
-const isAboveRate = (reason: string): boolean => reason === RETRY_ELSEWHERE || reason.startsWith(QUOTA_RATE_EXCEEDED);
+const isAboveRate = (reason: string): boolean =>
+  reason === RETRY_ELSEWHERE || reason === ABOVE_SHARE || reason.startsWith(QUOTA_RATE_EXCEEDED);
 
 /** The answer to a failed request; undefined for an internal error, which must be logged. */
 export function httpErrorOf(thrown: unknown): HttpError | undefined {

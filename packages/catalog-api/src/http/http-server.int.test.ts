@@ -123,3 +123,32 @@ test('a connection may wait for its first request, but no request for the rest o
   expect(((await once(waiting, 'data')) as [string])[0]).toMatch(/^HTTP\/1\.1 408 /);
   await doors.server.stop();
 });
+
+describe('a client that has sent its FIN', () => {
+  let doors: Doors;
+  beforeEach(() => (doors = new Doors()).server.start());
+  afterEach(() => doors.server.stop());
+
+  const send = () => connect({ port: doors.server.port, host: '127.0.0.1', allowHalfOpen: true }).end(REQUEST);
+  const REQUEST = 'GET / HTTP/1.1\r\nHost: x\r\n\r\n';
+
+  test('gets a late response intact', async () => {
+    const socket = send().setEncoding('utf8');
+    let received = '';
+    socket.on('data', (part: string) => (received += part));
+    await once(socket, 'data');
+    doors.responses[0]!.end('late');
+    await once(socket, 'close');
+    expect(received).toMatch(/^HTTP\/1\.1 200 OK\r\n[^]*\r\n\r\nlate$/);
+  });
+
+  test('is noticed if it has left', async () => {
+    const socket = send();
+    await doors.asked(1);
+    const { socket: accepted } = doors.responses[0]!.req;
+    socket.destroy();
+    const [error] = (await once(accepted, 'error')) as [NodeJS.ErrnoException];
+    expect(['EPIPE', 'ECONNRESET']).toContain(error.code);
+    expect(accepted.destroyed).toBe(true);
+  });
+});

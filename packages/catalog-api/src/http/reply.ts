@@ -44,6 +44,10 @@ interface SentReply {
   encoded?: EncodedAnswer;
 }
 
+/** Returns the length of a body that is encoded already, and 0 for any other. */
+export const encodedLength = ({ body }: Reply): number =>
+  body.kind === 'shared' ? body.bytes.byteLength : body.kind === 'bytes' ? body.bytes.length : 0;
+
 const JSON_TYPE: readonly string[] = ['Content-Type', 'application/json'];
 /** As in Consul, where handlers do not set a type. */
 const EMPTY_TYPE: readonly string[] = ['Content-Type', 'application/json; charset=utf-8'];

@@ -46,11 +46,11 @@ class World {
 describe('watches', () => {
   it('are refused above their number, and above that of different subjects', async () => {
     const world = new World({ watchesMax: 2, subjectsMax: 1 });
-    const leave = world.watches.admit();
-    world.watches.admit();
-    expect(() => world.watches.admit()).toThrow('too many watches');
+    const leave = world.watches.admit({ accessor: '' });
+    world.watches.admit({ accessor: '' });
+    expect(() => world.watches.admit({ accessor: '' })).toThrow('too many watches');
     leave();
-    world.watches.admit();
+    world.watches.admit({ accessor: '' });
     await world.watch('a');
     await world.watch('a');
     await expect(world.watch('b')).rejects.toMatchObject({ code: 'RESOURCE_EXHAUSTED' });

@@ -1,5 +1,6 @@
 import type { Authorizer } from '@tribune/acl';
 import { sharedKey } from '@tribune/pipeline/shared-key';
+import { FairRoom, type Holder } from '@tribune/client-limits';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { CLUSTER_ID } from '@tribune/model';
 import { ApiError, type JournalApi, type Topic } from '@tribune/protocol';
@@ -55,7 +56,7 @@ export class Watches {
   /** The history of a view whose changes no other process has. */
   private readonly processId: string;
   private readonly subjects: Subjects;
-  private watchers = 0;
+  private readonly watchers = new FairRoom();
 
   constructor(
     private readonly collaborators: WatchesCollaborators,
@@ -73,7 +74,7 @@ export class Watches {
   }
 
   get counts(): { readonly watchers: number; readonly subjects: number } {
-    return { watchers: this.watchers, subjects: this.subjects.size };
+    return { watchers: this.watchers.size, subjects: this.subjects.size };
   }
 
   /**
@@ -87,11 +88,15 @@ export class Watches {
   }
 
   /** Counts a watcher, until the returned function is called. */
-  admit(): () => void {
-    if (this.watchers >= this.limits.watchesMax)
+  admit(holder: Holder): () => void {
+    if (!this.watchers.hasRoomFor(holder, this.limits.watchesMax))
       throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many watches on this server');
-    this.changeWatchers(1);
-    return () => this.changeWatchers(-1);
+    const leave = this.watchers.enter(holder);
+    this.sources.recent.isUsed = true;
+    return () => {
+      leave();
+      this.sources.recent.isUsed = this.watchers.size > 0;
+    };
   }
 
   /** The rows that these rules allow to read. `name` identifies the projection. */
@@ -133,10 +138,5 @@ export class Watches {
 
   close(): void {
     this.subjects.close();
-  }
-
-  private changeWatchers(by: number): void {
-    this.watchers += by;
-    this.sources.recent.isUsed = this.watchers > 0;
   }
 }

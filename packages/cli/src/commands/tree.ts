@@ -316,6 +316,7 @@ export const commands: Group['commands'] = {
   services,
   snapshot,
   tls,
+  top: leaf('Lists the clients that cost the servers most', () => (require('./top') as typeof import('./top')).top),
   troubleshoot,
   validate: {
     kind: 'delegated',

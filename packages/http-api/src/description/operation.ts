@@ -45,6 +45,8 @@ export interface Reach {
   readonly hasWatchers?: boolean;
   /** Whether a refused read tells nothing about the state, as in Consul: it has no index. */
   readonly refusesWithoutIndex?: boolean;
+  /** Whether it keeps something alive, and so never waits for its client's share. Neither do requests without a limit. */
+  readonly isRenewal?: boolean;
   /** Whether `?message=` gives the reason for the change. @default for all but reads */
   readonly hasHistory?: boolean;
   /**

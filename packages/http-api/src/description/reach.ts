@@ -28,6 +28,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     isDiscovery: operation.isDiscovery ?? false,
     hasWatchers: operation.hasWatchers ?? false,
     refusesWithoutIndex: operation.refusesWithoutIndex ?? false,
+    isRenewal: operation.isRenewal ?? false,
     hasHistory: operation.hasHistory ?? method !== 'GET',
     parameters: query.map((one) => (typeof one === 'string' ? one : one.name)),
     askedOfServers: query.flatMap((one) => (typeof one !== 'string' && one.askedOfServers ? [one.name] : [])),

@@ -44,6 +44,7 @@ export const lease = operations(COMMON, {
     answer,
   },
   'PUT /v1/lease/renew/{id}': {
+    isRenewal: true,
     hasHistory: false,
     summary: 'Renews a lease. 404: it has expired, register again. 409: another process has taken the instance over',
     query: ['dc', LEASE],

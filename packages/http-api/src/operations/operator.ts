@@ -364,6 +364,32 @@ const others = operations(COMMON, {
       ),
     ),
   },
+  'GET /v1/operator/top': {
+    answeredBy: 'servers',
+    summary: 'The clients that have cost the servers most in the last seconds',
+    needs: ['operator:read', 'acl:read'],
+    query: ['dc', parameter('local', 'Only at the responding server', flag)],
+    answer: json(
+      object({
+        Clients: described(
+          'The costliest first. `(others)` stands for all that have no row of their own',
+          list(
+            object({
+              AccessorID: described('Empty without a known token', string),
+              Description: described('Of the token', string),
+              Client: described("Its address, or `agent <node>` on an agent's own machine", string),
+              Route: string,
+              Cost: described('Seconds of estimated CPU time per second', number),
+              Share: described('Its part of the cost of all requests, from 0 to 1', number),
+              RequestsPerSecond: number,
+              Waiting: described('Requests that wait for their share now', integer),
+            }),
+          ),
+        ),
+        ServersMissing: described('Servers that did not respond: their requests are not counted', integer),
+      }),
+    ),
+  },
   'GET /v1/operator/segment': {
     summary: 'The network segments; the default one has an empty name',
     needs: ['operator:read'],

@@ -29,6 +29,7 @@ export const session = operations(COMMON, {
     answer: json(schema.boolean),
   },
   'PUT /v1/session/renew/{id}': {
+    isRenewal: true,
     hasHistory: false,
     summary: 'Extends a session by its TTL',
     needs: ['session:write'],

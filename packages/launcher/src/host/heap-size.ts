@@ -4,12 +4,15 @@ import {
   collectGarbage,
   collectUnusedCode,
   keepBufferPoolsSmall,
+  largeBufferBytes,
   setV8Flag,
   systemClock,
   untilBeat,
   v8Tuning,
+  withinMemory,
 } from '@tribune/platform';
 import { ActivityMeter, type Load } from './activity';
+import { BufferPolicy } from './buffer-policy';
 import { HeapPolicy } from './heap-policy';
 import { ReducerPolicy } from './reducer-policy';
 
@@ -19,6 +22,15 @@ const IS_NODE_24 = Number.parseInt(process.versions.node) >= 24;
 const OPTIMISERS: readonly [on: string, off: string] = IS_NODE_24
   ? ['--turbofan --maglev', '--no-turbofan --no-maglev']
   : ['--turbofan', '--no-turbofan'];
+/**
+ * With the second flags, Node 24 collects young buffers after 16 MiB instead of 128, and the growth that starts a full collection
+ * is measured against the heap and the buffers together, without a limit of 64 MiB.
+ */
+const BUFFERS = [
+  '--scavenger-max-new-space-capacity-mb=32 --no-external-memory-accounted-in-global-limit',
+  '--scavenger-max-new-space-capacity-mb=4 --external-memory-accounted-in-global-limit',
+] as const;
+const BUFFER_ROOM_BYTES = withinMemory(256 << 20, 1 / 16);
 
 export interface HeapOptions {
   /** The process has no Raft timers, so it may stop once for a tenth of a second. @default false */
@@ -41,7 +53,9 @@ export function keepHeapSmall(): (options?: HeapOptions) => void {
 function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause = false }: HeapOptions): void {
   const optimise = flag(...OPTIMISERS);
   const reduceMemory = flag('--memory-reducer-gc-count=2', '--memory-reducer-gc-count=0');
-  const growAsUsual = flag('--heap-growing-percent=0', '--heap-growing-percent=100');
+  const growBy = numberFlag('--heap-growing-percent');
+  const treatBuffersAsUsual = flag(...BUFFERS);
+  const buffers = new BufferPolicy(BUFFER_ROOM_BYTES);
   const [heap, meter, reducer] = [new HeapPolicy(), new ActivityMeter(), new ReducerPolicy()];
   const load = loadMeter();
   const check = (): void => {
@@ -52,7 +66,9 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     const bytes = heapBytes();
     const { growsYoungGeneration, doubles, collects } = heap.next(activity, bytes, youngBytes());
     growYoungGeneration(growsYoungGeneration);
-    growAsUsual(!doubles);
+    const forBuffers = IS_NODE_24 ? buffers.growth(largeBufferBytes(), ...usedBytes()) : undefined;
+    treatBuffersAsUsual(forBuffers === undefined);
+    growBy(forBuffers ?? (doubles ? 100 : 0));
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
     const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
     reduceMemory(reducer.runs(!compacts, performance.now()));
@@ -73,6 +89,20 @@ function flag(on: string, off: string): (isOn: boolean) => void {
     if (isOn !== wasOn) setV8Flag(isOn ? on : off);
     wasOn = isOn;
   };
+}
+
+/** The same for a flag with a number, which is 0 at the start. */
+function numberFlag(name: string): (value: number) => void {
+  let last = 0;
+  return (value) => {
+    if (value !== last) setV8Flag(`${name}=${value}`);
+    last = value;
+  };
+}
+
+function usedBytes(): [heap: number, buffers: number] {
+  const { used_heap_size: heap, external_memory: buffers } = getHeapStatistics();
+  return [heap, buffers];
 }
 
 /** Returns a function that tells the load since its last call. */

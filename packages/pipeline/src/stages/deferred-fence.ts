@@ -24,7 +24,7 @@ export const deferredFence: Stage<Read> = (parts, next) => {
     const key = keyOf(read.operation, allowed, query.variant);
     const result = query.peek(key);
     if (!result || result.index > options.index) return next(read);
-    query.requireRoom();
+    query.requireRoom(allowed.grant);
     const fence = view.deferFence!();
     return fence ? block({ read: allowed, query, key, result }, parts, fence) : next(read);
   };

@@ -15,7 +15,7 @@ export const responseCache: Stage<GrantedRead> = (parts, next) => (read) => {
     // The replica may have dropped the rows during a long query.
     if (permit && !permit.isCurrent) return TO_SERVER;
     if (options.index === 0 || result.index > options.index) return query.respond(result, read);
-    query.requireRoom();
+    query.requireRoom(read.grant);
     return block({ read, query, key, result }, parts);
   });
 };

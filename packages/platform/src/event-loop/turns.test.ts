@@ -34,3 +34,18 @@ test('charged time counts until the next iteration', async () => {
   await turns.next();
   expect(turns.isSpent).toBe(false);
 });
+
+test('an owner with many computations gets no more slices than one with a single one', async () => {
+  const turns = new EventLoopTurns();
+  const order: string[] = [];
+  const compute = async (owner: { name: string }): Promise<void> => {
+    for (let i = 0; i < 2; i++) {
+      await turns.next(owner);
+      order.push(owner.name);
+      turns.charge(SLICE_MS);
+    }
+  };
+  const [many, single] = [{ name: 'm' }, { name: 's' }];
+  await Promise.all([many, many, many, single].map(compute));
+  expect(order.join('')).toBe('msmsmmmm');
+});

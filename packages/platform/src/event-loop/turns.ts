@@ -3,10 +3,11 @@ export const SLICE_MS = 3;
 
 /**
  * Schedules long computations on the event loop round-robin: one time slice per iteration in total, so that heartbeats and
- * short requests wait for at most one slice, however many queries run.
+ * short requests wait for at most one slice, however many queries run. The slices go to owners in turn, so one with many
+ * computations gets no more time than one with a single long one.
  */
 export class EventLoopTurns {
-  private readonly waiting: (() => void)[] = [];
+  private readonly waiting = new Map<object | undefined, (() => void)[]>();
   private leftMs = SLICE_MS;
   private isScheduled = false;
 
@@ -21,10 +22,12 @@ export class EventLoopTurns {
     if (this.isSpent) this.schedule();
   }
 
-  /** Resolves when the caller may use a time slice. */
-  next(): Promise<void> {
+  /** Resolves when the caller may use a time slice. The process's own computations have no owner. */
+  next(owner?: object): Promise<void> {
     return new Promise((resolve) => {
-      this.waiting.push(resolve);
+      const own = this.waiting.get(owner);
+      if (own) own.push(resolve);
+      else this.waiting.set(owner, [resolve]);
       this.schedule();
     });
   }
@@ -38,13 +41,18 @@ export class EventLoopTurns {
   /** Short computations share a slice. */
   private async begin(): Promise<void> {
     this.leftMs = SLICE_MS;
-    while (!this.isSpent && this.waiting.length > 0) {
-      this.waiting.shift()!();
-      // The resumed computation runs and charges its time before this continues.
-      await new Promise((resolve) => process.nextTick(resolve));
+    for (const [owner, own] of this.waiting) {
+      while (!this.isSpent && own.length > 0) {
+        own.shift()!();
+        // The resumed computation runs and charges its time before this continues.
+        await new Promise((resolve) => process.nextTick(resolve));
+      }
+      this.waiting.delete(owner);
+      if (own.length > 0) this.waiting.set(owner, own);
+      if (this.isSpent) break;
     }
     this.isScheduled = false;
-    if (this.waiting.length > 0 || this.isSpent) this.schedule();
+    if (this.waiting.size > 0 || this.isSpent) this.schedule();
   }
 }
 

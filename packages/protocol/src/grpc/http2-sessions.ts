@@ -22,3 +22,16 @@ export function allowCancellations(server: Server, perSecond: number): void {
   const { commonServerOptions } = server as unknown as { readonly commonServerOptions: object };
   Object.assign(commonServerOptions, { streamResetBurst: 2 * perSecond, streamResetRate: perSecond });
 }
+
+/**
+ * Lets clients send this many bytes on a stream, and on its connection, before they wait for the server to read them. With
+ * HTTP/2's default of 64 KiB, a large message takes a round trip for each part. It must be called before the server listens.
+ */
+export function widenStreams(server: Server, windowBytes: number): void {
+  const { commonServerOptions } = server as unknown as { readonly commonServerOptions: { settings?: object } };
+  commonServerOptions.settings = { ...commonServerOptions.settings, initialWindowSize: windowBytes };
+}
+
+/** The second half of {@link widenStreams}. It must be called once the server listens. */
+export const widenConnections = (server: Server, windowBytes: number): void =>
+  followSessions(server, (session) => session.setLocalWindowSize(windowBytes));

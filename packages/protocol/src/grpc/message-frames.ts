@@ -1,5 +1,6 @@
 /** Messages on a stream of gRPC: a byte that says whether it is compressed, four with its length, then the message. */
 import { status } from '@grpc/grpc-js';
+import { noteBuffer } from '@tribune/platform';
 import { RpcError } from './server';
 
 const HEAD_BYTES = 5;
@@ -38,6 +39,7 @@ export class MessageFrames {
         this.missingBytes = end - bytes.length;
         return;
       }
+      noteBuffer(end - at);
       this.take(bytes.subarray(at + HEAD_BYTES, end));
       at = end;
     }

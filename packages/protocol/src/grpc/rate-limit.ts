@@ -5,6 +5,8 @@ import { RpcError } from './server';
 export const RETRY_ELSEWHERE = 'rate limit exceeded, try again later or against a different server';
 export const RETRY_LATER =
   'rate limit exceeded for operation that can only be performed by the leader, try again later';
+/** The sentence for a request that has waited too long for its client's share. */
+export const ABOVE_SHARE = 'rate limit exceeded: this client uses more than its share of a busy agent, try again later';
 
 /** A request that was refused because there are too many. */
 export const rateLimited = (sentence: string): RpcError => new RpcError(status.RESOURCE_EXHAUSTED, sentence);

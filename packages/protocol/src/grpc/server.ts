@@ -30,7 +30,7 @@ import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';
 import { peek } from './first-bytes';
-import { allowCancellations, limitHandshakes } from './http2-sessions';
+import { allowCancellations, limitHandshakes, widenConnections, widenStreams } from './http2-sessions';
 import { HealthService } from './health';
 import { listenAt } from './port-listeners';
 import { addReflection } from './reflection';
@@ -74,6 +74,8 @@ export interface GrpcServerOptions {
   readonly acceptsPerTurn?: number;
   /** Agents and servers may cancel this many calls per second on one connection. @default Node's limit */
   readonly cancellationsPerSecond?: number;
+  /** Agents and servers may send this many bytes on a stream before it is read. @default 64 KiB */
+  readonly windowBytes?: number;
   /** While this is true, few TLS handshakes are made, except with other servers. @default never */
   readonly isStarting?: () => boolean;
 }
@@ -272,6 +274,8 @@ export class GrpcServer implements Startable {
     const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
     nameClients(server);
     limitHandshakes(server, SETTINGS_MS);
+    const { windowBytes } = this.options;
+    if (windowBytes && isOfCluster(caller)) widenConnections(server, windowBytes);
     return injector;
   }
 
@@ -287,14 +291,15 @@ export class GrpcServer implements Startable {
       // channelz stays on, because `forceShutdown` ends only the connections in its records.
       interceptors: [...interceptors],
     });
-    const { cancellationsPerSecond } = this.options;
-    if (cancellationsPerSecond && !isStranger && caller !== 'peer') allowCancellations(server, cancellationsPerSecond);
+    const { cancellationsPerSecond, windowBytes } = this.options;
+    if (cancellationsPerSecond && isOfCluster(caller)) allowCancellations(server, cancellationsPerSecond);
+    if (windowBytes && isOfCluster(caller)) widenStreams(server, windowBytes);
     const services = this.services[caller];
     for (const [name, implementation] of services) {
       const definition = this.raw.has(name) ? rawDefinition(name) : loadService(name).definition;
       server.addService(definition, implementation);
     }
-    if (reflection && !isStranger && caller !== 'peer') addReflection(server, [...services.keys()]);
+    if (reflection && isOfCluster(caller)) addReflection(server, [...services.keys()]);
     this.servers = [...this.servers, server];
     return server;
   }
@@ -313,6 +318,8 @@ export class GrpcServer implements Startable {
     this.bound = 0;
   }
 }
+
+const isOfCluster = (caller: Caller): boolean => caller !== 'stranger' && caller !== 'peer';
 
 const dualStack =
   (open: (address: string) => Promise<number>) =>

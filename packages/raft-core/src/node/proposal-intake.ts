@@ -12,7 +12,8 @@ export interface ProposalIntakeCollaborators {
   readonly proposals: PendingProposals;
   readonly clock: Clock;
   readonly diskIsNearlyFull: () => boolean;
-  readonly logIsTooLong: () => boolean;
+  /** The size of the log on disk, where 1 is its limit. */
+  readonly logFill: () => number;
   readonly count: CountOutcomes;
 }
 
@@ -22,16 +23,22 @@ interface Write {
   readonly proposedMs: number;
 }
 
+/** Above this part of the log's limit, commands of this size wait for a snapshot, so that they do not make the small ones wait. */
+const NEARLY_FULL = 0.85;
+const LARGE_BYTES = 8_192;
+
 /** Checks all limits before a command enters the log. */
 export class ProposalIntake {
   private readonly throttle: LogThrottle;
+  private readonly largeThrottle: LogThrottle;
   private readonly groups: WriteGroups<Write>;
 
   constructor(
     private readonly options: Pick<RaftNodeOptions, 'commandBytesMax' | 'proposalsMax'>,
     private readonly collaborators: ProposalIntakeCollaborators,
   ) {
-    this.throttle = new LogThrottle(collaborators.logIsTooLong, collaborators.clock);
+    this.throttle = new LogThrottle(() => collaborators.logFill() > 1, collaborators.clock);
+    this.largeThrottle = new LogThrottle(() => collaborators.logFill() > NEARLY_FULL, collaborators.clock);
     this.groups = new WriteGroups({
       clock: collaborators.clock,
       enter: (write) => this.enter(write),
@@ -50,9 +57,15 @@ export class ProposalIntake {
     });
   }
 
+  /** Commands must not overtake each other once they are proposed, so this wait comes before that. */
+  roomFor(bytes: number): Promise<unknown> | undefined {
+    return bytes < LARGE_BYTES ? undefined : this.largeThrottle.admission(bytes);
+  }
+
   /** The log may have become shorter. */
   release(): void {
     this.throttle.release();
+    this.largeThrottle.release();
   }
 
   /** The core is about to act on the commands that have entered. */
@@ -69,6 +82,7 @@ export class ProposalIntake {
   end(): void {
     this.groups.end();
     this.throttle.end();
+    this.largeThrottle.end();
   }
 
   private admit(command: Uint8Array, answer: Answer): void {

@@ -114,7 +114,7 @@ export class RaftNode implements Startable {
       proposals: this.waiting.proposals,
       clock,
       diskIsNearlyFull: () => this.spaceGuard.isNearlyFull,
-      logIsTooLong: () => this.raft?.role === 'leader' && this.snapshots.logIsTooLong,
+      logFill: () => (this.raft?.role === 'leader' ? this.snapshots.logFill : 0),
       count,
     });
     const parts = { loop: this.loop, snapshots: this.snapshots, reporter, metrics };
@@ -211,6 +211,11 @@ export class RaftNode implements Startable {
   proposeWithCallback(command: Uint8Array, answer: Answer): void {
     this.endQuiescence();
     this.intake.propose(command, answer);
+  }
+
+  /** Returns a promise if a command of this size should wait before it is proposed, and leave the rest of the log to small ones. */
+  roomFor(bytes: number): Promise<unknown> | undefined {
+    return this.intake.roomFor(bytes);
   }
 
   /** A linearizable read index (R7), only on the leader. Synchronous when this server is the only voter. */

@@ -54,9 +54,9 @@ test('the log is too long when it is never compacted, and never when it is compa
   for (let index = 1; index <= 200_000; index++) {
     for (const { volume } of [kept, cleared]) volume.applied(index, KIB);
     if (index % 16_384 === 0) cleared.cleared(index - 10_001);
-    if (index % 1_000 === 0) expect(cleared.logIsTooLong).toBe(false);
+    if (index % 1_000 === 0) expect(cleared.logFill).toBeLessThanOrEqual(1);
   }
-  expect(kept.logIsTooLong).toBe(true);
+  expect(kept.logFill).toBeGreaterThan(1);
 });
 
 test('a reload changes when the next snapshot is due, and what stays behind it', () => {

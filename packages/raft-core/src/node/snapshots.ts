@@ -76,12 +76,12 @@ export class Snapshots {
     return this.bytes < SMALL_STATE_BYTES ? 0 : LOG_PER_STATE * this.bytes;
   }
 
-  /** The log on disk exceeds its limit: proposals wait. */
-  get logIsTooLong(): boolean {
+  /** The size of the log on disk, where 1 is its limit. Above that, proposals wait. */
+  get logFill(): number {
     const { logBytesMax, snapshotThresholdBytes, trailingBytes } = this.options;
     // At least the volume at which a snapshot is due; otherwise proposals and the snapshot would wait for each other.
     const least = 2 * (snapshotThresholdBytes + trailingBytes);
-    return this.volume.total - this.clearedVolume > Math.max(logBytesMax, least, 2 * this.bytes);
+    return (this.volume.total - this.clearedVolume) / Math.max(logBytesMax, least, 2 * this.bytes);
   }
 
   /** The log up to here was deleted from disk. */

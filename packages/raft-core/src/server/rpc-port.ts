@@ -9,6 +9,9 @@ const MESSAGE_BYTES_MAX = 8 << 20;
 const ACCEPTS_PER_TURN = 32;
 /** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
 const CANCELLATIONS_PER_SECOND = 10_000;
+/** Several of the largest values can be on their way, so that a write takes one round trip whatever its size. */
+const WINDOW_BYTES = 4 << 20;
+
 const RAFT = 'tribune.raft.v1.RaftTransport';
 
 export interface RpcPortParts {
@@ -34,6 +37,7 @@ export function rpcPort(
       accepted: metrics.connections,
       acceptsPerTurn: ACCEPTS_PER_TURN,
       cancellationsPerSecond: CANCELLATIONS_PER_SECOND,
+      windowBytes: WINDOW_BYTES,
       isStarting,
     },
     collaborators.logger.child('rpc'),

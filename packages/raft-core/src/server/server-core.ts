@@ -1,3 +1,4 @@
+import { fairnessOf } from '@tribune/client-limits';
 import { join } from 'node:path';
 import { sleep } from '@tribune/platform';
 import { connectState } from '@tribune/protocol';
@@ -14,6 +15,7 @@ import { headFileIn } from '../storage/head-file';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
 import { Admission } from './admission/admission';
+import { FairShare } from './admission/fair-share';
 import { MemoryGuard } from './admission/memory-guard';
 import { TenantAdmission } from './admission/tenancy/tenant-admission';
 import { ClusterLevel } from './cluster-level';
@@ -152,7 +154,10 @@ export class ServerCore {
 
   private admissionAt(level: ClusterLevel): Admission {
     const { options, collaborators, replicated, access, limits, members, metrics } = this.parts;
+    const fairness = fairnessOf(collaborators);
+    fairness.nameTokensWith((token) => access.grantOf(token)?.accessor ?? '');
     return new Admission({
+      shares: new FairShare(fairness, this.node),
       node: this.node,
       view: replicated.machine.view,
       revisionOf: (logIndex) => replicated.machine.revisionOf(logIndex),

@@ -44,6 +44,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
     }),
     stamps: new Stamps('leader', { clock, grantOf: (token) => access.grantOf(token), appliedMs: () => 0 }),
     memory: { isFull: false, enter: () => true, leave: () => undefined },
+    shares: { findingOn: () => undefined, leave: () => undefined },
     hasCaughtUp: () => true,
     isHandingOver: () => false,
     ...parts,

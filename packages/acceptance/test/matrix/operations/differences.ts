@@ -28,6 +28,7 @@ const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: s
     /(?<="Name":"default"[^}]*)"Bytes":\d+/g,
     "The servers' own rows count for `default`, but wake no query.",
   ],
+  [/operator\/top/, /"Clients":.*\]/gs, 'It ranks the requests of this moment, and names their tokens.'],
   [/\?watchers/, 'content', 'The other paths add watchers.'],
   [/GET \/v1\/snapshot|\bSign$|^xDS/, 'content', 'Each archive and certificate is made anew.'],
   [/\/execute|Execute|WatchServers/, 'content', 'The result is shuffled.'],

@@ -40,7 +40,7 @@ export class AgentChecksController {
     ];
     const { rows, headers } = await this.access.visibleChecks(call.caller, own);
     const entries = rows.map((check) => [localName(check.checkId), checkEntryJson(check, call.hasTenants)] as const);
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);
   }

@@ -34,7 +34,7 @@ export class AgentMembersController {
     const all = await this.findIn(this.namedPartition(call), poolOf(call), call.query.get('segment'));
     const { rows, headers } = await visible(call.caller, all, (member) => toRead.node(nodeOfMember(member)));
     const members = rows.map((member) => memberRecord.print(member, call.hasTenants));
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const filterForm = (member: (typeof members)[number]): object => ({ ...member, Addr: member.Addr.split('.') });
     return json(filter ? await filter.select(members, filterForm, run) : members, headers);
   }

@@ -41,7 +41,7 @@ export class AgentServicesController {
       ({ service }) =>
         [localName(service.id), serviceEntryJson(service, this.options.datacenter, call.hasTenants)] as const,
     );
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);
   }

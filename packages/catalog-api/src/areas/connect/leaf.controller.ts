@@ -1,5 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toWrite } from '@tribune/acl';
+import { FairRoom } from '@tribune/client-limits';
 import type { ReadOptions } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
@@ -18,7 +19,7 @@ import { byAuthority } from './authority-error';
 /** The certificates of the services on this agent. */
 @Controller()
 export class LeafController {
-  private waiting = 0;
+  private readonly room = new FairRoom();
 
   constructor(
     private readonly leaves: LeafCertificates,
@@ -41,16 +42,17 @@ export class LeafController {
 
   private async next(call: Call, service: StoredName, { index, waitMs }: ReadOptions): Promise<Leaf> {
     const { limits, defaultQueryTimeMs, maxQueryTimeMs } = this.options;
-    if (this.waiting >= limits.blockingQueriesMax) throw tooManyQueries();
+    const grant = await call.caller.grant();
+    if (!this.room.hasRoomFor(grant, limits.blockingQueriesMax)) throw tooManyQueries();
     const over = new AbortController();
     const end = (): void => over.abort();
     call.onClose(end);
     const timer = this.clock.setTimer(Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs), end);
-    this.waiting++;
+    const leave = this.room.enter(grant);
     try {
       return await this.leaves.next({ service }, { token: call.caller.token, index, signal: over.signal });
     } finally {
-      this.waiting--;
+      leave();
       timer.cancel();
     }
   }

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { FairRoom } from '@tribune/client-limits';
 import { sleep, type Clock } from '@tribune/platform';
 import type { JournalQuery } from '@tribune/protocol';
 import { LeaderWatch } from '@tribune/replica';
@@ -18,6 +19,7 @@ type Waiting = Pick<Call, 'caller' | 'signal'>;
 /** Blocking queries for changes. Only changes that a query finds end its wait. */
 @Injectable()
 export class EventWait {
+  private readonly room = new FairRoom();
   /** Each ends a wait. */
   private readonly waits = new Set<() => void>();
 
@@ -42,7 +44,9 @@ export class EventWait {
     { caller, signal }: Waiting,
     isStale: boolean,
   ): Promise<void> {
-    if (this.waits.size >= this.options.limits.blockingQueriesMax) throw tooManyQueries();
+    const grant = await caller.grant();
+    if (!this.room.hasRoomFor(grant, this.options.limits.blockingQueriesMax)) throw tooManyQueries();
+    const leave = this.room.enter(grant);
     const over = new AbortController();
     const end = (): void => over.abort();
     const timer = this.clock.setTimer(limitMs, end);
@@ -60,6 +64,7 @@ export class EventWait {
       if (failure) throw failure;
     } finally {
       unwatch?.();
+      leave();
       this.waits.delete(end);
       signal.removeEventListener('abort', end);
       timer.cancel();

@@ -61,7 +61,7 @@ export class EventsController {
 
   /** In time slices: a thousand changes take a while. */
   private async encode({ entries, next, completeAfterMs }: JournalPage, call: Call): Promise<Encoded> {
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const events: object[] = [];
     await run.each(entries, (entry) => void events.push(eventJson(entry, decodeChange(entry.change), call.hasTenants)));
     const members = {

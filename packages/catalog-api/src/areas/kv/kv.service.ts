@@ -1,11 +1,14 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { may, toList, type Authorizer } from '@tribune/acl';
 import { encodeString } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
+import type { Clock } from '@tribune/platform';
 import { Writes, type Requester } from '@tribune/replica';
 import { kvKeys, kvList, spansNamespaces, type Indexed, type KvOperation, type ReadTables } from '@tribune/state-store';
 import { localName, qualifyLike, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
+import { EncodedRuns, type RowTraits } from '../../http/answers/encoded-runs';
+import { CLOCK } from '../../http/tokens';
 import { encodeKvEntry, kvEntryJson } from './kv.json';
 
 /** Headers of `?raw`: browsers must not execute the value. */
@@ -30,16 +33,30 @@ export const asRaw = ({ index, watch, value }: Indexed<KvEntry | undefined>): Ev
   content: value ? { kind: 'raw', bytes: bytesOf(value), headers: RAW_HEADERS } : NOT_FOUND,
 });
 
+/** The keys of one transaction have the same index, and many keys have the same ending, but few have both. */
+const ENTRIES: RowTraits<KvEntry> = {
+  hashOf: ({ key, createIndex }) => createIndex + 10 * key.charCodeAt(key.length - 2) + key.charCodeAt(key.length - 1),
+  bytesOf: ({ key, value }) => key.length + value.length,
+};
+
 /** Queries and writes of the key-value store. */
 @Injectable()
 export class KvService {
-  constructor(private readonly writes: Writes) {}
+  private readonly runs: EncodedRuns<KvEntry>;
+
+  constructor(
+    private readonly writes: Writes,
+    @Inject(CLOCK) clock: Clock,
+  ) {
+    this.runs = new EncodedRuns(ENTRIES, clock);
+  }
 
   list(tables: ReadTables, prefix: StoredName, rules: Authorizer, hasTenants: boolean): Evaluated {
     const { index, watch, value: all } = kvList(tables, prefix);
     const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
     const encode = (entry: KvEntry, isIndented: boolean): string => encodeKvEntry(entry, isIndented, hasTenants);
-    const content = value.length > 0 ? ({ kind: 'list', rows: value, encode } as const) : NOT_FOUND;
+    const reuses = { runs: this.runs, form: String(hasTenants) };
+    const content = value.length > 0 ? ({ kind: 'list', rows: value, encode, reuses } as const) : NOT_FOUND;
     return { index, watch, content };
   }
 

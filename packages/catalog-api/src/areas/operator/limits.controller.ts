@@ -1,20 +1,23 @@
 import { Controller, Inject } from '@nestjs/common';
-import { toRead, may } from '@tribune/acl';
-import { LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
+import { may, tenantOfEntry, tokenOf, tokenWithAccessor, toRead } from '@tribune/acl';
+import { COST_METRICS, LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/forwarding';
 import type { Metrics } from '@tribune/platform';
+import type { View } from '@tribune/state-store';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
-import { METRICS } from '../../http/tokens';
+import { METRICS, VIEW } from '../../http/tokens';
+import { costliest, rowsIn, type TopReport } from './costliest-clients';
 import { allCounts, clientsIn, countsIn, recentClients, type LimitReport } from './limit-counts';
 
-/** How many requests were above the limits of clients. Each server counts for itself, so all are asked. */
+/** What clients cost, and how many of their requests were above a limit. Each server counts for itself, so all are asked. */
 @Controller()
 export class LimitsController {
   constructor(
     private readonly others: OtherServers,
     @Inject(METRICS) private readonly metrics: Metrics,
+    @Inject(VIEW) private readonly view: View,
   ) {}
 
   @Serves('GET /v1/operator/limits')
@@ -28,5 +31,23 @@ export class LimitsController {
     if (!may((await caller.grant()).authorizer, toRead.acl())) return json(counts);
     const ownClients = clientsIn(await this.metrics.readOne(LIMITED_CLIENT_METRIC));
     return json({ ...counts, Clients: recentClients([...ownClients, ...others.flatMap((one) => one?.Clients ?? [])]) });
+  }
+
+  @Serves('GET /v1/operator/top')
+  async top({ query, caller }: Call): Promise<Reply> {
+    await caller.require(toRead.operator());
+    await caller.require(toRead.acl());
+    const own = rowsIn(await this.metrics.read(Object.values(COST_METRICS)));
+    const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/top?local', caller);
+    const others = asked as readonly (TopReport | undefined)[];
+    const { authorizer } = await caller.grant();
+    const descriptionOf = (accessor: string): string => {
+      const row = accessor === '' ? undefined : tokenWithAccessor(this.view.tables, accessor);
+      return row && may(authorizer, toRead.acl(tenantOfEntry(row))) ? tokenOf(row).Description : '';
+    };
+    return json({
+      Clients: costliest([...own, ...others.flatMap((one) => one?.Clients ?? [])], descriptionOf),
+      ServersMissing: others.filter((one) => one === undefined).length,
+    } satisfies TopReport);
   }
 }

@@ -131,7 +131,7 @@ export class PeeringController {
   /** For the other cluster: the services that are exported to it. */
   @Serves('GET /v1/internal/peering/exports')
   async exports(call: Call): Promise<Reply> {
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const { tables, peering } = await this.earlier.read((current) => ({
       tables: frozenTables(current),
       peering: peeringWithSecret(current, secretOf(call)),

@@ -3,6 +3,7 @@ import {
   answeredHere,
   LOCAL,
   type Caller,
+  type Demand,
   type DirectQuery,
   type Operation,
   type Outcome,
@@ -18,6 +19,7 @@ export interface DecodedCall {
   readonly isRead: boolean;
   readonly datacenter: string;
   readonly caller: Caller;
+  readonly demand: Demand;
   /** The parts of a tenant that an application names. The agent's own calls have stored names, and none. */
   readonly named: Partial<Tenant> | undefined;
   readonly hasTenants: boolean;
@@ -67,6 +69,10 @@ export class GrpcCall implements Operation {
   /** Only watches of other datacenters are shared, and their keys have what they watch as the variant. */
   get subject(): string {
     return this.datacenter;
+  }
+
+  get demand(): Demand {
+    return this.decoded.demand;
   }
 
   get needsServers(): boolean {

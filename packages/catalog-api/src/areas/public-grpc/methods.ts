@@ -6,6 +6,8 @@ export interface Method<Args extends readonly unknown[] = never> {
   readonly reach: KnownReach;
   readonly isRead: boolean;
   readonly isWatch?: boolean;
+  /** Returns the size of the values that a call writes. */
+  readonly bytes?: (...args: Args) => number;
   /** Returns the argument that can name another datacenter. */
   readonly place?: (...args: Args) => InDatacenter | undefined;
 }
@@ -39,9 +41,12 @@ export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
   list: read('KV'),
   listKeys: read('KV'),
   history: read('KV'),
-  put: write(),
+  put: { ...write(), bytes: ({ value }) => value.length },
   delete: write(),
-  txn: write({ limitedAs: 'Txn' }),
+  txn: {
+    ...write({ limitedAs: 'Txn' }),
+    bytes: (operations) => operations.reduce((sum, one) => sum + ('value' in one ? one.value.length : 0), 0),
+  },
   watch: watch(),
 };
 
@@ -50,6 +55,6 @@ const OF_LEASES = write({ answeredBy: 'servers' });
 
 export const LEASE_METHODS: Methods<LocalCalls<LeaseApi>> = {
   register: OF_LEASES,
-  renew: OF_LEASES,
+  renew: write({ answeredBy: 'servers', isRenewal: true }),
   release: OF_LEASES,
 };

@@ -1,5 +1,5 @@
 import type { AccessControl } from '@tribune/acl';
-import { Caller, Forward, type DirectQuery, type Pipeline } from '@tribune/pipeline';
+import { Caller, Forward, type Demand, type DirectQuery, type Pipeline } from '@tribune/pipeline';
 import type { Sender } from '@tribune/protocol';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
@@ -31,6 +31,9 @@ export interface Sources<Api> {
 
 type AnyMethod = Method<readonly unknown[]>;
 
+/** A row of a response takes about this long to encode, which happens after the call has left the pipeline. */
+const ROW_MS = 0.005;
+
 /** Returns an API whose every call passes the pipeline, and then runs where that has decided. */
 export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, client: Client, parts: PipedApiParts): Api {
   const { sender, named } = client;
@@ -38,6 +41,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
     const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
     const call = new GrpcCall({
+      demand: demandOf(name as string, method, args),
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
       isRead: method.isRead,
       datacenter: method.place?.(...args)?.datacenter ?? '',
@@ -48,6 +52,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       replicated: sources.replica?.(name, args),
     });
     const outcome = await withApiErrors(() => parts.pipeline(call));
+    call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
     if (!(outcome instanceof Forward)) return outcome;
     if (outcome.to === 'server') return runAt(sources.server());
     // The other datacenter gets stored names, so the token's tenant is that of this one.
@@ -63,4 +68,18 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const api: Partial<Record<keyof Api, unknown>> = {};
   for (const name in methods) api[name] = piped(name, methods[name] as AnyMethod);
   return api as Api;
+}
+
+const demandOf = (route: string, method: AnyMethod, args: readonly unknown[]): Demand => ({
+  method: 'gRPC',
+  route,
+  goesFirst: method.reach.isRenewal,
+  bodyBytes: method.bytes?.(...args) ?? 0,
+  isBodyInMemory: true,
+  isOver: false,
+});
+
+function rowsIn(outcome: unknown): number {
+  const value = (outcome as { readonly value?: unknown } | undefined)?.value;
+  return Array.isArray(value) ? value.length : 0;
 }

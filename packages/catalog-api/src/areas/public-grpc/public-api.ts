@@ -1,5 +1,5 @@
 import { NO_ACCESS_CONTROL, type AccessControl } from '@tribune/acl';
-import type { ClientLimits } from '@tribune/client-limits';
+import { fairnessOf, type ClientLimits } from '@tribune/client-limits';
 import {
   noRemoteCatalogs,
   otherDatacenter,
@@ -118,6 +118,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const pipeline = createPipeline({
     ...{ datacenter, leaderHoldMs: options.leaderHoldMs, state, view, access, clock, random, permits, asksServers },
     limits: collaborators.clientLimits,
+    fairness: fairnessOf(collaborators),
     findToken: collaborators.findToken,
     isBesideServers: servers !== undefined,
     reaches: () => !asksServers(),

@@ -146,7 +146,7 @@ export class PublicState {
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches, waits, leader } = this.collaborators;
     const grant = await this.authorize(requires);
-    const leave = watches.admit();
+    const leave = watches.admit(grant);
     const changed = new AbortController();
     const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);
     let failure: StateError | undefined;

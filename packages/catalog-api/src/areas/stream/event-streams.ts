@@ -73,9 +73,8 @@ export class EventStreams {
 
   async open(call: Call, { topics, since, heartbeatMs }: StreamRequest): Promise<Reply> {
     const { watches } = this;
-    const leave = admitted(watches);
-    call.onClose(leave);
     const grant = await granted(call.caller, topics);
+    call.onClose(admitted(watches, grant));
     if (since > watches.view.revision) await watches.catchUp(since, call.signal);
     const opened = await this.opened(topics, grant, call.caller);
     if (since > 0) for (const { watched } of opened) await watched.subject.recall(since);
@@ -203,9 +202,9 @@ async function granted(caller: Caller, topics: readonly Topic[]): Promise<Grant>
   return grant;
 }
 
-function admitted(watches: Watches): () => void {
+function admitted(watches: Watches, grant: Grant): () => void {
   try {
-    return watches.admit();
+    return watches.admit(grant);
   } catch (error) {
     throw refused(error);
   }

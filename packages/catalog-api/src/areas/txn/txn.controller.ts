@@ -53,7 +53,7 @@ export class TxnController {
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : inDefaultTenant<readonly TxnOperation[]>(given);
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call, run);
   }

@@ -1,9 +1,10 @@
 import { encodeJson, encodeString, endOfBody, writeIndented, type JsonLayout } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
-import { processMemory } from '@tribune/platform';
+import { noteBuffer, processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
 import type { QueryRun } from '../queries/query-run';
+import type { EncodedRuns } from './encoded-runs';
 import { fitting, memoryUsedUp } from './room';
 
 /** The result of a query before it is encoded. */
@@ -14,6 +15,8 @@ export type Content =
       readonly kind: 'list';
       readonly rows: readonly unknown[];
       readonly encode: (row: never, isIndented: boolean) => string;
+      /** A long list reuses these runs. `form` names what `encode` depends on besides its arguments. */
+      readonly reuses?: { readonly runs: Pick<EncodedRuns<unknown>, 'split' | 'encoded'>; readonly form: string };
     }
   /** A JSON object with long lists, or `Map`s with texts as keys. Their rows are encoded as those of a `list`. */
   | { readonly kind: 'members'; readonly members: Readonly<Record<string, unknown>> }
@@ -58,6 +61,9 @@ export function encodeContent(content: Content, layout: JsonLayout, run: QueryRu
   }
 }
 
+/** A shorter list is encoded within one time slice anyway. */
+const REUSED_ROWS_MIN = 256;
+
 const finish = (body: string | Buffer): Encoded => ({ status: 200, headers: JSON_HEADERS, body });
 
 function encodeList(
@@ -70,10 +76,17 @@ function encodeList(
   const encode = content.encode as (row: unknown, isIndented: boolean) => string;
   const isIndented = layout !== 'compact';
   const frame: Frame = isIndented ? ['[\n    ', ',\n    ', `\n]${endOfBody(layout)}`] : ['[', ',', ']'];
-  return chain(
-    encodeRows(rows, (row) => encode(row, isIndented), frame, run),
-    finish,
-  );
+  const textOf = (row: unknown): string => encode(row, isIndented);
+  const { reuses } = content;
+  if (!reuses || rows.length < REUSED_ROWS_MIN) return chain(encodeRows(rows, textOf, frame, run), finish);
+  const [open, between, close] = frame;
+  const form = `${isIndented} ${reuses.form}`;
+  const body = new BodyText(run.resources.limits.replyBytesMax);
+  const encoded = run.each(reuses.runs.split(rows), (part, at) => {
+    body.add(at === 0 ? open : between);
+    body.addBytes(reuses.runs.encoded(part, form, () => part.map(textOf).join(between)));
+  });
+  return chain(encoded, () => chain(body.end(close, run), finish));
 }
 
 function encodeMembers(
@@ -126,10 +139,7 @@ export function encodeRows<T>(
 ): string | Buffer | Promise<string | Buffer> {
   const body = new BodyText(run.resources.limits.replyBytesMax);
   const encoded = run.each(rows, (row, at) => body.add((at === 0 ? open : between) + encode(row)));
-  return chain(encoded, () => {
-    body.add(close);
-    return body.end(run);
-  });
+  return chain(encoded, () => body.end(close, run));
 }
 
 /** Text is converted to bytes in pieces of this length. Characters. */
@@ -148,22 +158,32 @@ class BodyText {
     if (this.text.length >= PIECE_LENGTH) this.flush();
   }
 
-  end(run: QueryRun): string | Buffer | Promise<Buffer> {
+  addBytes(piece: Buffer): void {
+    this.flush();
+    this.push(piece);
+  }
+
+  end(close: string, run: QueryRun): string | Buffer | Promise<Buffer> {
+    this.add(close);
     if (this.pieces.length === 0) return this.text;
     this.flush();
     // In time slices: copying hundreds of megabytes takes a tenth of a second.
     const whole = Buffer.allocUnsafeSlow(this.bytes);
+    noteBuffer(this.bytes);
     let at = 0;
     const copied = run.each(this.pieces, (piece) => void (at += piece.copy(whole, at)));
     return chain(copied, () => whole);
   }
 
   private flush(): void {
-    const piece = Buffer.from(this.text);
+    this.push(Buffer.from(this.text));
     this.text = '';
+  }
+
+  private push(piece: Buffer): void {
     this.pieces.push(piece);
     this.bytes += piece.length;
-    if (processMemory.isExhausted) throw memoryUsedUp();
+    if (this.bytes >= PIECE_LENGTH && processMemory.isExhausted) throw memoryUsedUp();
     if (this.bytes <= this.bytesMax) return;
     throw new HttpError(413, `The answer has more than ${this.bytesMax} bytes. Ask for less, such as a longer prefix.`);
   }

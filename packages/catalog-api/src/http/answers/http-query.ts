@@ -95,7 +95,7 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
     if (!fromKey) return undefined;
     return (found, freshness) =>
       chain(
-        encodeContent(fromKey(found).content, call.layout, new QueryRun(parts.resources, () => !call.isOver)),
+        encodeContent(fromKey(found).content, call.layout, QueryRun.of(parts.resources, call)),
         ({ status, headers, body }): Reply => ({
           status,
           headers: [...headers, ...indexHeaders(found.index, freshness)],
@@ -115,9 +115,9 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
     );
   }
 
-  requireRoom(): void {
+  requireRoom(grant: Grant): void {
     const { parking, options } = this.parts;
-    if (parking.parked >= options.limits.blockingQueriesMax) throw tooManyQueries();
+    if (!parking.room.hasRoomFor(grant, options.limits.blockingQueriesMax)) throw tooManyQueries();
   }
 
   wait(
@@ -130,6 +130,7 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
     const jitter = Math.floor(JITTER_STEPS * parts.random.next()) / JITTER_STEPS;
     const timeoutMs = waitMs + waitMs * JITTER_FRACTION_MAX * jitter;
     call.closeRequestBody();
+    const leave = parts.parking.room.enter(read.grant);
     const release = parts.parking.park(
       this.shared(key, read),
       response,
@@ -137,6 +138,7 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
       timeoutMs,
       call,
       (last) => {
+        leave();
         // This updates the reported index after a long wait.
         parts.parking.responses.get(key);
         end(last);
@@ -151,7 +153,8 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   }
 
   private shared(key: string, read: GrantedRead): SharedQuery {
-    return { key, layout: this.call.layout, evaluate: evaluator(this.spec.evaluate, rowsFor(read), read.grant) };
+    const { layout, caller } = this.call;
+    return { key, layout, account: caller.account, evaluate: evaluator(this.spec.evaluate, rowsFor(read), read.grant) };
   }
 }
 

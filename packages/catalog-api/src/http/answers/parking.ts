@@ -1,3 +1,4 @@
+import { FairRoom } from '@tribune/client-limits';
 import type { Clock, Startable, Timer } from '@tribune/platform';
 import { isTenancySwitch, type View } from '@tribune/state-store';
 import type { CachedResponse, Waiter } from './cached-response';
@@ -21,6 +22,8 @@ const UNUSED_MS = 30_000;
  */
 export class Parking implements Startable {
   readonly responses: ResponseCache;
+  /** Counts the waiting requests of each tenant and token. */
+  readonly room = new FairRoom();
   private readonly superseded: { readonly query: SharedQuery; readonly waiters: readonly Waiter[] }[] = [];
   private readonly waiting = new Set<Waiter>();
   private isScheduled = false;

@@ -1,3 +1,4 @@
+import type { Account } from '@tribune/client-limits';
 import type { JsonLayout } from '@tribune/http-api';
 import { BoundedMap } from '@tribune/platform';
 import { IndexReads, type ReadTables, type View } from '@tribune/state-store';
@@ -9,6 +10,8 @@ import { encodeContent, type Encoded, type Evaluated } from './content';
 export interface SharedQuery {
   readonly key: string;
   readonly layout: JsonLayout;
+  /** The first of the requests pays for the evaluation. */
+  readonly account?: Account | undefined;
   readonly evaluate: (tables: ReadTables) => Evaluated;
 }
 
@@ -95,7 +98,12 @@ export class ResponseCache {
     const cached = this.get(query.key);
     if (cached) return cached;
     const running = this.running.get(query.key);
-    if (!running) return this.make(query, keep || this.wasRequested(query.key), new QueryRun(this.resources, isWanted));
+    if (!running)
+      return this.make(
+        query,
+        keep || this.wasRequested(query.key),
+        new QueryRun(this.resources, isWanted, query.account),
+      );
     running.run.join(isWanted);
     return running.response;
   }
@@ -143,7 +151,7 @@ export class ResponseCache {
     const startMs = performance.now();
     const indexes = new IndexReads();
     const evaluated = indexes.record(this.view.tables, query.evaluate);
-    this.resources.turns.charge(performance.now() - startMs);
+    run.occupied(performance.now() - startMs);
     const evaluation = { query, evaluated, indexes };
     const encoded = encodeContent(evaluated.content, query.layout, run);
     if (encoded instanceof Promise) return this.share(query, run, this.finishLater(evaluation, encoded));

@@ -47,7 +47,7 @@ export class SingleReads {
 
   private async reply(call: Call, tables: ReadTables, grant: Grant, query: SingleQuery): Promise<Reply> {
     const index = ['X-Consul-Index', String(this.view.revision)];
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const { members, isFiltered } = await query(tables, grant, run);
     const isTold = isFiltered && isToldOfHidden(grant);
     const content = { kind: 'members', members: { ...members, ResultsFilteredByACLs: isTold } } as const;

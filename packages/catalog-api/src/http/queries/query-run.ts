@@ -1,3 +1,4 @@
+import type { Account } from '@tribune/client-limits';
 import { eventLoopTurns, SLICE_MS, Stopwatch, type EventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { FilterThread } from './filter/filter-thread';
@@ -20,6 +21,11 @@ export function createQueryResources(limits: QueryLimits): QueryResources {
   return { turns: eventLoopTurns, filters: new FilterThread(), limits };
 }
 
+interface QueryRequest {
+  readonly isOver: boolean;
+  readonly caller: { readonly account: Account | undefined };
+}
+
 /** Limit of elapsed time, as a multiple of the computing time: a query also waits for others and for a busy machine. */
 const ELAPSED_FACTOR = 3;
 
@@ -34,12 +40,21 @@ export class QueryRun {
   private computedMs = 0;
   private readonly clients: (() => boolean)[];
 
-  /** @param isWanted false once the client has disconnected */
+  /**
+   * @param isWanted false once the client has disconnected
+   * @param account is charged with the computing time, and shares the time slices with those of other clients
+   */
   constructor(
     readonly resources: QueryResources,
     isWanted: () => boolean,
+    readonly account?: Account,
   ) {
     this.clients = [isWanted];
+  }
+
+  /** Returns a run for one request. */
+  static of(resources: QueryResources, request: QueryRequest): QueryRun {
+    return new QueryRun(resources, () => !request.isOver, request.caller.account);
   }
 
   /** Another client waits for the same answer. */
@@ -50,6 +65,12 @@ export class QueryRun {
   /** Adds computing time. */
   charge(ms: number): void {
     this.computedMs += ms;
+  }
+
+  /** Counts time that the query has taken on the event loop. */
+  occupied(ms: number): void {
+    this.resources.turns.charge(ms);
+    this.account?.spendMs(ms);
   }
 
   /** Throws if the query must end. */
@@ -63,7 +84,7 @@ export class QueryRun {
 
   /** Waits for the next time slice. */
   async slice(): Promise<void> {
-    await this.resources.turns.next();
+    await this.resources.turns.next(this.account?.client);
     this.check();
     this.stopwatch = new Stopwatch();
   }
@@ -80,7 +101,7 @@ export class QueryRun {
       at++;
       if (performance.now() - startMs >= SLICE_MS) break;
     }
-    this.resources.turns.charge(performance.now() - startMs);
+    this.occupied(performance.now() - startMs);
     if (this.stopwatch) this.charge(this.stopwatch.lap());
     return at;
   }
@@ -101,7 +122,7 @@ export class QueryRun {
         const next = items.next();
         isDone = next.done === true || visit(next.value) === false;
       } while (!isDone && performance.now() - startMs < SLICE_MS);
-      this.resources.turns.charge(performance.now() - startMs);
+      this.occupied(performance.now() - startMs);
       this.charge(this.stopwatch!.lap());
     }
   }
@@ -133,7 +154,7 @@ class QueryPart extends QueryRun {
     { computedMs, elapsedMs }: PartLimits,
     private readonly problem: string,
   ) {
-    super(whole.resources, () => true);
+    super(whole.resources, () => true, whole.account);
     this.leftMs = computedMs;
     this.endMs = performance.now() + elapsedMs;
   }

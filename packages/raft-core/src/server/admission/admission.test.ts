@@ -1,8 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { policyEntry, tokenEntry } from '@tribune/acl';
+import { fairnessOf } from '@tribune/client-limits';
 import { KIND_NAMES } from '@tribune/config-entry';
 import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
+import { Metrics, silentLogger } from '@tribune/platform';
 import { decodeCommand, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
 import { aCheck, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
@@ -10,6 +12,7 @@ import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
 import { nodeCommand } from '../../testing/duty-world';
 import { testAdmission, type TestAdmissionParts } from '../../testing/test-admission';
 import { setKey } from '../../testing/test-server';
+import { FairShare } from './fair-share';
 
 const settle = () => new Promise(setImmediate);
 const entry = (kind: string, name: string, value: object): Command => ({
@@ -216,5 +219,34 @@ describe('during an upgrade', () => {
   test('a server that has not caught up neither refuses nor shortens a write by its old level', async () => {
     const { admit } = leader({ level: { current: 1, isCertain: false }, hasCaughtUp: () => false });
     expect([await admit(entry('mesh', 'mesh', {})), await admit(nodeCommand('n'))]).toEqual(['later', 'later']);
+  });
+});
+
+describe("a client's share", () => {
+  const large = setKey('large', 'x'.repeat(400_000));
+  const sharing = (roomFor: (bytes: number) => Promise<void> | undefined = () => undefined) => {
+    const fairness = fairnessOf({ clock: new SimClock(), logger: silentLogger, metrics: new Metrics() });
+    return leader({ shares: new FairShare(fairness, { roomFor }) });
+  };
+
+  test('keeps most of a flood out of the log, so that the write of another client is near its front', async () => {
+    const { admit, log, commit } = sharing();
+    const flood = Array.from({ length: 12 }, () => admit(large, 'ann', 'client'));
+    void admit(setKey('k', 'v'), 'bob', 'server');
+    expect(log.map(({ bytes }) => bytes.length > 1_000)).toEqual([true, true, true, true, false]);
+    for (let round = 0; round < flood.length; round++) await commit();
+    for (const verdict of await Promise.all(flood)) expect(verdict).toMatchObject({ kind: 'applied' });
+  });
+
+  test('a write that waits for room in the log is overtaken, and checked afterwards', async () => {
+    let makeRoom = (): void => undefined;
+    const room = new Promise<void>((resolve) => (makeRoom = resolve));
+    const { admit, log, revoke } = sharing((bytes) => (bytes > 1_000 ? room : undefined));
+    const waiting = admit(large, 'ann');
+    void admit(setKey('k', 'v'), 'bob');
+    expect(log).toHaveLength(1);
+    revoke('ann');
+    makeRoom();
+    expect(await waiting).toMatchObject({ kind: 'refused', denied: true });
   });
 });

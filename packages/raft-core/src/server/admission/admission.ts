@@ -66,6 +66,7 @@ export class Admission {
 
   private end(write: Write, answer: Answer, verdict: Verdict | Promise<never>, waitedMs: number): void {
     this.parts.memory.leave(write);
+    this.parts.shares.leave(write);
     this.parts.order.leave(write);
     this.parts.tenants.leave(write);
     answer(verdict, waitedMs);

@@ -15,6 +15,7 @@ import type { KeyRulesCheck } from '../key-rules/key-rules';
 import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
+import type { FairShare } from './fair-share';
 import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
 import type { TenantAdmission } from './tenancy/tenant-admission';
@@ -27,6 +28,7 @@ export interface CheckParts {
   readonly access: RequestAccess;
   readonly level: Pick<ClusterLevel, 'current' | 'isCertain'>;
   readonly leader: LeaderGate;
+  readonly shares: Pick<FairShare, 'findingOn' | 'leave'>;
   readonly order: WriteOrder;
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
@@ -46,6 +48,7 @@ export const CHECKS: readonly Check[] = [
   memory,
   level,
   leader,
+  share,
   access,
   newRule,
   order,
@@ -131,6 +134,10 @@ function hasNewLeasedChecks(write: Write): boolean {
 
 function leader(_write: Write, parts: CheckParts): Finding {
   return parts.leader.isOpen ? undefined : (parts.leader.opening() ?? 'forward');
+}
+
+function share(write: Write, parts: CheckParts): Finding {
+  return parts.shares.findingOn(write);
 }
 
 function access(write: Write, parts: CheckParts): Finding {

@@ -1,4 +1,5 @@
 import { serverSecret } from '@tribune/acl';
+import type { Ticket } from '@tribune/client-limits';
 import type { ProposeResult } from '@tribune/protocol';
 import {
   commandKind,
@@ -19,6 +20,10 @@ export class Write {
   isNew = true;
   /** True from the moment when the write has passed all checks until it has its result. */
   isInLog = false;
+  /** A write waits only once for its client's share, and once for room in the log. It keeps its ticket until it has its result. */
+  hasShare = false;
+  hasRoom = false;
+  ticket: Ticket | undefined;
   private known: Command | undefined;
   private head: ReturnType<typeof commandKind> | undefined;
 

@@ -4,6 +4,7 @@ import { address, href } from '../../shell/router';
 import { LIMIT_KINDS } from '../service/routing/entry';
 import { EntryPage } from '../service/routing/named-entry';
 import { ClientLimits, NewLimit } from './client-limits';
+import { CostliestClients } from './costliest-clients';
 import styles from './limits.module.css';
 import { ServiceLimits } from './service-limits';
 
@@ -20,6 +21,7 @@ export function Page() {
       </PageHead>
       <div class={styles.page}>
         <ClientLimits />
+        <CostliestClients />
         {settings.connect && <ServiceLimits />}
       </div>
     </>

@@ -52,7 +52,7 @@ export class PastReads {
     const read = await call.admitRead(access, LOCAL);
     const { grant } = read;
     const { tables, revision, changed } = await this.history.since(subject, moment, readerOf(call));
-    const run = new QueryRun(this.resources, () => !call.isOver);
+    const run = QueryRun.of(this.resources, call);
     const past = new PastKeys(tables);
     let unknown = 0;
     await run.each([...changed], ([key, { entry, isKnown }]) => {

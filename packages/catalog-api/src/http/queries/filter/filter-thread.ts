@@ -90,15 +90,21 @@ export class FilterThread {
 
   private finish(settle: (job: Job) => void): void {
     const job = this.current;
-    job?.run.charge(this.stopwatch.lap());
+    this.charge();
     if (job) settle(job);
     this.next();
+  }
+
+  private charge(): void {
+    const ms = this.stopwatch.lap();
+    this.current?.run.charge(ms);
+    this.current?.run.account?.spendMs(ms);
   }
 
   /** Terminates the thread when its query has timed out or was cancelled. */
   private check(): void {
     try {
-      this.current?.run.charge(this.stopwatch.lap());
+      this.charge();
       this.current?.run.check();
     } catch (error) {
       void this.terminateWorker();

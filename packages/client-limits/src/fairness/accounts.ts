@@ -1,0 +1,72 @@
+import { BoundedMap, isLocalClient } from '@tribune/platform';
+import { Account, Client, type Origin } from './account';
+
+const ACCOUNTS_MAX = 4_096;
+/** Recent cost is an exponential average with this time constant. */
+export const RECENT_MS = 10_000;
+const FADE_STEP_MS = 250;
+
+/** Clients on the machine of an agent all have the same address, whichever machine it is. */
+export const machineOf = ({ node, address }: Origin): string =>
+  address === '' || isLocalClient(address) ? `agent ${node}` : address;
+
+/** The accounts of the clients that were seen most recently. */
+export class Accounts {
+  private readonly clients = new Map<string, Client>();
+  private readonly all: BoundedMap<Account, Account>;
+  private fadedMs = -Infinity;
+
+  /** @param isBusy tells which accounts must not be forgotten */
+  constructor(isBusy: (account: Account) => boolean) {
+    this.all = new BoundedMap({ sizeMax: ACCOUNTS_MAX, isPinned: isBusy, onEvict: (one) => this.forget(one) });
+  }
+
+  of(token: string, origin: Origin, verb: string, route: string): Account {
+    const client = this.clientOf(token, origin);
+    const { last } = client;
+    const { node, address } = origin;
+    if (last?.route === route && last.verb === verb && last.address === address && last.node === node) return last;
+    const key = `${verb} ${route} ${address} ${node}`;
+    return (client.last = client.accounts.get(key) ?? this.add(new Account(client, key, origin, verb, route)));
+  }
+
+  /** The accounts that were not refreshed for the longest time are forgotten first. */
+  refresh(account: Account): void {
+    this.all.use(account);
+  }
+
+  values(): Iterable<Account> {
+    return this.all.keys();
+  }
+
+  /** Lets recent costs and counts fade for the time that has passed. */
+  fade(nowMs: number): void {
+    if (nowMs - this.fadedMs < FADE_STEP_MS) return;
+    const factor = this.fadedMs === -Infinity ? 1 : Math.exp((this.fadedMs - nowMs) / RECENT_MS);
+    this.fadedMs = nowMs;
+    for (const account of this.all.keys()) {
+      account.spent *= factor;
+      account.requests *= factor;
+    }
+  }
+
+  /** No token has a line feed, so none can be taken for a machine. */
+  private clientOf(token: string, origin: Origin): Client {
+    const key = token === '' ? `\n${machineOf(origin)}` : token;
+    let client = this.clients.get(key);
+    if (!client) this.clients.set(key, (client = new Client(key, token)));
+    return client;
+  }
+
+  private add(account: Account): Account {
+    account.client.accounts.set(account.key, account);
+    this.all.set(account, account);
+    return account;
+  }
+
+  private forget({ client, key }: Account): void {
+    client.accounts.delete(key);
+    client.last = undefined;
+    if (client.accounts.size === 0) this.clients.delete(client.key);
+  }
+}

@@ -1,0 +1,14 @@
+import { BufferPolicy } from './buffer-policy';
+
+const MIB = 1 << 20;
+
+test('garbage gets its room while large buffers flow, and for a moment after', () => {
+  const policy = new BufferPolicy(200 * MIB);
+  const totals = [0, 0.5, 10, 20, 20, 20, 20];
+  const growths = totals.map((total) => policy.growth(total * MIB, 40 * MIB, 60 * MIB));
+  expect(growths).toEqual([undefined, undefined, 200, 200, 200, 200, undefined]);
+});
+
+test('a process that is large for its room is left to V8', () => {
+  expect(new BufferPolicy(16 * MIB).growth(10 * MIB, 40 * MIB, 60 * MIB)).toBeUndefined();
+});
