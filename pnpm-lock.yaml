@@ -1254,6 +1254,9 @@ importers:
       '@preact/signals':
         specifier: 2.11.4
         version: 2.11.4(preact@11.3.0)
+      markdown-it:
+        specifier: 14.3.4
+        version: 14.3.4
       preact:
         specifier: 11.3.0
         version: 11.3.0

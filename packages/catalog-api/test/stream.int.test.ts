@@ -140,6 +140,34 @@ describe('an event stream', () => {
     expect(changesOf(await reader.next())).toMatchObject([{ Rows: [{ Name: 'web', InstanceCount: 2 }] }]);
   });
 
+  it('counts an instance as critical while its sidecar is, without passing on what the checks of that say', async () => {
+    const add = (ID: string, Service: string, more = {}, Check?: object) =>
+      ask('PUT /v1/catalog/register', {
+        Node: 'm',
+        Address: '10.0.0.1',
+        Service: { ID, Service, Port: 80, ...more },
+        Check,
+      });
+    await add('shop-1', 'shop');
+    await add('shop-2', 'shop');
+    const Proxy = { DestinationServiceName: 'shop', DestinationServiceID: 'shop-1' };
+    const Check = {
+      CheckID: 'listening',
+      Name: 'listening',
+      ServiceID: 'proxy',
+      Status: 'critical',
+      Output: 'refused',
+    };
+    await add('proxy', 'shop-proxy', { Kind: 'connect-proxy', Proxy }, Check);
+    const streamed = (await (await open(harness, 'topic=services')).next())!.data.Rows as { Name: string }[];
+    const listed = jsonOf<{ Name: string }[]>(await ask('GET /v1/internal/ui/services?health'));
+    for (const rows of [streamed, listed])
+      expect(rows.find(({ Name }) => Name === 'shop')).toMatchObject({
+        Instances: { Passing: 1, Critical: 1 },
+        Reason: { IsSidecar: true, Output: 'The sidecar proxy is failing' },
+      });
+  });
+
   it('cuts a large snapshot into events', async () => {
     for (let i = 0; i < 5; i++) set(harness, `big/${i}`, 'x'.repeat(40_000));
     const reader = await open(harness, 'topic=kv:big/');

@@ -9,8 +9,8 @@ const home = join(dirname(fileURLToPath(import.meta.url)), '..');
 const COMPRESSED = ['.js', '.css', '.svg', '.txt'];
 
 export async function buildUi(folder) {
-  // Imported here, because it needs the installed packages.
-  const { build } = await import('vite');
+  // Imported here, because they need the installed packages.
+  const [{ build }, { buildManual }] = await Promise.all([import('vite'), import('./manual.mjs')]);
   const outDir = resolve(folder);
   await build({
     configFile: join(home, 'vite.config.mjs'),
@@ -18,6 +18,7 @@ export async function buildUi(folder) {
     logLevel: 'warn',
     build: { outDir },
   });
+  await buildManual(join(outDir, 'manual'));
   const names = await readdir(outDir, { recursive: true });
   await Promise.all(
     names.filter((name) => COMPRESSED.includes(extname(name))).map((name) => compress(join(outDir, name))),

@@ -1,6 +1,8 @@
 /** What the agent writes into the page. */
 export interface Settings {
   readonly version: string;
+  /** Tribune's own version. */
+  readonly build: string;
   readonly datacenter: string;
   readonly primaryDatacenter: string;
   readonly domain: string;
@@ -19,6 +21,7 @@ export interface Settings {
 /** Where a page comes from `npm run dev`, which fills nothing in. */
 const UNFILLED: Settings = {
   version: '',
+  build: '',
   datacenter: 'dc1',
   primaryDatacenter: 'dc1',
   domain: 'consul',

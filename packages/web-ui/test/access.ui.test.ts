@@ -93,7 +93,7 @@ test('a role is created and given to those who sign in', async () => {
   await page.goto(`${shop.url}/ui/eu-central/acls/auth-methods/pipelines`);
   await page.getByRole('button', { name: 'New rule' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('For whom').fill('value.repository == "shop/search"');
+  await dialog.getByLabel('Selector').fill('value.repository == "shop/search"');
   await dialog.getByLabel('Name').fill('search-owners');
   await dialog.getByRole('button', { name: 'Create' }).click();
   await page.locator('li', { hasText: 'search-owners' }).waitFor();
@@ -133,7 +133,7 @@ test('tokens tell when and from where they were last used', async () => {
   await page.goBack();
   await page.getByRole('button', { name: 'Unused for', exact: true }).click();
   await page.getByRole('button', { name: 'Unused for 30 days' }).click();
-  await page.getByText('No token has been unused for so long.').waitFor();
+  await page.getByText('No token has been unused for that long.').waitFor();
 });
 
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

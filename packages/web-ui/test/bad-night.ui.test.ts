@@ -33,10 +33,10 @@ test('the first load of the overview is small', async () => {
 
 test('the overview tells the cause of 297 failures in one line, and leads to all of them', async () => {
   const page = await shop.tab('overview');
-  await page.getByRole('heading', { name: '271 services are reduced.' }).waitFor();
+  await page.getByRole('heading', { name: '271 services are degraded.' }).waitFor();
   const lost = cause(page, LOST);
   await lost.getByText(/since \d\d:\d\d/).waitFor();
-  expect(await lost.locator('header').getByText('Reduced').count()).toBe(0);
+  expect(await lost.locator('header').getByText('Degraded').count()).toBe(0);
   await lost.getByRole('link', { name: '297 instances of 270 services' }).click();
   await page.getByRole('button', { name: /^270 × dial tcp/ }).waitFor();
   await rows(page).first().getByText(LOST).waitFor();
@@ -88,9 +88,9 @@ test('a failure is one event, and a drag over the chart chooses the time for all
   await page.mouse.move(x + width - 1, y + 40, { steps: 3 });
   await page.mouse.up();
   await page.waitForURL(/since=.*until=/);
-  await page.getByRole('link', { name: 'What has changed in this time' }).click();
+  await page.getByRole('link', { name: 'Events in this period' }).click();
   await page.getByRole('button', { name: /–/ }).waitFor();
-  await page.getByRole('button', { name: 'Other time' }).waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Custom range' }).waitFor({ state: 'detached' });
   await page.getByRole('button', { name: '1 h', exact: true }).click();
   await page.getByRole('button', { name: 'Health' }).click();
   const failure = page.locator('main li', { hasText: LOST }).first();
@@ -100,12 +100,12 @@ test('a failure is one event, and a drag over the chart chooses the time for all
 
 test('a time that is chosen by a word stays on the next page', async () => {
   const page = await shop.tab('events');
-  await page.getByRole('button', { name: 'Other time' }).click();
+  await page.getByRole('button', { name: 'Custom range' }).click();
   await page.getByRole('button', { name: 'Yesterday' }).click();
   const chosen = page.getByRole('button', { name: /00:00 – .*00:00/ });
   await chosen.waitFor();
   await page.getByRole('link', { name: 'Overview' }).first().click();
-  await page.getByRole('link', { name: 'What has changed in this time' }).waitFor();
+  await page.getByRole('link', { name: 'Events in this period' }).waitFor();
   await chosen.waitFor();
 });
 
@@ -120,7 +120,7 @@ test('a token that may read one service takes five clicks, and works', async () 
   await page.getByText('Read the service orders-api', { exact: true }).waitFor();
   await page.getByRole('button', { name: 'Use in this tab' }).click();
   await page.getByRole('link', { name: 'Overview' }).first().click();
-  await page.getByRole('heading', { name: 'orders-api is reduced.' }).waitFor();
+  await page.getByRole('heading', { name: 'orders-api is degraded.' }).waitFor();
   await page.locator('article').getByRole('link', { name: 'orders-api' }).click();
   await page.getByRole('link', { name: /^Instances/ }).click();
   await rows(page).nth(4).waitFor();
@@ -174,7 +174,7 @@ test('a rack that fails is one line', async () => {
   await shop.call('PUT /v1/txn', operations);
   const page = await shop.tab('overview');
   await page.getByRole('heading', { name: /^30 nodes are down/ }).waitFor();
-  const rack = cause(page, 'All in rack r7, and no node there answers.');
+  const rack = cause(page, 'All in rack r7, and every node there is down.');
   await rack.getByRole('link', { name: '30 nodes are down' }).click();
   await page.waitForURL(/rack%3Ar7/);
   await rows(page).first().getByText('ip-10-20-0-210', { exact: true }).waitFor();
@@ -193,7 +193,7 @@ test('when the agent goes, what is known stays, and pages open that nobody has o
   await shop.killAgent();
   await page.getByText(/No connection for \d+ s/).waitFor();
   await page.getByRole('link', { name: 'Key/value' }).first().click();
-  await page.getByText('The agent does not respond').first().waitFor();
+  await page.getByText('The agent is not responding').first().waitFor();
   await page.getByRole('link', { name: 'Nodes' }).first().click();
   await page.getByText('ip-10-20-0-210', { exact: true }).first().waitFor();
   await page.getByRole('link', { name: 'Services' }).first().click();

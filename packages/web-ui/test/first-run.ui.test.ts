@@ -35,7 +35,7 @@ test('a new cluster: the command that the page shows registers a service, and th
   const command = await pasted(page);
   await promisify(execFile)('sh', ['-c', command]);
   await page.locator('[data-row]', { hasText: 'web' }).getByRole('img', { name: 'passing', exact: true }).waitFor();
-  await overview.getByRole('heading', { name: 'All is well.' }).waitFor();
+  await overview.getByRole('heading', { name: 'All services are healthy.' }).waitFor();
 });
 
 test('pages without a feature behind them are left out', async () => {
@@ -46,5 +46,5 @@ test('pages without a feature behind them are left out', async () => {
   expect(known).toEqual(expect.arrayContaining(['Services', 'Nodes', 'Key/value', 'Raft', 'Gossip', 'Check timeline']));
   for (const name of ['Intentions', 'Peers', 'Access', 'Topology', 'Routing']) expect(known).not.toContain(name);
   await page.goto(`${servers.url(0)}/ui/dc1/peers`);
-  await page.getByText('There is no such page').waitFor();
+  await page.getByText('Page not found').waitFor();
 });

@@ -20,7 +20,7 @@ test('the first token is created, shown once and used', async () => {
   await page.getByRole('button', { name: 'Create the bootstrap token' }).click();
   const secret = await page.locator('pre').textContent();
   expect(secret).toMatch(/^[0-9a-f-]{36}$/);
-  await page.getByRole('button', { name: 'I have kept it' }).click();
+  await page.getByRole('button', { name: 'I have saved it' }).click();
   await page.getByRole('button', { name: /^Token Bootstrap Token/ }).waitFor();
   const answer = await fetch(`${servers.url(0)}/v1/acl/tokens`, { headers: { 'X-Consul-Token': secret! } });
   expect(answer.status).toBe(200);

@@ -27,7 +27,7 @@ test('a folder gets a schema; a value that breaks it is refused with the place a
   await shop.call('PUT /v1/kv/shop/pools/db', { pool: 5 });
   const page = await shop.tab('kv/shop/pools/', 'management');
   await choose(page, 'Rules…');
-  await page.getByText('No rule is about these keys.').waitFor();
+  await page.getByText('No rule applies to these keys.').waitFor();
   await button(page, 'New rule').click();
   await page.getByRole('dialog').getByLabel('Name').fill('pools');
   await confirm(page, 'Next');
@@ -77,9 +77,9 @@ test('a value that only some clients have is shown, and given to all', async () 
   await page.getByText('canary started for ring=canary').waitFor();
   await page.getByRole('status').getByRole('button', { name: 'Compare' }).click();
   await page.getByText('No node matches.').waitFor();
-  await button(page, 'Give it to all').click();
-  await confirm(page, 'Give it to all');
-  await told(page, 'All clients have it');
+  await button(page, 'Release to all').click();
+  await confirm(page, 'Release to all');
+  await told(page, 'Released to all clients');
   expect(await valueOf('shop/batch')).toEqual({ size: 2 });
 });
 

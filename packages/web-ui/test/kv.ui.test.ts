@@ -76,7 +76,7 @@ test('flags above 2^53, bytes that are no text and line ends stay as they are', 
   await page.getByText(`Flags ${flags}`).waitFor();
   await page.getByText('00 01').waitFor();
   await write(page, '00 ff 0');
-  await page.getByText('Not pairs of the digits').waitFor();
+  await page.getByText('Not hexadecimal').waitFor();
   await page.keyboard.type('a');
   await button(page, 'Save').click();
   await told(page, /Saved/);
@@ -163,14 +163,14 @@ test('a folder: deleted, undone, and restored to a moment with a preview', async
   await page.getByRole('dialog').getByText('Restored').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
   await page.locator('[data-row]').nth(1).waitFor();
-  await choose(page, 'Restore to a moment…');
+  await choose(page, 'Restore to a point in time…');
   await page.getByLabel('How long ago, a time, or a revision').fill(String(ModifyIndex));
   await page.getByRole('list', { name: 'What will happen' }).getByText('shop/stock/b').waitFor();
   await button(page, 'Restore 1 key').click();
   await told(page, 'Restored 1 key');
   expect([await valueOf('shop/stock/a'), await valueOf('shop/stock/b')]).toEqual(['1', '1']);
   // A day ago there was no such folder.
-  await choose(page, 'Restore to a moment…');
+  await choose(page, 'Restore to a point in time…');
   await button(page, '1 day ago').click();
   await button(page, 'Delete 2 keys').waitFor();
 });

@@ -65,7 +65,7 @@ test('without a leader the page says so; afterwards it goes on and has missed no
   const context = await browser.window();
   const overview = await context.newPage();
   await overview.goto(`${servers.url(here)}/ui/dc1/overview`);
-  await overview.getByText('one server may fail').waitFor();
+  await overview.getByText('Failure tolerance: 1 server').waitFor();
   const list = await context.newPage();
   await list.goto(`${servers.url(here)}/ui/dc1/services?filter=after`);
   await list.getByText('No services yet').waitFor();
@@ -78,7 +78,7 @@ test('without a leader the page says so; afterwards it goes on and has missed no
 
   await overview.bringToFront();
   await servers.kill(other);
-  await overview.getByRole('heading', { name: 'No server leads: writes wait.' }).waitFor();
+  await overview.getByRole('heading', { name: 'The cluster has no leader.' }).waitFor();
   await overview
     .getByText(/\d s old/)
     .first()
@@ -87,13 +87,13 @@ test('without a leader the page says so; afterwards it goes on and has missed no
   // Pages that are opened now have what was known.
   const timeline = await context.newPage();
   await timeline.goto(`${servers.url(here)}/ui/dc1/services/after-3/timeline`);
-  await timeline.getByText('What the checks said').waitFor();
+  await timeline.getByText('Check output').waitFor();
   await timeline.close();
 
   servers.start(leader);
   servers.start(other);
   await servers.register(here, 'after-all');
-  await overview.getByText('one server may fail').waitFor();
+  await overview.getByText('Failure tolerance: 1 server').waitFor();
   await list.bringToFront();
   await list.locator('[data-row]', { hasText: 'after-all' }).waitFor();
   expect(await list.locator('[data-row]').count()).toBe(CHANGES + 1);

@@ -20,11 +20,11 @@ test('a service appears without reload; when its check fails, everything tells i
   await register('newcomer', 'passing');
   const row = list.locator('[data-row]', { hasText: 'newcomer' });
   await row.getByRole('img', { name: 'passing', exact: true }).waitFor();
-  await overview.getByText('two services are reduced').waitFor();
+  await overview.getByText('two services are degraded').waitFor();
   await register('newcomer', 'critical');
   await row.getByRole('img', { name: 'critical', exact: true }).waitFor();
   await row.getByText('it burns').waitFor();
-  await overview.getByText('one service is out, and two are reduced').waitFor();
+  await overview.getByText('one service is down, and two are degraded').waitFor();
   await list.getByRole('status').getByText('newcomer is critical').waitFor({ state: 'attached' });
   await list.locator('header nav a', { hasText: 'Services' }).getByText('3 critical').first().waitFor();
   await shop.call('PUT /v1/catalog/deregister', { Node: 'worker-02', ServiceID: 'new-1' });

@@ -19,8 +19,8 @@ test('several nodes are drained together and used again', async () => {
   const page = await shop.tab('nodes', 'management');
   const names = ['worker-04', 'worker-09'];
   expect(await inUse('payments', names)).toBe(2);
-  for (const name of names) await page.getByLabel(`Choose ${name}`).check();
-  await page.getByText('2 nodes chosen').waitFor();
+  for (const name of names) await page.getByLabel(`Select ${name}`).check();
+  await page.getByText('2 nodes selected').waitFor();
   await page.getByRole('button', { name: 'Drain', exact: true }).click();
   await page.getByLabel('Reason').fill('new disks');
   await confirm(page, 'Drain');
@@ -29,7 +29,7 @@ test('several nodes are drained together and used again', async () => {
   await page.getByRole('button', { name: 'Maintenance' }).first().click();
   await row(page, 'worker-09').waitFor();
   expect(await page.locator('[data-row]').count()).toBe(2);
-  await page.getByLabel('Choose all').check();
+  await page.getByLabel('Select all').check();
   await page.getByRole('button', { name: 'Return to service' }).click();
   await confirm(page, 'Return to service');
   await page.getByText('No node matches.').waitFor();
@@ -38,10 +38,10 @@ test('several nodes are drained together and used again', async () => {
 
 test('a failed node tells how that came to be known, and is removed for good', async () => {
   const page = await shop.tab('nodes/worker-17', 'management');
-  await page.getByText('How we know').waitFor();
+  await page.getByText('How the failure was detected').waitFor();
   await page.getByText('Node answers: no answer to 3 pings · passing for').waitFor();
   await row(page, 'payments-db-2').getByText('2 of 2 passing').waitFor();
-  await page.getByRole('button', { name: 'Remove for good' }).click();
+  await page.getByRole('button', { name: 'Deregister' }).click();
   await confirm(page, 'Remove');
   await page.waitForURL(/\/nodes$/);
   await row(page, 'worker-17').waitFor({ state: 'detached' });
@@ -91,15 +91,15 @@ test('a service is registered, put into maintenance with others, and removed', a
   await page.getByLabel('Port').fill('8080');
   await confirm(page, 'Register');
   await row(page, 'queue-viewer').waitFor();
-  await page.getByLabel('Choose all').check();
-  await page.getByRole('region', { name: 'Chosen services' }).getByRole('button', { name: 'Maintenance' }).click();
+  await page.getByLabel('Select all').check();
+  await page.getByRole('region', { name: 'Selected services' }).getByRole('button', { name: 'Maintenance' }).click();
   await page.getByLabel('Reason').fill('moving house');
   await confirm(page, 'Start maintenance');
   await page.getByText('moving house').nth(1).waitFor();
   expect(await shop.call('GET /v1/health/service/queue?passing')).toEqual([]);
   await row(page, 'queue-viewer').getByRole('link').focus();
   await page.keyboard.press('x');
-  await page.getByText('1 service chosen').waitFor();
+  await page.getByText('1 service selected').waitFor();
   await page.getByRole('button', { name: 'Remove' }).click();
   await confirm(page, 'Remove');
   await row(page, 'queue-viewer').waitFor({ state: 'detached' });

@@ -12,7 +12,7 @@ test('the servers, how writes go, and a snapshot that can be restored', async ()
   await page.locator('[data-row]', { hasText: 'leader' }).getByText('up to date').waitFor();
   await page.locator('[data-row]', { hasText: 'leader' }).getByText('zone a').waitFor();
   await shop.call('PUT /v1/kv/shop/x', 'x');
-  for (const title of ['Commit time, 99 %', 'Disk sync, 99 %'])
+  for (const title of ['Commit time, p99', 'Disk sync, p99'])
     await page
       .locator('section', { has: page.getByRole('heading', { name: title }) })
       .getByText(/^\d[\d.,]* ms$/)

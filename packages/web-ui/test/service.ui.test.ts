@@ -85,7 +85,7 @@ test('an instance that rests with its node is not used again alone, and the page
   await button(page, 'Return to service').click();
   await page.getByRole('dialog').getByText('worker-30').waitFor();
   await confirm(page, 'Return to service');
-  await page.getByText('worker-30 is still out of use: end that at the node').waitFor();
+  await page.getByText('worker-30 is still out of service: end that on the node’s page').waitFor();
   await shop.call('DELETE /v1/catalog/node/worker-30');
 });
 
@@ -166,7 +166,9 @@ test('when most instances fail, the pages say that answers keep them', async () 
   await register('critical');
   await row(list, service).getByText('protected').waitFor();
   const page = await shop.tab(`services/${service}/instances`);
-  await page.getByText('0 of 3 instances passing. Too few are healthy, so responses keep 3 that are not.').waitFor();
+  await page
+    .getByText('0 of 3 instances passing. Too few instances are healthy, so responses keep 3 that are not.')
+    .waitFor();
   await row(page, `${service}-1`).getByText('up: no route (protected)').waitFor();
   await page.getByRole('link', { name: 'Responses', exact: true }).click();
   await row(page, `${service}-1`)

@@ -8,7 +8,7 @@ withBrowser('the web UI shows the cluster and follows it', async () => {
   const shop = await Shop.open();
   try {
     const page = await shop.tab('overview');
-    await page.getByText('One node is down, and two services are reduced.').waitFor();
+    await page.getByText('One node is down, and two services are degraded.').waitFor();
     await page
       .getByRole('link', { name: /^Services/ })
       .first()

@@ -93,7 +93,7 @@ test('a refusal of the identity provider is told', async () => {
   isRefusing = true;
   const page = await shop.tab('sign-in?method=sso', 'none');
   await page.getByRole('button', { name: 'Continue with single sign-on' }).click();
-  await page.getByText('The identity provider has refused: access_denied').waitFor();
+  await page.getByText('The identity provider refused the login: access_denied').waitFor();
   await page.getByRole('link', { name: 'Try again' }).click();
   await page.getByRole('heading', { name: 'Sign in to eu-central' }).waitFor();
 });

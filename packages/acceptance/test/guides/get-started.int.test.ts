@@ -78,10 +78,10 @@ describe.each(Object.entries(INSTALLATIONS))('with %s', (_, install) => {
     expect(await web.run(`curl -s -X PUT ${API}/v1/kv/color`)).toContain('Permission denied');
     await prints(web, 'cat /var/log/tribune/audit.json', /\/v1\/kv\/color/);
     expect(await first.run('tribune info')).toMatch(/encrypted = true/);
-    expect(await first.run('tribune snapshot restore backup.snap')).toContain('Restored');
     await web.run(inBackground('prometheus --config.file=scrape.yaml'));
     const query = 'promtool query instant http://127.0.0.1:9090';
     await prints(web, `${query} 'sum(up)'`, /=> 3 /);
+    expect(await first.run('tribune snapshot restore backup.snap')).toContain('Restored');
   });
 });
 

@@ -15,6 +15,7 @@ const instanceHealthMembers = {
       {
         Address: schema.described('Of the instance, in lists of services', string),
         Instances: schema.described('How many instances say the same, apart from numbers', integer),
+        IsSidecar: schema.described('The instance is healthier than its sidecar proxy, whose checks say more', boolean),
       },
     ),
   ),

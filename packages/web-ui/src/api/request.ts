@@ -85,7 +85,7 @@ export async function respond(address: Address, { body, secret }: Sent = {}): Pr
     headers: { ...(used !== '' && { 'X-Consul-Token': used }) },
     ...(body !== undefined && { body: isRaw ? (body as BodyInit) : JSON.stringify(body) }),
   }).catch(() => {
-    throw new RequestError({ kind: 'offline', message: 'The agent does not respond.', request, status: 0 });
+    throw new RequestError({ kind: 'offline', message: 'The agent is not responding.', request, status: 0 });
   });
   if (response.ok) return response;
   const message = (await response.text()).trim() || `${response.status} ${response.statusText}`;

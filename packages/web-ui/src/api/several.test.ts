@@ -11,7 +11,7 @@ test('a refusal does not stop the others, and is told', async () => {
     if (item % 2 === 0) throw new Error('not permitted');
     done.push(item);
   };
-  await expect(several([1, 2, 3, 4, 5], act)).rejects.toThrow('2 of 5 have failed: not permitted');
+  await expect(several([1, 2, 3, 4, 5], act)).rejects.toThrow('2 of 5 failed: not permitted');
   expect(done).toEqual([1, 3, 5]);
   await expect(several([2], act)).rejects.toThrow(/^not permitted$/);
 });

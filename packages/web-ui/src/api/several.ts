@@ -22,5 +22,5 @@ export async function several<Item, Result>(
   const [first] = failures;
   if (items.length === 1) throw first;
   const reason = first instanceof Error ? first.message : String(first);
-  throw new Error(`${failures.length} of ${items.length} have failed: ${reason}`);
+  throw new Error(`${failures.length} of ${items.length} failed: ${reason}`);
 }

@@ -34,7 +34,7 @@ export const reasonOf = ({ Reason }: { readonly Reason?: Reason }): string =>
 export const failureOf = ({ Reason }: { readonly Reason?: Reason }): FailureText =>
   failureText(Reason?.Output || (Reason?.Name ?? ''), [Reason?.Address ?? '', Reason?.Node ?? '']);
 
-/** Nothing of a critical service is in use: it is not only reduced. */
+/** Nothing of a critical service is in use: it is down, not only degraded. */
 export const isOut = ({ Instances, Protected }: ServiceRow): boolean =>
   Instances !== undefined && Instances.Critical > 0 && Instances.Passing + Instances.Warning === 0 && !Protected;
 
@@ -43,3 +43,12 @@ export const isFirstRun = (services: readonly ServiceRow[]): boolean => services
 
 /** A proxy is part of its service, as in Consul's UI. Every list and count of services leaves it out. */
 export const isListed = ({ Kind }: ServiceRow): boolean => Kind !== 'connect-proxy';
+
+/** The server says only that a sidecar fails. If the token may read the proxy, the row of that has the reason. */
+export function withSidecarReasons(rows: readonly ServiceRow[]): readonly ServiceRow[] {
+  const proxies = new Map(rows.filter((row) => !isListed(row)).map((row) => [row.Name, row]));
+  return rows.map((row) => {
+    const reason = row.Reason?.IsSidecar && reasonOf(proxies.get(`${row.Name}-sidecar-proxy`) ?? {});
+    return reason ? { ...row, Reason: { ...row.Reason!, Output: `Sidecar proxy: ${reason}` } } : row;
+  });
+}

@@ -35,7 +35,7 @@ export function Button(props: ButtonProps) {
     autofocus,
     opens,
   } = props;
-  const reason = isOff || (writes && connection.value === 'lost' ? 'The agent does not respond.' : undefined);
+  const reason = isOff || (writes && connection.value === 'lost' ? 'The agent is not responding.' : undefined);
   return (
     <button
       type={type}

@@ -38,7 +38,7 @@ export function Denied({ problem }: { readonly problem: Problem }) {
       />
       {permission && (
         <>
-          <h3>To get in</h3>
+          <h3>To get access</h3>
           <p>Send this rule to somebody who may write policies:</p>
           <Command text={ruleFor(permission)} />
         </>

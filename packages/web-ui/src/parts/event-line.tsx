@@ -1,7 +1,9 @@
 import type { AnswerTo } from '../api/request';
 import { reasonText } from '../live/failure-text';
+import { shortNode } from '../live/node-names';
+import { LEASED_NODE } from '../pages/service/instance';
 import { settings } from '../settings';
-import { href } from '../shell/router';
+import { hrefInNamespace, tenant } from '../shell/router';
 import styles from './event-line.module.css';
 import { Icon, type IconName } from './icon';
 import { Clock } from './time';
@@ -33,7 +35,8 @@ const MESH_ENTRY = /^(proxy-defaults|mesh|exported-services|jwt-provider)$/;
 const LIMIT_ENTRY = /^(control-plane-request-limit|rate-limit)$/;
 
 /** What an event is about, with the page that shows the difference. */
-export function subjectOf({ Kind, Subject, Name, Revision, Time, Step }: EventRow): Subject {
+export function subjectOf({ Kind, Subject, Name, Revision, Time, Step, Namespace }: EventRow): Subject {
+  const href = (...parts: string[]): string => hrefInNamespace(Namespace, ...parts);
   const slash = Subject.indexOf('/');
   const [kind, name] = [Subject.slice(0, slash), Subject.slice(slash + 1)];
   const difference = `view=compare&change=${Revision}`;
@@ -46,10 +49,12 @@ export function subjectOf({ Kind, Subject, Name, Revision, Time, Step }: EventRo
   if (Kind === 'session')
     return {
       name: `session ${[Name, 'on', name].filter(Boolean).join(' ')}`,
-      icon: 'kv',
+      icon: 'sessions',
       to: href('nodes', name, 'lock-sessions'),
     };
   if (kind === 'node') return { name, icon: 'nodes', to: href('nodes', name) };
+  if (kind === 'prepared-query')
+    return { name: `prepared query ${Name || name}`, icon: 'queries', to: href('queries') };
   if (Subject === SAVED_SNAPSHOT) return { name: 'snapshot', icon: 'file', to: href('raft') };
   if (SERVICE_ENTRY.test(kind) && settings.connect) {
     const to = `${href('services', name, 'routing')}?entry=${kind}&${difference}`;
@@ -79,9 +84,19 @@ function momentQuery(time: string): string {
   return `span=${span}&at=${encodeURIComponent(time)}`;
 }
 
+/** `instance api-3 on worker-2`, or '' unless the event concerns one instance of a service. */
+function instanceText({ Subject, ServiceID, Node }: EventRow): string {
+  if (!ServiceID || !Subject.startsWith('service/')) return '';
+  const id = Subject === `service/${ServiceID}` ? '' : ` ${ServiceID}`;
+  return `instance${id}${Node && Node !== LEASED_NODE ? ` on ${shortNode(Node)}` : ''}`;
+}
+
 /** An event in one line: when, what, what happened, by whom and why. */
 export function EventLine({ event }: { readonly event: EventRow }) {
   const { name, icon, to } = subjectOf(event);
+  // A node belongs to no namespace.
+  const isElsewhere = icon !== 'nodes' && event.Namespace && event.Namespace !== tenant.value.namespace;
+  const place = [isElsewhere && `in ${event.Namespace}`, instanceText(event)].filter(Boolean).join(', ');
   const note = event.Message || reasonText(event.Output ?? '');
   return (
     <li class={styles.event}>
@@ -95,6 +110,7 @@ export function EventLine({ event }: { readonly event: EventRow }) {
         ) : (
           <b>{name}</b>
         )}{' '}
+        {place && <span class="quiet">{place} </span>}
         {event.Action}
         {event.Author.Description && <span class="quiet"> by {event.Author.Description}</span>}
         {note && (

@@ -88,7 +88,7 @@ export function List<Item>(props: ListProps<Item>) {
       </div>
       {isOld && (
         <button type="button" class={styles.old} onClick={sortAgain}>
-          Order changed. Sort again
+          The order has changed. Sort again
         </button>
       )}
       <div

@@ -43,7 +43,7 @@ export function NamePicker({ label, chosen, onChange, names, isOpen = false, pla
         onInput={setText}
         placeholder={placeholder}
         suggestions={names.filter((name) => !chosen.includes(name))}
-        problem={isUnknown ? 'There is none with this name.' : undefined}
+        problem={isUnknown ? 'Nothing has this name.' : undefined}
       />
       {chosen.length > 0 && (
         <ul class={styles.chosen} aria-label={label}>

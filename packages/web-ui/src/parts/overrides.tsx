@@ -11,7 +11,7 @@ import { Field } from './field';
 /** Null: as the agent says. */
 export type Override = BodyTo<'PUT /v1/catalog/instance/{node}/{service}'>;
 
-const USE_AGAIN = 'This ends maintenance and drain. Requests come as soon as the checks pass.';
+const USE_AGAIN = 'This ends maintenance and drain. Traffic returns as soon as the checks pass.';
 
 /** What an operator can override for instances, services and nodes: the question, and what is told afterwards. */
 const KINDS = {
@@ -45,7 +45,7 @@ interface Kind {
 }
 
 const FIELDS = {
-  Reason: { label: 'Reason', placeholder: 'Others see it', autofocus: true },
+  Reason: { label: 'Reason', placeholder: 'Shown to others', autofocus: true },
   DrainUntil: { label: 'Ends after', placeholder: '30m; empty: when you end it' },
 } as const;
 
@@ -125,5 +125,5 @@ const TextField = ({ field, value }: TextFieldProps) => (
 /** Why overrides are off; undefined if they are not. */
 export const whyOff = (resource: 'node' | 'service', names: readonly string[]): string | undefined =>
   connection.value === 'lost'
-    ? 'The agent does not respond.'
+    ? 'The agent is not responding.'
     : names.map((name) => missing(resource, 'write', name)).find((reason) => reason !== false) || undefined;

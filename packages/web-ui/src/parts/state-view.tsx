@@ -77,8 +77,8 @@ const TITLES = {
   token: 'This token is not valid',
   missing: 'Not found',
   conflict: 'Somebody else has changed this',
-  offline: 'The agent does not respond',
-  failed: 'The server has responded with an error',
+  offline: 'The agent is not responding',
+  failed: 'The server returned an error',
 } as const;
 
 /** Shows an answer when it is there, and until then why it is not. */

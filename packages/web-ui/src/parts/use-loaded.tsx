@@ -40,8 +40,8 @@ export function Loaded<Module extends object>({ load, name, children }: LoadedPr
 }
 
 export const CannotBeLoaded = () => (
-  <Empty title="This cannot be loaded now">
-    <p>The agent does not respond. Everything that was open before is still here.</p>
+  <Empty title="This page could not be loaded">
+    <p>The agent is not responding. Everything that was open before is still here.</p>
     <Button onClick={() => history.back()}>Go back</Button>
   </Empty>
 );

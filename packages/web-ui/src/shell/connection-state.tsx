@@ -8,7 +8,7 @@ export function ConnectionState() {
   return (
     <p
       class={isLive ? styles.live : styles.late}
-      title={`${isLive ? 'Everything on this page is current' : 'The agent does not respond'}${revision.value > 0 ? `: revision ${count(revision.value)}` : ''}`}
+      title={`${isLive ? 'Everything on this page is current' : 'The agent is not responding'}${revision.value > 0 ? `: revision ${count(revision.value)}` : ''}`}
     >
       <i />
       <span>{isLive ? 'Live' : `${Math.round(ageMs.value / 1000)} s old`}</span>

@@ -9,7 +9,7 @@ const GENERAL: readonly (readonly [keys: string, title: string])[] = [
   ['/', 'Filter this list'],
   ['J K', 'Next or previous row'],
   ['Enter', 'Open'],
-  ['T', 'Light or dark'],
+  ['T', 'Switch theme'],
   ['?', 'This list'],
 ];
 
@@ -39,7 +39,7 @@ function Open() {
       </dl>
       <footer>
         <label>
-          <input type="checkbox" checked={hasLetters.value} onChange={switchLetters} /> Single letters
+          <input type="checkbox" checked={hasLetters.value} onChange={switchLetters} /> Single-letter shortcuts
         </label>
         <Button autofocus onClick={() => dialog.current!.close()}>
           Close

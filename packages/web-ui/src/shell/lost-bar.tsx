@@ -26,8 +26,7 @@ export function LostBar() {
     <p class={styles.bar} role="alert">
       <Health state="warning" isSilent />
       <span>
-        No connection for {spanText(ageMs.value)}. This is how things were at {clockText(currentAt.value)}. Trying
-        again.
+        No connection for {spanText(ageMs.value)}. This is the state as of {clockText(currentAt.value)}. Trying again.
       </span>
       <button type="button" onClick={reconnect}>
         Try now

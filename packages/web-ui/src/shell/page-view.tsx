@@ -29,8 +29,8 @@ export function PageView() {
 }
 
 const NotFound = () => (
-  <Empty title="There is no such page">
-    <p>The address may be of another version, or of a feature that this agent does not have.</p>
+  <Empty title="Page not found">
+    <p>The address may belong to another version, or to a feature that this agent does not have.</p>
   </Empty>
 );
 
@@ -44,11 +44,11 @@ class Guard extends Component<{ readonly children: ComponentChildren }, { readon
     const { error } = this.state;
     if (!error) return this.props.children;
     return (
-      <Empty title="This page has failed">
+      <Empty title="Something went wrong on this page">
         <p>{error.message}</p>
         <p>
           <a href={location.href} target="_self">
-            Load it again
+            Reload the page
           </a>
         </p>
       </Empty>

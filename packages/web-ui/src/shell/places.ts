@@ -28,6 +28,8 @@ const ALL: readonly Omit<Place, 'load'>[] = [
   { name: 'services', title: 'Services', icon: 'services', key: 's', group: 'work' },
   { name: 'nodes', title: 'Nodes', icon: 'nodes', key: 'n', group: 'work' },
   { name: 'kv', title: 'Key/value', icon: 'kv', key: 'k', group: 'work' },
+  { name: 'sessions', title: 'Sessions', icon: 'sessions', key: 'c', group: 'work' },
+  { name: 'queries', title: 'Prepared queries', icon: 'queries', key: 'q', group: 'work' },
   { name: 'approvals', title: 'Approvals', icon: 'approvals', key: 'v', group: 'work' },
   { name: 'intentions', title: 'Intentions', icon: 'intentions', key: 'i', group: 'work', needs: 'connect' },
   { name: 'events', title: 'Events', icon: 'events', key: 'e', group: 'work' },

@@ -103,7 +103,7 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
               look={REMOVING.test(question.verb) ? 'danger' : 'main'}
               type="submit"
               writes
-              isOff={isBusy && 'It is being done.'}
+              isOff={isBusy && 'In progress…'}
             >
               {question.verb}
             </Button>

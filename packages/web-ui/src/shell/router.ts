@@ -47,6 +47,10 @@ export const href = (...parts: string[]): string =>
     ? addressOf(contentPath, [datacenter.value, ...parts])
     : hrefIn(tenant.value, datacenter.value, ...parts);
 
+/** Returns the address of a page in a namespace of this partition. Without a namespace, it is that of this tab. */
+export const hrefInNamespace = (namespace: string | undefined, ...parts: string[]): string =>
+  hrefIn({ ...tenant.value, namespace: namespace || tenant.value.namespace }, datacenter.value, ...parts);
+
 /** The sign-in page, which leads back here. Unless the user has chosen another tenant, it leads to that of the new token. */
 export const signInHref = (): string => {
   const { pathname, search } = current.value;

@@ -1,16 +1,19 @@
 import type { AnswerTo } from '../api/request';
 import { withoutPort } from '../live/address-text';
-import { nodes, services } from '../live/tables';
+import type { ServiceRow } from '../live/rows';
+import { nodes } from '../live/tables';
 import { nodeState, serviceState } from '../live/row-state';
 import { Health } from '../parts/health';
 import { Icon } from '../parts/icon';
 import { counted } from '../parts/number';
 import { pageShortcuts } from './keyboard';
 import { places } from './places';
-import { href } from './router';
+import { href, hrefInNamespace, tenant } from './router';
 import type { SearchHit } from './search-hit';
 import { bestNames, hasWords, wordsOf } from './search-names';
 import { searchPlaces } from './search-places';
+import { serviceHref } from './service-href';
+import { nameSeenFrom } from './tenant';
 import { switchTheme } from './theme';
 
 type Found = AnswerTo<'GET /v1/search'>['Results'][number];
@@ -35,6 +38,7 @@ const hasKeys = (): boolean => !matchMedia('(pointer: coarse), (max-width: 820px
 /** @param objects what else has a name */
 export function foundGroups(
   text: string,
+  services: readonly ServiceRow[],
   results: readonly Found[] = [],
   objects: readonly Group[] = [],
 ): readonly Group[] {
@@ -48,7 +52,7 @@ export function foundGroups(
   const fitting = results.filter((result) => hasWords(textsOf(result), wordsOf(text)));
   const groups = [
     { title: 'Instances', hits: fitting.flatMap(instanceHit) },
-    { title: 'Services', hits: serviceHits(text) },
+    { title: 'Services', hits: serviceHits(services, text) },
     { title: 'Nodes', hits: nodeHits(text) },
     { title: 'Keys', hits: keyHits(fitting, 'Key') },
     { title: 'Inside values', hits: keyHits(fitting, 'Value') },
@@ -56,7 +60,7 @@ export function foundGroups(
     { title: 'Check outputs', hits: fitting.flatMap(outputHit) },
     ...objects,
     { title: 'Go to', hits: [...pages, ...placeHits(text)] },
-    { title: 'Do', hits: bestNames(actions(), text, ({ title }) => title) },
+    { title: 'Actions', hits: bestNames(actions(), text, ({ title }) => title) },
   ];
   return groups.filter(({ hits }) => hits.length > 0);
 }
@@ -64,12 +68,12 @@ export function foundGroups(
 const textsOf = ({ Service = '', ServiceID = '', Node = '', Key = '', Matches }: Found): string =>
   [Service, ServiceID, Node, Key, ...Matches.map(({ Line }) => Line)].join(' ');
 
-const serviceHits = (text: string): readonly SearchHit[] =>
-  bestNames(services.all(), text, ({ Name }) => Name).map((row) => ({
+const serviceHits = (services: readonly ServiceRow[], text: string): readonly SearchHit[] =>
+  bestNames(services, text, ({ Name }) => Name).map((row) => ({
     sign: <Health state={serviceState(row)} />,
     title: row.Name,
     note: counted(row.InstanceCount, 'instance'),
-    to: href('services', row.Name),
+    to: serviceHref(row.Name),
   }));
 
 const nodeHits = (text: string): readonly SearchHit[] =>
@@ -87,16 +91,20 @@ const placeHits = (text: string): readonly SearchHit[] =>
     to: to(),
   }));
 
+const inNamespace = (namespace: string | undefined, name: string): string =>
+  nameSeenFrom(tenant.value, name, { namespace });
+
 function keyHits(results: readonly Found[], field: 'Key' | 'Value'): readonly SearchHit[] {
-  return results.flatMap(({ Key = '', Matches }) => {
+  return results.flatMap(({ Key = '', Namespace, Matches }) => {
     const match = Key === '' ? undefined : Matches.find(({ Field }) => Field === field);
     if (!match) return [];
     const isName = field === 'Key';
+    const isElsewhere = inNamespace(Namespace, Key) !== Key;
     return {
       sign: <Icon name={isName ? 'file' : 'kv'} />,
       title: isName ? Key : match.Line.trim(),
-      note: isName ? undefined : Key,
-      to: href('kv', ...Key.split('/'), 'edit'),
+      note: [!isName && Key, isElsewhere && `in ${Namespace}`].filter(Boolean).join(' '),
+      to: hrefInNamespace(Namespace, 'kv', ...Key.split('/'), 'edit'),
     };
   });
 }
@@ -121,19 +129,25 @@ function outputHit(found: Found): readonly SearchHit[] {
   return [hitOf(found, `${from > 0 ? '…' : ''}${[...match.Line].slice(from).join('')}`)];
 }
 
-function hitOf({ Kind, Service = '', ServiceID = '', Node = '', Matches }: Found, title: string): SearchHit {
+function hitOf({ Kind, Service = '', ServiceID = '', Node = '', Namespace, Matches }: Found, title: string): SearchHit {
   if (Kind === 'node') return { sign: <Icon name="nodes" />, title, note: Node, to: href('nodes', Node) };
   if (Kind === 'service')
-    return { sign: <Icon name="services" />, title, note: Service, to: href('services', Service) };
-  const place = title === ServiceID ? Matches.find(({ Field }) => Field === 'Address')?.Line : ServiceID;
+    return {
+      sign: <Icon name="services" />,
+      title,
+      note: inNamespace(Namespace, Service),
+      to: hrefInNamespace(Namespace, 'services', Service),
+    };
+  const place =
+    title === ServiceID ? Matches.find(({ Field }) => Field === 'Address')?.Line : inNamespace(Namespace, ServiceID);
   return {
     sign: <Icon name="services" />,
     ...{ title, note: `${place} on ${Node}` },
-    to: href('services', Service, 'instances', Node, ServiceID),
+    to: hrefInNamespace(Namespace, 'services', Service, 'instances', Node, ServiceID),
   };
 }
 
 const actions = (): readonly SearchHit[] => [
   ...pageShortcuts.value.map(({ title, run }) => ({ sign: <Icon name="right" />, title, run })),
-  { sign: <Icon name="right" />, title: 'Light or dark', run: switchTheme },
+  { sign: <Icon name="right" />, title: 'Switch theme', run: switchTheme },
 ];

@@ -1,8 +1,9 @@
+import { allNamespaces } from '../live/all-services';
 import { useAnswer } from '../live/answers';
 import { isAllowed } from '../live/permissions';
 import { Icon } from '../parts/icon';
 import { settings } from '../settings';
-import { href } from './router';
+import { href, hrefInNamespace } from './router';
 import type { SearchHit } from './search-hit';
 import type { Group } from './search-groups';
 import { bestNames } from './search-names';
@@ -20,29 +21,33 @@ interface Named {
 export function useObjectGroups(text: string): readonly Group[] {
   const isAsked = text.length > 1;
   const maySeeAccess = isAsked && settings.acls && isAllowed('acl', 'read');
-  const tokens = useAnswer('GET /v1/acl/tokens', maySeeAccess ? {} : undefined, OPTIONS).value.data ?? [];
-  const policies = useAnswer('GET /v1/acl/policies', maySeeAccess ? {} : undefined, OPTIONS).value.data ?? [];
+  const tokens = useAnswer('GET /v1/acl/tokens', maySeeAccess ? allNamespaces() : undefined, OPTIONS).value.data ?? [];
+  const policies =
+    useAnswer('GET /v1/acl/policies', maySeeAccess ? allNamespaces() : undefined, OPTIONS).value.data ?? [];
   const mayHavePeers = isAsked && settings.peering && isAllowed('peering', 'read');
   const peers = useAnswer('GET /v1/peerings', mayHavePeers ? {} : undefined, OPTIONS).value.data ?? [];
-  const rules = useAnswer('GET /v1/connect/intentions', isAsked && settings.connect ? {} : undefined, OPTIONS).value
-    .data;
+  const rules = useAnswer(
+    'GET /v1/connect/intentions',
+    isAsked && settings.connect ? allNamespaces() : undefined,
+    OPTIONS,
+  ).value.data;
   if (!isAsked) return [];
   return [
     group(
       'Tokens',
       'access',
       text,
-      tokens.map(({ AccessorID, Description }) => ({
+      tokens.map(({ AccessorID, Description, Namespace }) => ({
         ...{ title: Description || `Token ${AccessorID}`, note: AccessorID.slice(0, 8) },
-        to: href('access', 'tokens', AccessorID),
+        to: hrefInNamespace(Namespace, 'access', 'tokens', AccessorID),
       })),
     ),
     group(
       'Policies',
       'file',
       text,
-      policies.map(({ ID, Name, Description }) => ({
-        ...{ title: Name, note: Description, to: href('access', 'policies', ID) },
+      policies.map(({ ID, Name, Description, Namespace }) => ({
+        ...{ title: Name, note: Description, to: hrefInNamespace(Namespace, 'access', 'policies', ID) },
       })),
     ),
     group(
@@ -55,9 +60,9 @@ export function useObjectGroups(text: string): readonly Group[] {
       'Intentions',
       'intentions',
       text,
-      (rules ?? []).map(({ SourceName, DestinationName, Action }) => ({
+      (rules ?? []).map(({ SourceName, DestinationName, DestinationNS, Action }) => ({
         ...{ title: `${SourceName} → ${DestinationName}`, note: Action || 'by request' },
-        to: `${href('intentions')}?${new URLSearchParams({ filter: `${SourceName} ${DestinationName}` })}`,
+        to: `${hrefInNamespace(DestinationNS, 'intentions')}?${new URLSearchParams({ filter: `${SourceName} ${DestinationName}` })}`,
       })),
     ),
   ];

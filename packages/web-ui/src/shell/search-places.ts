@@ -30,6 +30,7 @@ export const searchPlaces = (): readonly SearchPlace[] => [
   { title: 'Critical services', words: 'failed down out', to: () => `${href('services')}?status=critical` },
   { title: 'Nodes in maintenance', words: 'drain', to: () => `${href('nodes')}?status=maintenance` },
   { title: 'Nodes that are down', words: 'critical failed', to: () => `${href('nodes')}?status=critical` },
+  { title: 'Locks', words: 'leader election', to: to('sessions') },
   { title: 'Snapshots', words: 'backup', to: to('raft') },
   { title: 'Rate limits', words: 'rate 429 dry run', to: to('limits') },
   { title: 'MCP servers', words: 'ai', to: () => `${href('services')}?kind=mcp-server` },

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { allNamespaces, useAllServices } from '../live/all-services';
 import { useAnswer } from '../live/answers';
 import { Icon } from '../parts/icon';
 import { copyText } from '../parts/copy';
@@ -44,15 +45,16 @@ function Open() {
   /** Titles of the groups that are shown as a whole. */
   const [whole, setWhole] = useState<readonly string[]>([]);
   // Outputs have a request of their own: in a mass failure they would fill the page of results.
-  const query = { q: askedWord(asked), in: NOT_OUTPUTS, limit: RESULTS };
+  const query = { q: askedWord(asked), in: NOT_OUTPUTS, limit: RESULTS, ...allNamespaces() };
   const answer = useAnswer('GET /v1/search', asked === '' ? undefined : query, { everyMs: 60_000 });
-  const inOutputs = { q: asked, in: 'outputs', limit: RESULTS };
+  const inOutputs = { q: asked, in: 'outputs', limit: RESULTS, ...allNamespaces() };
   const outputs = useAnswer('GET /v1/search', asked === '' ? undefined : inOutputs, { everyMs: 60_000 }).value;
   const results = [...(answer.value.data?.Results ?? []), ...(outputs.data?.Results ?? [])];
-  const isAnswered = answer.value.data && (outputs.data ?? outputs.problem);
+  const services = useAllServices();
+  const isAnswered = answer.value.data && (outputs.data ?? outputs.problem) && services.isReady;
   const objects = useObjectGroups(asked);
   const isCurrent = asked === text.trim();
-  const found = foundGroups(text.trim(), isCurrent ? results : undefined, isCurrent ? objects : []);
+  const found = foundGroups(text.trim(), services.rows, isCurrent ? results : undefined, isCurrent ? objects : []);
   const groups = found.map((group) =>
     whole.includes(group.title) ? group : shortened(group, () => setWhole([...whole, group.title])),
   );
@@ -122,13 +124,13 @@ function Open() {
       </div>
       <footer>
         <span>
-          <kbd>↑</kbd> <kbd>↓</kbd> choose
+          <kbd>↑</kbd> <kbd>↓</kbd> select
         </span>
         <span>
           <kbd>Enter</kbd> open
         </span>
         <span>
-          <kbd>Ctrl Enter</kbd> copy its address
+          <kbd>Ctrl Enter</kbd> copy link
         </span>
       </footer>
     </dialog>

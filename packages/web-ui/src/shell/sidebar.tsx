@@ -1,5 +1,6 @@
 import { Icon } from '../parts/icon';
 import { settings } from '../settings';
+import { About } from './about';
 import { ConnectionState } from './connection-state';
 import { DatacenterMenu } from './datacenter-menu';
 import { PlaceLink } from './place-link';
@@ -35,11 +36,12 @@ export const Sidebar = () => (
         type="button"
         class={styles.theme}
         onClick={switchTheme}
-        aria-label="Light or dark"
-        title="Light or dark (T)"
+        aria-label="Switch theme"
+        title="Switch theme (T)"
       >
         <Icon name="theme" />
       </button>
+      <About class={styles.about} />
     </div>
   </header>
 );

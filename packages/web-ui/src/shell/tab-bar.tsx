@@ -1,4 +1,5 @@
 import { Menu } from '../parts/menu';
+import { ManualLink } from './about';
 import { PlaceLink } from './place-link';
 import { places } from './places';
 import styles from './tab-bar.module.css';
@@ -20,6 +21,7 @@ export const TabBar = () => (
           .map((place) => (
             <PlaceLink key={place.name} place={place} />
           ))}
+        <ManualLink />
       </Menu>
     </div>
   </nav>

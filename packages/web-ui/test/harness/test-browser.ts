@@ -42,7 +42,7 @@ interface BidiSession {
 
 /**
  * Firefox as it is published, driven by WebDriver BiDi. Playwright sets media features for each new window, which Firefox does not
- * know: `colorScheme` has no effect there, and motion is reduced for all windows. Of downloads it expects a name that Firefox
+ * know: `colorScheme` has no effect there, and motion is degraded for all windows. Of downloads it expects a name that Firefox
  * does not give.
  */
 async function launchFirefox(options: object): Promise<Browser> {

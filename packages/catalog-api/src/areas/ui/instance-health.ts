@@ -1,4 +1,4 @@
-import { isOverrideCheck, type CheckServiceNode, type HealthCheck } from '@tribune/model';
+import { isOverrideCheck, proxyDestinationId, type CheckServiceNode, type HealthCheck } from '@tribune/model';
 import { localName } from '@tribune/tenancy';
 
 const STATES = ['Passing', 'Maintenance', 'Warning', 'Critical'] as const;
@@ -11,40 +11,54 @@ interface Found {
   readonly state: State;
   /** The check that decides. */
   readonly check?: HealthCheck;
+  /** The check is that of the instance's sidecar proxy. */
+  readonly isSidecar?: true;
 }
 
 const rankOf = ({ state, check }: Found): number => STATES.indexOf(state) * 2 + (check?.serviceId ? 1 : 0);
 
-/** How many instances of a service are in each state, and what the worst check says. */
-export class InstanceHealth {
-  private readonly counts: Record<State, number> = { Passing: 0, Maintenance: 0, Warning: 0, Critical: 0 };
-  private worst: (Found & { readonly address: string }) | undefined;
-  /** How many say the same, by {@link saidBy}. */
-  private readonly alike = new Map<string, number>();
-  /** Unhealthy ones that answers keep. */
-  private kept = 0;
-
-  add({ node, service, checks }: CheckServiceNode): void {
-    if (service.isProtected) this.kept++;
-    const found = stateOf(checks);
-    this.counts[found.state]++;
-    if (found.check) this.count(saidBy(found.check));
-    if (found.check && (!this.worst || rankOf(found) > rankOf(this.worst)))
-      this.worst = { ...found, address: service.address || node.address };
+/** How many instances of a service are in each state, and what the worst check says. An instance is no healthier than its sidecar. */
+export function instanceHealthJson(
+  instances: readonly CheckServiceNode[],
+  proxies: readonly CheckServiceNode[],
+): object {
+  const sidecars = failingSidecars(proxies);
+  const counts: Record<State, number> = { Passing: 0, Maintenance: 0, Warning: 0, Critical: 0 };
+  const alike = new Map<string, number>();
+  let worst: (Found & { readonly address: string }) | undefined;
+  for (const { node, service, checks } of instances) {
+    const sidecar =
+      sidecars.size > 0 ? (sidecars.get(`${node.node}/${service.id}`) ?? sidecars.get(`${node.node}/`)) : undefined;
+    const found = withSidecar(stateOf(checks), sidecar);
+    counts[found.state]++;
+    if (!found.check) continue;
+    alike.set(saidBy(found.check), (alike.get(saidBy(found.check)) ?? 0) + 1);
+    if (!worst || rankOf(found) > rankOf(worst)) worst = { ...found, address: service.address || node.address };
   }
-
-  private count(text: string): void {
-    this.alike.set(text, (this.alike.get(text) ?? 0) + 1);
-  }
-
-  get json(): object {
-    const Reason = this.worst && {
-      ...reasonJson(this.worst.check!),
-      ...{ Address: this.worst.address, Instances: this.alike.get(saidBy(this.worst.check!)) },
-    };
-    return { Instances: this.counts, Protected: this.kept || undefined, Reason };
-  }
+  const Reason = worst && {
+    ...reasonJson(worst.check!),
+    ...{ Address: worst.address, Instances: alike.get(saidBy(worst.check!)), IsSidecar: worst.isSidecar },
+  };
+  const kept = instances.filter(({ service }) => service.isProtected).length;
+  return { Instances: counts, Protected: kept || undefined, Reason };
 }
+
+/** Returns them by node and instance ID. A proxy that names no instance has the empty ID, and stands for all on its node. */
+function failingSidecars(proxies: readonly CheckServiceNode[]): ReadonlyMap<string, Found> {
+  const failing = new Map<string, Found>();
+  for (const { node, service, checks } of proxies) {
+    const { state, check } = stateOf(checks.filter((one) => one.serviceId !== '' && !isOverrideCheck(one)));
+    const key = `${node.node}/${proxyDestinationId(service)}`;
+    if (!check || failing.get(key)?.state === 'Critical') continue;
+    // A token that may read the service need not be allowed to read its proxy, so only the status is passed on.
+    const output = state === 'Critical' ? 'The sidecar proxy is failing' : 'The sidecar proxy has a warning';
+    failing.set(key, { state, isSidecar: true, check: { ...check, checkId: '', name: 'Sidecar proxy', output } });
+  }
+  return failing;
+}
+
+const withSidecar = (own: Found, sidecar: Found | undefined): Found =>
+  sidecar && own.state !== 'Maintenance' && STATES.indexOf(sidecar.state) > STATES.indexOf(own.state) ? sidecar : own;
 
 /** The status and text of a check without numbers: addresses and times differ between instances that fail together. */
 const saidBy = ({ status, output }: HealthCheck): string =>

@@ -7,7 +7,7 @@ import {
   type JsonObject,
 } from '@tribune/model';
 import { localName, tenantOf, type StoredName } from '@tribune/tenancy';
-import { InstanceHealth } from './instance-health';
+import { instanceHealthJson } from './instance-health';
 import { tenantJson } from '../../http/tenant-json';
 
 /** All instances of a service as one row of the web UI, with the checks of the proxies in front of them. */
@@ -26,13 +26,14 @@ export class ServiceSummary {
   readonly checks = new Set<HealthCheck>();
   /** Under which a gateway serves it. */
   readonly addresses = new Set<string>();
-  readonly health = new InstanceHealth();
+  readonly rows: CheckServiceNode[] = [];
+  readonly proxyRows: CheckServiceNode[] = [];
 
   constructor(readonly name: StoredName) {}
 
   add(row: CheckServiceNode): void {
     const { node, service, checks } = row;
-    this.health.add(row);
+    this.rows.push(row);
     this.kind = service.kind;
     this.aiRole ||= service.meta?.[AI_ROLE_KEY] ?? '';
     this.datacenter = node.datacenter;
@@ -45,7 +46,9 @@ export class ServiceSummary {
     for (const check of checks) this.checks.add(check);
   }
 
-  addProxy({ service, checks }: CheckServiceNode): void {
+  addProxy(row: CheckServiceNode): void {
+    const { service, checks } = row;
+    this.proxyRows.push(row);
     this.proxies++;
     if (isTransparent(service.proxy)) this.transparentProxies++;
     for (const check of checks) this.checks.add(check);
@@ -102,8 +105,8 @@ export function summaryJson(summary: ServiceSummary, hasTenants: boolean, linked
 }
 
 /** What Consul's summaries lack. */
-export const additionsJson = ({ health, aiRole }: ServiceSummary): object => ({
-  ...health.json,
+export const additionsJson = ({ rows, proxyRows, aiRole }: ServiceSummary): object => ({
+  ...instanceHealthJson(rows, proxyRows),
   AIRole: aiRole || undefined,
 });
 

@@ -1,9 +1,12 @@
+import { BUILD } from '@tribune/platform';
 import type { Tenancy } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 
 /** What the pages know before their first request. Nothing secret: everybody can read it. */
 export interface PageSettings {
   readonly version: string;
+  /** Tribune's own version. */
+  readonly build: string;
   readonly datacenter: string;
   readonly primaryDatacenter: string;
   readonly domain: string;
@@ -22,6 +25,7 @@ export function pageSettings(options: CatalogApiOptions, acls: boolean, tenancy:
   const { datacenter, version, dnsDomains, connect, peering, ui } = options;
   return {
     version,
+    build: BUILD.version,
     datacenter,
     primaryDatacenter: options.primaryDatacenter ?? datacenter,
     domain: dnsDomains[0] ?? 'consul',

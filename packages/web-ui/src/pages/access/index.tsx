@@ -35,8 +35,8 @@ const WithoutAcls = () => (
     <PageHead title="Access" />
     <Empty title="Access control is off">
       <p>
-        Everybody who reaches this cluster may read and change everything. To switch it on, set <code>acl.enabled</code>{' '}
-        in the configuration of all agents.
+        Everybody who reaches this cluster may read and change everything. To enable it, set <code>acl.enabled</code> in
+        the configuration of all agents.
       </p>
     </Empty>
   </>

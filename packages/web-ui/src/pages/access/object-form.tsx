@@ -74,9 +74,9 @@ function useSaving<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<
   const [isBusy, setBusy] = useState(false);
   const isOff =
     missing('acl', 'write') ||
-    (isBusy && 'It is being saved.') ||
+    (isBusy && 'Saving…') ||
     (draft.isOutdated && 'Decide first which changes to keep.') ||
-    (!isNew && !draft.isChanged && 'Nothing is changed.');
+    (!isNew && !draft.isChanged && 'Nothing has changed.');
   const save = async (): Promise<void> => {
     if (isOff) return;
     setBusy(true);
@@ -104,7 +104,8 @@ async function create<T extends Stored>(kind: ObjectViews<T>['kind'], { value, d
 async function update<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<T>): Promise<void> {
   const id = kind.idOf(draft.base);
   const now = await kind.read(id);
-  if (now.ModifyIndex > draft.base.ModifyIndex) throw new Error('Somebody else was faster. Nothing is saved yet.');
+  if (now.ModifyIndex > draft.base.ModifyIndex)
+    throw new Error('Somebody else changed it first. Your changes were not saved.');
   draft.saved(await kind.change(id, draft.value));
   say('Saved');
 }

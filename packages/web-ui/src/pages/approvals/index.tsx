@@ -16,7 +16,7 @@ import styles from './approvals.module.css';
 const SHOWN_MAX = 50;
 
 const VIEWS = [
-  { value: 'waiting', title: 'Waiting', states: ['waiting'], none: 'Nothing waits for an approval' },
+  { value: 'waiting', title: 'Waiting', states: ['waiting'], none: 'No change is waiting for approval' },
   { value: 'canaries', title: 'Canaries', states: ['staged'], none: 'No key has a canary value' },
   {
     value: 'ended',

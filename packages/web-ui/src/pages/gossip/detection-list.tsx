@@ -20,12 +20,12 @@ const SORT_VALUES = {
 export function DetectionList({ pool }: { readonly pool: 'lan' | 'wan' }) {
   const answer = useAnswer('GET /v1/operator/gossip/log', { wan: pool === 'wan' || undefined }, { everyMs: EVERY_MS });
   return (
-    <Section title="Joins, failures and suspicions" aside="since the start of this agent">
+    <Section title="Joins, failures and suspicions" aside="since this agent started">
       <Answered answer={answer.value}>
         {(steps) =>
           steps.length === 0 ? (
             <Empty>
-              <p>Nobody has joined, left or been suspected.</p>
+              <p>No member has joined, left or been suspected.</p>
             </Empty>
           ) : (
             <List

@@ -73,7 +73,7 @@ export function MemberList({ members, pool }: MemberListProps) {
 const askToLeave = ({ Name }: Member, pool: 'lan' | 'wan'): void =>
   ask({
     title: `Force ${Name} to leave?`,
-    text: 'Nobody waits for it any more, and its services are removed. If its agent still runs, it joins again.',
+    text: 'It is marked as left, and its services are removed. If its agent still runs, it joins again.',
     commands: () => [{ name: 'force-leave', flags: { prune: true, wan: pool === 'wan' }, args: [Name] }],
     verb: 'Force to leave',
     act: async () => {

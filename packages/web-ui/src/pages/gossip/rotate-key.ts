@@ -29,7 +29,7 @@ export function askToRotate(keyrings: readonly Keyring[]): void {
   const old = [...new Set(keyrings.flatMap(({ Keys }) => Object.keys(Keys)))];
   ask({
     title: 'Rotate the gossip key?',
-    text: 'All members get a new key, use it, and forget the old one. Agents that do not run now need the new key to join again.',
+    text: 'All members get a new key, use it, and forget the old one. Agents that are offline need the new key to join again.',
     facts: [['Members', String(Math.max(...keyrings.map(({ NumNodes }) => NumNodes)))]],
     commands: () => [
       ...['install', 'use'].map((step) => ({ name: 'keyring', flags: { [step]: key } })),

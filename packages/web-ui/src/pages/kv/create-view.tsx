@@ -38,7 +38,7 @@ export function CreateView({ folder }: { readonly folder: string }) {
   const [problem, setProblem] = useState('');
   const format = chosen ?? formatOf(key.value, new TextEncoder().encode(text.value));
   const fault = problemIn(text.value, format);
-  const isOff = missing('key', 'write', key.value) || (key.value === folder && folder === '' && 'It needs a name.');
+  const isOff = missing('key', 'write', key.value) || (key.value === folder && folder === '' && 'Enter a name.');
   const ownFolder = key.value.slice(0, key.value.lastIndexOf('/') + 1);
   const { NeedsApproval: needsApproval } = useKeyRules(key.value);
   const create = async (): Promise<void> => {

@@ -9,7 +9,7 @@ export const EmptyFolder = ({ name }: { readonly name: string }) => (
     <p>
       {settings.acls && !token.value
         ? 'Without a token, you see only what the anonymous token may read.'
-        : 'Programs keep settings, locks and leaders here. Every version is kept for some days. To write the first key:'}
+        : 'Programs keep settings, locks and leaders here. Earlier versions are kept in the history. To write the first key:'}
     </p>
     <Command text={`tribune kv put ${name}color blue`} />
   </Empty>

@@ -48,13 +48,15 @@ export const propose = (
 export async function write(key: string, request: Write): Promise<void> {
   if (await tryWrite(key, request)) return;
   throw conflict(
-    request.index === 0 ? `There is already a key ${key}` : `${key} has changed meanwhile. Look at it again`,
+    request.index === 0
+      ? `There is already a key ${key}`
+      : `${key} was changed by somebody else. Review it and try again`,
   );
 }
 
 export async function deleteKey(key: string, index: number, message: string): Promise<void> {
   if (await call('DELETE /v1/kv/{key}', { key, cas: index, message })) return;
-  throw conflict(`${key} has changed meanwhile. Look at it again`);
+  throw conflict(`${key} was changed by somebody else. Review it and try again`);
 }
 
 /** In one transaction, so that the key is never there twice or not at all. */

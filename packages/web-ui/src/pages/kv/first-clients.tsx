@@ -13,11 +13,11 @@ export function askFirst(name: string, editing: Editing, message: string): void 
   const choices = (): readonly string[] => first.value.split(',').map((one) => one.trim());
   ask({
     title: `Who gets the new value of ${name} first?`,
-    text: 'All others keep the present value until you give the new one to all. A write to the key ends this at once.',
+    text: 'All other clients keep the current value until you release the new one. A write to the key ends the rollout.',
     children: (
       <>
         <TextField label="Clients" text={first} placeholder="10%, or a label such as ring=canary" autofocus />
-        <TextField label="It goes back after" text={span} placeholder="1h" />
+        <TextField label="Roll back after" text={span} placeholder="1h" />
         <TextField label="Or when more instances of this service fail" text={service} placeholder="Optional" />
       </>
     ),

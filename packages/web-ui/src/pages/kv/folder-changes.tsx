@@ -26,7 +26,7 @@ export function FolderChanges({ name, answer: { data, problem } }: FolderChanges
         Latest changes
       </h2>
       {problem && <p class="note">{problem.message}</p>}
-      {data && changes.length === 0 && <p class="note">Nothing has changed lately.</p>}
+      {data && changes.length === 0 && <p class="note">No recent changes.</p>}
       <ol>
         {changes.slice(0, SHOWN).map((change) => {
           const { revision, events, prefix } = change;

@@ -4,6 +4,7 @@ import { Cell, List } from '../../parts/list';
 import { Tag } from '../../parts/tag';
 import { Since } from '../../parts/time';
 import { authorOf } from '../../parts/history/version';
+import { keyOf } from './folder-change';
 import { folderHref, keyHref, lastName } from './kv-place';
 import { useLocked } from './use-locked';
 
@@ -50,6 +51,7 @@ export function FolderList({ folder, names, changes }: FolderListProps) {
             <Cell at="detail">
               {change && (
                 <span class="cut quiet" title={change.Message}>
+                  {isFolder && `${keyOf(change).slice(name.length)} `}
                   {change.Action} by {authorOf(change)}
                   {change.Message && ` · ${change.Message}`}
                 </span>

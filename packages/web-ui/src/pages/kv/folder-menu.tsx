@@ -20,7 +20,7 @@ export function FolderMenu({ name, isEmpty }: { readonly name: string; readonly 
   const isOff = missing('key', 'write', name);
   return (
     <Menu icon="more" look="bare" label="More">
-      <a href={withQuery({ do: 'restore' })}>Restore to a moment…</a>
+      <a href={withQuery({ do: 'restore' })}>Restore to a point in time…</a>
       <a href={withQuery({ do: 'import' })}>Import…</a>
       <a href={withQuery({ do: 'rules' })}>Rules…</a>
       <button type="button" disabled={isEmpty} onClick={() => void exportFolder(name)}>
@@ -59,7 +59,9 @@ async function deleteFolder(name: string, entries: readonly Entry[], message: st
     KV: { Verb: 'delete-cas', Key, Index: ModifyIndex, ...tenantMembers() },
   }));
   await call('PUT /v1/txn', { message }, operations).catch((error: unknown) => {
-    throw problemOf(error).kind === 'conflict' ? conflict(`${name} has changed meanwhile. Look at it again`) : error;
+    throw problemOf(error).kind === 'conflict'
+      ? conflict(`${name} was changed by somebody else. Review it and try again`)
+      : error;
   });
 }
 
@@ -71,11 +73,8 @@ async function askDeleteFolder(name: string): Promise<void> {
     const message = signal('');
     ask({
       title: `Delete ${name}?`,
-      text: 'With everything below it. The history keeps it for some days: Latest changes can undo it.',
-      facts: [
-        ['Deleted', keys],
-        ...(locked > 0 ? [['Of these locked by a session', counted(locked, 'key')] as const] : []),
-      ],
+      text: 'This deletes all keys with this prefix. You can undo it under Latest changes while the history has it.',
+      facts: [['Deleted', keys], ...(locked > 0 ? [['Locked by a session', counted(locked, 'key')] as const] : [])],
       children: <ReasonField text={message} />,
       commands: () => [{ name: 'kv delete', flags: { recurse: true, message: message.value.trim() }, args: [name] }],
       verb: 'Delete',

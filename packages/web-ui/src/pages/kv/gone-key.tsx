@@ -39,7 +39,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
         <SheetHead name={name} />
         <div class={styles.padded}>
           <Empty title="There is no such key">
-            <p>{history.data ? 'Nor was there one in the last days.' : ''}</p>
+            <p>{history.data ? 'The history does not have one either.' : ''}</p>
             <ButtonLink to={`${createHref(folderOf(name))}?key=${encodeURIComponent(name)}`} icon="plus">
               Create it
             </ButtonLink>

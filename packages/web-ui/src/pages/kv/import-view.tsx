@@ -28,7 +28,7 @@ const PARALLEL = 8;
 async function planOf(folder: string, file: File): Promise<Plan> {
   const given = importOf(await file.text());
   const outside = given.find(({ key }) => !key.startsWith(folder));
-  if (outside) throw new Error(`${outside.key} is not in ${folder}. Import the file at the top`);
+  if (outside) throw new Error(`${outside.key} is not in ${folder}. Import the file at the root`);
   const entries = await call('GET /v1/kv/{key}', { key: folder, recurse: true }).catch((error: unknown) => {
     if (problemOf(error).kind === 'missing') return [];
     throw error;
@@ -109,7 +109,7 @@ export function ImportView({ folder }: { readonly folder: string }) {
       )}
       <footer class={styles.buttons}>
         {plan && plan.writes.length > 0 && (
-          <Button look="main" writes isOff={isBusy && 'It is being done.'} onClick={() => void write(plan)}>
+          <Button look="main" writes isOff={isBusy && 'In progress…'} onClick={() => void write(plan)}>
             Import {counted(plan.writes.length, 'key')}
           </Button>
         )}

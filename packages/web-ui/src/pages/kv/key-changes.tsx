@@ -14,7 +14,7 @@ const SHOWN = 500;
 /** What would happen to which key. */
 export const KeyChanges = ({ changes }: { readonly changes: readonly PlannedChange[] }) =>
   changes.length === 0 ? (
-    <p>Nothing would change: all keys are like that already.</p>
+    <p>Nothing would change: all keys already have these values.</p>
   ) : (
     <ul class={styles.changes} aria-label="What will happen">
       {changes.slice(0, SHOWN).map(({ Key, Action }) => (

@@ -101,7 +101,7 @@ function askRename(name: string, live: Stored): void {
   const [to, message] = [signal(name), signal('')];
   ask({
     title: `Rename ${lastName(name)}`,
-    text: 'Programs that read the old name find nothing there any more.',
+    text: 'Programs that read the old name will no longer find the key.',
     children: (
       <>
         <TextField label="New name" text={to} autofocus />
@@ -125,7 +125,7 @@ function askFlags(name: string, live: Stored): void {
   const flags = signal(live.flags);
   ask({
     title: `Flags of ${lastName(name)}`,
-    text: 'A number of 64 bits that programs can give a meaning.',
+    text: 'A 64-bit number whose meaning is up to your programs.',
     children: <TextField label="Flags" text={flags} autofocus />,
     commands: () => [putCommand(name, { ...live, flags: flags.value }, live.index, 'flags changed')],
     verb: 'Save',
@@ -141,7 +141,7 @@ function askDelete(name: string, live: Stored, watchers: Watchers | undefined): 
   const message = signal('');
   ask({
     title: `Delete ${lastName(name)}?`,
-    text: 'The history keeps it for some days: this page can restore it.',
+    text: 'You can restore it on this page while the history has it.',
     facts: [['Key', name], ...(watchers ? [['Watched by', watchedBy(watchers)] as const] : [])],
     children: <ReasonField text={message} />,
     commands: () => [deleteCommand(name, live.index, message.value.trim())],

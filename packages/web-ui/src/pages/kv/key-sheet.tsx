@@ -108,7 +108,7 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
               isOff={isOff || whyNotSaved(editing, isSaving)}
               onClick={() => askFirst(name, editing, reason.value)}
             >
-              Some clients first…
+              Canary rollout…
             </Button>
           )}
           <Button look="quiet" onClick={() => editing.restart(draftOf(live))}>
@@ -141,10 +141,10 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
 }
 
 function whyNotSaved({ isChanged, isInConflict, draft }: Editing, isSaving: boolean): string | false {
-  if (isSaving) return 'It is being saved.';
+  if (isSaving) return 'Saving…';
   if (!isChanged) return 'Nothing has changed.';
-  if (isInConflict) return 'Somebody else has changed the key. Look at that first.';
-  return draft.value === undefined && 'This is no value yet.';
+  if (isInConflict) return 'Somebody else has changed the key. Review that change first.';
+  return draft.value === undefined && 'The value is not valid.';
 }
 
 /** Never overwrites what the user has not seen: if the key has changed, the bar of the conflict appears instead. */

@@ -70,7 +70,7 @@ export function PendingChange({ change, isListed, box }: PendingChangeProps) {
         )}
         {State === 'staged' && (
           <Button look="main" writes isOff={isOff} onClick={() => askStep([change], 'release')}>
-            Give it to all
+            Release to all
           </Button>
         )}
         <Button writes isOff={isOff} onClick={() => askStep([change], State === 'staged' ? 'takeBack' : 'withdraw')}>
@@ -109,7 +109,7 @@ function Sentence({ change }: { readonly change: Change }) {
   if (State === 'ended')
     return (
       <>
-        The value for {clients} has gone back: {Ended}.
+        The value for {clients} was rolled back: {Ended}.
       </>
     );
   if (State === 'waiting')
@@ -123,7 +123,7 @@ function Sentence({ change }: { readonly change: Change }) {
   return (
     <>
       Only {clients} have a new value from {author}
-      {reason}. It goes back in {left}
+      {reason}. It is rolled back in {left}
       {Service && `, or when more instances of ${Service} fail`}.
     </>
   );

@@ -11,5 +11,5 @@ export const restoreFolder = (folder: string, aim: Aim): Promise<Restored> =>
 export const KEPT_BECAUSE = {
   locked: 'a session holds it',
   changed: 'it was written again since',
-  unknown: 'its old version is not known any more',
+  unknown: 'its old version is no longer in the history',
 } as const;

@@ -23,7 +23,7 @@ export function exportOf(entries: readonly Entry[]): string {
 /** Throws an error that names the place of the fault. */
 export function importOf(text: string): readonly Transferred[] {
   const parsed = parseJson(text);
-  if (!Array.isArray(parsed)) throw new Error('The file is no export of keys: it must contain a list');
+  if (!Array.isArray(parsed)) throw new Error('The file is not an export of keys: it must contain a list');
   return parsed.map((entry, at) => {
     const { key, flags = 0, value = '' } = (entry ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof key !== 'string' || key === '') throw new Error(`[${at}].key must be a name`);

@@ -89,7 +89,8 @@ export function formatOf(key: string, bytes: Uint8Array): Format {
 
 /** What is wrong with a text, where that can be told for certain. */
 export function problemIn(text: string, format: Format): string | undefined {
-  if (format === 'binary') return bytesOfHex(text) ? undefined : 'Not pairs of the digits 0 to 9 and a to f';
+  if (format === 'binary')
+    return bytesOfHex(text) ? undefined : 'Not hexadecimal: expected pairs of the digits 0 to 9 and a to f';
   if (format !== 'json' || text === '') return undefined;
   try {
     JSON.parse(text);

@@ -49,16 +49,19 @@ function Entries() {
   ];
   return (
     <>
-      <PageHead title="Mesh" note="The calls that proxies, gateways and intentions name, and whether they are allowed.">
-        <Button icon="plus" writes isOff={missing('mesh', 'write')} onClick={askForProvider}>
-          New JWT provider
-        </Button>
-      </PageHead>
+      <PageHead title="Mesh" note="Which services call each other, and whether intentions allow it." />
       <div class={styles.page}>
         <div>
           <MeshMap />
         </div>
-        <Section title="Entries that belong to no single service">
+        <Section
+          title="Mesh-wide configuration"
+          aside={
+            <Button look="quiet" icon="plus" writes isOff={missing('mesh', 'write')} onClick={askForProvider}>
+              New JWT provider
+            </Button>
+          }
+        >
           <Answered answer={lists[0]!}>
             {() => (
               <List
@@ -76,7 +79,7 @@ function Entries() {
         </Section>
       </div>
       <p class={styles.more}>
-        Those of a service are on its page, under Routing. <a href={href('services')}>Services</a>
+        Each <a href={href('services')}>service</a> has its own entries on its page, under Routing.
       </p>
     </>
   );
@@ -100,6 +103,6 @@ const Cells = ({ row: { kind, name, entry } }: { readonly row: Row }) => (
 const askForProvider = (): void =>
   askForEntry('jwt-provider', {
     title: 'New JWT provider',
-    text: 'Intentions name it. You can write its settings next.',
+    text: 'Intentions refer to it by this name. You enter its settings next.',
     example: 'okta',
   });

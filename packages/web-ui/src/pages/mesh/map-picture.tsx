@@ -1,14 +1,23 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { serviceState } from '../../live/row-state';
-import { services } from '../../live/tables';
+import type { ServiceRow } from '../../live/rows';
 import { Health } from '../../parts/health';
-import { withQuery } from '../../shell/router';
+import { settings } from '../../settings';
+import { tenant, withQuery } from '../../shell/router';
+import { splitName } from '../../shell/tenant';
 import { BOX, layOut } from './map-layout';
 import { VERDICTS, type MapPart } from './map-selection';
 import styles from './mesh.module.css';
 
+interface MapPictureProps {
+  readonly part: MapPart;
+  readonly focus: string;
+  /** These are the services of this partition, by their names in the map. */
+  readonly services: ReadonlyMap<string, ServiceRow>;
+}
+
 /** Draws services and calls. A click on a service makes it the focus; pointing at one highlights its calls. */
-export function MapPicture({ part, focus }: { readonly part: MapPart; readonly focus: string }) {
+export function MapPicture({ part, focus, services }: MapPictureProps) {
   const shape = JSON.stringify([part.services, part.calls.map(({ Source, Destination }) => [Source, Destination])]);
   const { width, height, boxes, paths } = useMemo(() => layOut(part), [shape]);
   const [pointed, setPointed] = useState('');
@@ -61,7 +70,7 @@ export function MapPicture({ part, focus }: { readonly part: MapPart; readonly f
             onPointerEnter={() => setPointed(name)}
             onPointerLeave={() => setPointed('')}
           >
-            <ServiceLabel name={name} />
+            <ServiceLabel name={name} row={services.get(name)} />
           </a>
         ))}
       </div>
@@ -69,9 +78,8 @@ export function MapPicture({ part, focus }: { readonly part: MapPart; readonly f
   );
 }
 
-function ServiceLabel({ name }: { readonly name: string }) {
-  void services.version.value;
-  const row = services.get(name)?.value;
+function ServiceLabel({ name, row }: { readonly name: string; readonly row: ServiceRow | undefined }) {
+  const isElsewhere = settings.tenants && splitName(tenant.value, name).partition !== tenant.value.partition;
   const hasInstances = row !== undefined && row.InstanceCount > 0;
   return (
     <>
@@ -80,7 +88,7 @@ function ServiceLabel({ name }: { readonly name: string }) {
         {name}
       </span>
       <small title="Passing instances">
-        {hasInstances ? `${row.Instances?.Passing ?? 0}/${row.InstanceCount}` : 'none'}
+        {hasInstances ? `${row.Instances?.Passing ?? 0}/${row.InstanceCount}` : isElsewhere ? '' : 'none'}
       </small>
     </>
   );

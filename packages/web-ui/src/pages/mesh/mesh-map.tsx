@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
+import { allNamespaces, useAllServices } from '../../live/all-services';
 import { useAnswer } from '../../live/answers';
 import { serviceState } from '../../live/row-state';
-import { services } from '../../live/tables';
 import { ButtonLink } from '../../parts/button';
 import { Choices } from '../../parts/choices';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
@@ -26,14 +26,9 @@ const filterOf = (query: URLSearchParams): MapFilter => ({
   only: (['failing', 'denied'] as const).find((one) => one === query.get('only')) ?? '',
 });
 
-function isFailing(name: string): boolean {
-  const row = services.get(name)?.peek();
-  return row !== undefined && ['critical', 'warning'].includes(serviceState(row));
-}
-
 /** Shows who calls whom in the datacenter, from one request. Focus and filter are in the address. */
 export function MeshMap() {
-  const answer = useAnswer('GET /v1/internal/ui/mesh-calls', {}, { everyMs: EVERY_MS }).value;
+  const answer = useAnswer('GET /v1/internal/ui/mesh-calls', allNamespaces(), { everyMs: EVERY_MS }).value;
   const calls = useMemo(
     () => (answer.data?.Calls ?? []).map((call) => callSeenFrom(tenant.value, call)),
     [answer.data],
@@ -45,7 +40,7 @@ export function MeshMap() {
           {Calls.length > 0 ? (
             <FilteredMap calls={calls} />
           ) : (
-            <p class="quiet">No proxy, gateway or intention names a call between two services.</p>
+            <p class="quiet">No calls between services are configured yet.</p>
           )}
           {IsCut && <p class="note">The mesh has more calls than the {count(Calls.length)} that the map knows.</p>}
           {answer.isFiltered && <Filtered />}
@@ -56,7 +51,10 @@ export function MeshMap() {
 }
 
 function FilteredMap({ calls }: { readonly calls: readonly MeshCall[] }) {
-  void services.version.value;
+  const { rows } = useAllServices();
+  const services = useMemo(() => new Map(rows.map((row) => [row.Name, row])), [rows]);
+  const isFailing = (name: string): boolean =>
+    services.has(name) && ['critical', 'warning'].includes(serviceState(services.get(name)!));
   const filter = filterOf(address.value.query);
   const part = selectPart(calls, filter, isFailing);
   return (
@@ -83,7 +81,7 @@ function FilteredMap({ calls }: { readonly calls: readonly MeshCall[] }) {
       {part.services.length === 0 ? (
         <Empty title="No call matches the filter" />
       ) : (
-        <MapPicture part={part} focus={filter.focus} />
+        <MapPicture part={part} focus={filter.focus} services={services} />
       )}
       <Legend part={part} />
       {filter.focus !== '' && <DeniedCalls calls={part.calls} />}
@@ -136,7 +134,7 @@ const DeniedCalls = ({ calls }: { readonly calls: readonly MeshCall[] }) => (
           <a href={serviceHref(Destination, 'intentions')}>
             {Source} may not call {Destination}
           </a>
-          {IsRegistered && ', although its configuration names that call'}
+          {IsRegistered && ', although it has that upstream'}
         </li>
       ))}
   </ul>

@@ -54,7 +54,7 @@ export function askToRestore(given?: string): void {
   const name = signal(given ?? '');
   ask({
     title: given === undefined ? 'Restore a deleted namespace' : `Restore the namespace ${given}?`,
-    text: 'It returns with what the history has of it from before its deletion.',
+    text: 'Its contents are restored from the history, as they were before the deletion.',
     children: given === undefined && <TextField label="Name" text={name} autofocus />,
     commands: () => [{ name: 'namespace restore', args: [name.value.trim()] }],
     verb: 'Restore',
@@ -63,7 +63,7 @@ export function askToRestore(given?: string): void {
 }
 
 async function restore(name: string): Promise<Question> {
-  if (name === '') throw new Error('Name the namespace.');
+  if (name === '') throw new Error('Enter the name of the namespace.');
   const { Restored, NotRestored } = await call('PUT /v1/namespace-restore/{name}', { name });
   return {
     title: `The namespace ${name} was restored`,

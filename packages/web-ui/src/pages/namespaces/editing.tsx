@@ -43,7 +43,7 @@ export function askToCreate(): void {
     verb: 'Create',
     act: async () => {
       const body = bodyOf(draft);
-      if (body.Name === '') throw new Error('Name the namespace.');
+      if (body.Name === '') throw new Error('Enter the name of the namespace.');
       if (await exists(body.Name)) throw conflict(`There is already a namespace ${body.Name}`);
       const { Name } = await call('PUT /v1/namespace', {}, body);
       return `The namespace ${Name} was created`;
@@ -62,7 +62,8 @@ export function askToEdit(before: Namespace): void {
     act: async () => {
       const body = bodyOf(draft, before);
       const { ModifyIndex } = await call('GET /v1/namespace/{name}', { name });
-      if (ModifyIndex !== before.ModifyIndex) throw conflict(`${name} has changed meanwhile. Look at it again`);
+      if (ModifyIndex !== before.ModifyIndex)
+        throw conflict(`${name} was changed by somebody else. Review it and try again`);
       await call('PUT /v1/namespace/{name}', { name }, body);
       return `The namespace ${name} was saved`;
     },

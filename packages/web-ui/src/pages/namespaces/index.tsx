@@ -1,6 +1,8 @@
 import { useMemo } from 'preact/hooks';
+import { useAllServices } from '../../live/all-services';
 import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
+import { isListed } from '../../live/row-state';
 import { Button } from '../../parts/button';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import { PageHead } from '../../parts/page-head';
@@ -14,14 +16,20 @@ import { NamespaceList } from './namespace-list';
 
 const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace');
 
-/** `/ui/<dc>/namespaces`: the namespaces of the partition, with what they use of their quotas. */
+/** `/ui/<dc>/namespaces`: the namespaces of the partition, with their health and what they use of their quotas. */
 export function Page() {
   const answer = useAnswer('GET /v1/namespaces', {}).value;
   const usages = useAnswer('GET /v1/namespace-usage', {}).value.data;
+  const { rows, isReady, problem } = useAllServices();
   const namespaces = useMemo(() => {
     const byName = new Map(usages?.map(({ Name, Usage }) => [Name, Usage]));
-    return (answer.data ?? []).map((one): UsedNamespace => ({ ...one, Usage: byName.get(one.Name) }));
-  }, [answer.data, usages]);
+    const services = Map.groupBy(rows.filter(isListed), ({ Namespace }) => Namespace);
+    return (answer.data ?? []).map((one): UsedNamespace => ({
+      ...one,
+      Usage: byName.get(one.Name),
+      Services: isReady && !problem ? (services.get(one.Name) ?? []) : undefined,
+    }));
+  }, [answer.data, usages, rows, isReady, problem]);
   return (
     <>
       <PageHead

@@ -1,3 +1,6 @@
+import { isOut, serviceState, stateCounts, WORST_FIRST } from '../../live/row-state';
+import type { ServiceRow } from '../../live/rows';
+import { Health } from '../../parts/health';
 import { Cell, List } from '../../parts/list';
 import { Menu, MenuAction } from '../../parts/menu';
 import { count } from '../../parts/number';
@@ -9,16 +12,17 @@ import type { Usage, UsedNamespace } from './namespace';
 import styles from './namespaces.module.css';
 import { amountText, fullnessOf, LIMIT_TITLES } from './quota';
 
-const COLUMNS = 'minmax(120px, 2fr) repeat(4, minmax(88px, 1fr)) 80px 32px';
+const COLUMNS = 'minmax(120px, 2fr) minmax(120px, 3fr) repeat(4, minmax(72px, 1fr)) 80px 32px';
 const MEASURED = ['Keys', 'Bytes', 'Instances', 'Sessions'] as const;
 const HEADINGS = [
   'Namespace',
+  'Service health',
   ...MEASURED.map((limit) => LIMIT_TITLES[limit]),
   [LIMIT_TITLES.RequestsPerSecond, 'end'],
   '',
 ] as const;
-/** A phone has room for the keys and the instances. */
-const POSITIONS = { Keys: 'detail', Bytes: 'wide', Instances: 'trend', Sessions: 'wide' } as const;
+/** A phone has room for the health and the instances. */
+const POSITIONS = { Keys: 'wide', Bytes: 'wide', Instances: 'trend', Sessions: 'wide' } as const;
 
 const SORT_VALUES = {
   Namespace: ({ Name }: UsedNamespace) => Name,
@@ -51,6 +55,7 @@ function Cells({ namespace }: { readonly namespace: UsedNamespace }) {
           {isDeleted || Description}
         </span>
       </Cell>
+      <Cell at="detail">{namespace.Services && <ServiceHealth services={namespace.Services} />}</Cell>
       {MEASURED.map((limit) => (
         <Cell key={limit} at={POSITIONS[limit]}>
           <Used limit={limit} used={namespace.Usage?.[limit]} most={Quota?.[limit]} />
@@ -72,6 +77,29 @@ function Cells({ namespace }: { readonly namespace: UsedNamespace }) {
           </MenuAction>
         </Menu>
       </Cell>
+    </>
+  );
+}
+
+/** `1 down, 2 degraded, 9 healthy` */
+function ServiceHealth({ services }: { readonly services: readonly ServiceRow[] }) {
+  if (services.length === 0) return <span class="faint">no services</span>;
+  const counts = stateCounts(services, serviceState);
+  const down = services.filter(isOut).length;
+  const parts = [
+    [down, 'down'],
+    [counts.critical - down, 'degraded'],
+    [counts.warning, 'with warnings'],
+    [counts.maintenance, 'in maintenance'],
+    [counts.passing, 'healthy'],
+  ] as const;
+  const text = parts.flatMap(([number, word]) => (number > 0 ? `${count(number)} ${word}` : [])).join(', ');
+  return (
+    <>
+      <Health state={WORST_FIRST.find((state) => counts[state] > 0)!} />
+      <span class="cut" title={text}>
+        {text}
+      </span>
     </>
   );
 }

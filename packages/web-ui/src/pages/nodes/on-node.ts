@@ -1,15 +1,18 @@
 import type { AnswerTo } from '../../api/request';
 import type { NodeRow } from '../../live/rows';
-import { stateOf, type Instance } from '../service/instance';
+import { stateOf, withSidecars, type Instance } from '../service/instance';
 
 export type OnNode = AnswerTo<'GET /v1/internal/ui/node/{node}'> & Pick<NodeRow, 'Locality'>;
 
-/** The instances on a node, each with its own checks and those of the node. */
+/** The instances on a node, each with its own checks and those of the node and of its sidecar. */
 export function instancesOn({ Services, Checks, ...Node }: OnNode): readonly Instance[] {
-  return (Services ?? []).map((Service) => ({
+  const instances = (Services ?? []).map((Service) => ({
     ...{ Node, Service },
-    Checks: (Checks ?? []).filter(({ ServiceID }) => ServiceID === '' || ServiceID === Service.ID),
+    Checks: (Checks ?? []).filter(
+      ({ ServiceID, Namespace }) => ServiceID === '' || (ServiceID === Service.ID && Namespace === Service.Namespace),
+    ),
   }));
+  return withSidecars(instances, instances);
 }
 
 /** A service with instances on some nodes, and what is left of it without them. */

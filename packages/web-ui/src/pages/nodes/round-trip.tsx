@@ -10,5 +10,5 @@ interface RoundTripProps {
 export function RoundTrip({ name, distances: { here, trips } }: RoundTripProps) {
   const ms = trips.get(name);
   if (ms !== undefined) return <>{tripText(ms)}</>;
-  return name === here ? <span title="This agent has served the page">here</span> : <span class="faint">–</span>;
+  return name === here ? <span title="This agent serves the page">here</span> : <span class="faint">–</span>;
 }

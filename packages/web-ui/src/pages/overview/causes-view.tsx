@@ -6,7 +6,8 @@ import { Health } from '../../parts/health';
 import { count, counted } from '../../parts/number';
 import { Section } from '../../parts/section';
 import { SinceClock } from '../../parts/time';
-import { href } from '../../shell/router';
+import { href, hrefInNamespace } from '../../shell/router';
+import { serviceHref } from '../../shell/service-href';
 import { commonTrait, type CommonTrait } from '../nodes/traits';
 import { causesOf, isInTrouble, type Symptom } from './causes';
 import { failuresOf, illInstances, type Failure } from './failures';
@@ -98,7 +99,7 @@ function FailureView({ failure, since, trait }: FailureProps) {
       {isGroup && trait && (
         <p class={styles.trait}>
           All {trait.text}
-          {nodes.length === trait.total && ', and no node there answers'}.
+          {nodes.length === trait.total && ', and every node there is down'}.
         </p>
       )}
       {isGroup && nodes.length > 0 && (
@@ -127,27 +128,29 @@ function Title({ failure: { nodes, services, kind }, trait }: Omit<FailureProps,
     return <a href={`${href('nodes')}?${query}`}>{counted(nodes.length, 'node')} are down</a>;
   }
   if (node) return <a href={href('nodes', node.Node)}>{node.Node} is down</a>;
-  if (services.length === 1) return <a href={href('services', service!.Name)}>{service!.Name}</a>;
+  if (services.length === 1) return <a href={serviceHref(service!.Name)}>{service!.Name}</a>;
   const instances = services.reduce((sum, row) => sum + illInstances(row), 0);
+  const [namespace, ...others] = new Set(services.map(({ Namespace }) => Namespace));
+  const list = hrefInNamespace(namespace, 'services');
   return (
-    <a href={`${href('services')}?${new URLSearchParams({ reason: kind })}`}>
+    <a href={others.length > 0 ? href('namespaces') : `${list}?${new URLSearchParams({ reason: kind })}`}>
       {counted(instances, 'instance')} of {counted(services.length, 'service')}
     </a>
   );
 }
 
-/** Which of many services are out, and which go on with fewer instances. */
+/** Which of many services are down, and which go on with fewer instances. */
 function Services({ rows }: { readonly rows: readonly ServiceRow[] }) {
   const critical = rows.filter((row) => serviceState(row) === 'critical');
   const [out, reduced] = [critical.filter(isOut), critical.filter((row) => !isOut(row))];
   const others = rows.filter((row) => serviceState(row) !== 'critical');
-  const to = (name: string): string => href('services', name);
+  const to = (name: string): string => serviceHref(name);
   return (
     <>
       {(
         [
-          ['Out', out],
-          ['Reduced', reduced],
+          ['Down', out],
+          ['Degraded', reduced],
           ['Warning', others],
         ] as const
       ).map(([title, some]) => (
@@ -182,17 +185,17 @@ const NameLine = ({ title, names, to, textOf = (name) => name }: NameLineProps) 
     </p>
   );
 
-/** `3 of 8` */
+/** `3 of 8 passing` */
 const Left = ({ row }: { readonly row: ServiceRow }) => (
-  <span class={styles.left} title="Instances passing">
-    {row.Instances?.Passing ?? 0} of {row.InstanceCount}
+  <span class={styles.left}>
+    {row.Instances?.Passing ?? 0} of {row.InstanceCount} passing
   </span>
 );
 
 function SymptomView({ symptom: { row, probably } }: { readonly symptom: Symptom }) {
-  const text = [reasonOf(row), probably && `probably, as ${probably}`].filter(Boolean).join(' · ');
+  const text = [reasonOf(row), probably && `probably because ${probably}`].filter(Boolean).join(' · ');
   return (
-    <a class={styles.symptom} href={href('services', row.Name)}>
+    <a class={styles.symptom} href={serviceHref(row.Name)}>
       <Health state={serviceState(row)} />
       <b class="cut" title={row.Name}>
         {row.Name}

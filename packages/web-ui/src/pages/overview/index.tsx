@@ -1,9 +1,10 @@
 import { useComputed } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
+import { useAllServices } from '../../live/all-services';
 import { useLastHour } from '../../live/last-hour';
 import { seesAll } from '../../live/permissions';
-import { isFirstRun, isListed } from '../../live/row-state';
-import { nodes, services } from '../../live/tables';
+import { isFirstRun, isListed, withSidecarReasons } from '../../live/row-state';
+import { nodes } from '../../live/tables';
 import { Loading } from '../../parts/state-view';
 import { datacenter } from '../../shell/router';
 import { NothingSeen } from '../../parts/nothing-seen';
@@ -15,31 +16,32 @@ import styles from './overview.module.css';
 import { Servers } from './servers';
 import { Totals } from './totals';
 import { TroubleChart } from './trouble-chart';
-import { Upkeep } from './upkeep';
+import { Maintenance } from './maintenance';
 import { Writes } from './writes';
 
-/** `/ui/<dc>/overview`: what is wrong, why, and what has changed. */
+/** `/ui/<dc>/overview`: what is wrong in any namespace, why, and what has changed. */
 export function Page() {
-  const rows = useComputed(() => (void services.version.value, services.all().filter(isListed)));
+  const all = useAllServices();
+  const rows = useMemo(() => withSidecarReasons(all.rows).filter(isListed), [all.rows]);
   const hosts = useComputed(() => (void nodes.version.value, nodes.all()));
   const pulses = useLastHour('services');
   useEffect(() => void (document.title = `Overview · ${datacenter.value}`), [datacenter.value]);
-  const isEmpty = isFirstRun(rows.value);
+  const isEmpty = isFirstRun(rows);
   // An empty list can mean two things, and only the server knows which.
-  if (!services.isReady.value || !nodes.isReady.value || (isEmpty && seesAll() === undefined)) return <Loading />;
+  if (!all.isReady || !nodes.isReady.value || (isEmpty && seesAll() === undefined)) return <Loading />;
   return (
     <div class={styles.overview}>
-      <Opening services={rows.value} nodes={hosts.value} pulses={pulses.value} />
+      <Opening services={rows} nodes={hosts.value} pulses={pulses.value} problem={all.problem} />
       <div class={styles.story}>
         {!isEmpty ? <TroubleChart /> : seesAll() ? <FirstSteps /> : <NothingSeen />}
-        <Causes services={rows.value} nodes={hosts.value} pulses={pulses.value} />
+        <Causes services={rows} nodes={hosts.value} pulses={pulses.value} />
         <LatestChanges />
       </div>
       <aside>
         <Servers />
         <Writes />
-        <Totals services={rows.value} nodes={hosts.value} />
-        <Upkeep nodes={hosts.value} />
+        <Totals nodes={hosts.value} />
+        <Maintenance nodes={hosts.value} />
       </aside>
     </div>
   );

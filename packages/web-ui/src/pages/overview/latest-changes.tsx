@@ -1,3 +1,4 @@
+import { allNamespaces } from '../../live/all-services';
 import { useAnswer } from '../../live/answers';
 import { seesAll } from '../../live/permissions';
 import { groupedEvents, type EventGroup } from '../../parts/event-groups';
@@ -13,7 +14,7 @@ const SHOWN = 8;
 const ASKED = 200;
 
 const whatOf = ({ events: [first] }: EventGroup): string =>
-  [first!.Subject, first!.Action, first!.Author.Description].join('\n');
+  [first!.Namespace, first!.Subject, first!.Action, first!.Author.Description].join('\n');
 
 /** The newest of those that say the same. */
 function linesOf(events: readonly EventRow[]): readonly EventGroup[] {
@@ -25,7 +26,7 @@ function linesOf(events: readonly EventRow[]): readonly EventGroup[] {
 
 /** The newest events: who has changed what. */
 export function LatestChanges() {
-  const answer = useAnswer('GET /v1/events', { limit: ASKED });
+  const answer = useAnswer('GET /v1/events', { limit: ASKED, ...allNamespaces() });
   const hasPage = places.some(({ name }) => name === 'events');
   return (
     <Section title="Latest changes" aside={hasPage && <a href={href('events')}>All events</a>}>
@@ -53,8 +54,10 @@ function Changes({ newest, hasMore }: ChangesProps) {
   const oldest = newest.at(-1)!;
   // One change can have thousands of events. What was before it is of interest, too.
   const isFilled = hasMore && linesOf(newest).length < SHOWN;
-  const before = useAnswer('GET /v1/events', isFilled ? { limit: ASKED, until: justBefore(oldest) } : undefined).value
-    .data;
+  const before = useAnswer(
+    'GET /v1/events',
+    isFilled ? { limit: ASKED, until: justBefore(oldest), ...allNamespaces() } : undefined,
+  ).value.data;
   return (
     <ol>
       {linesOf([...newest, ...(before?.Events ?? [])]).map((group) => (

@@ -1,14 +1,16 @@
+import type { Problem } from '../../api/problem';
 import { NO_ANSWER, type Pulses } from '../../live/last-hour';
 import type { NodeRow, ServiceRow } from '../../live/rows';
 import { count, counted } from '../../parts/number';
 import { minutesOfCalm } from '../../parts/pulse-bars';
 import { spanText } from '../../parts/time';
-import { href } from '../../shell/router';
+import { settings } from '../../settings';
+import { href, tenant } from '../../shell/router';
 import { seesAll } from '../../live/permissions';
 import { isFirstRun, isOut, nodeState, serviceState } from '../../live/row-state';
 import { useAutopilot } from '../../live/autopilot';
 import styles from './overview.module.css';
-import { inWords, sentence } from './sentence';
+import { sentence } from './sentence';
 import { calmMs } from './trouble';
 import { useTrouble } from './use-trouble';
 
@@ -20,10 +22,12 @@ interface OpeningProps {
   readonly nodes: readonly NodeRow[];
   /** Of the services whose health has changed in the last hour. */
   readonly pulses: Pulses;
+  /** Why the services of other namespaces are not known. */
+  readonly problem: Problem | undefined;
 }
 
 /** The situation in a sentence, and the numbers behind it. */
-export function Opening({ services, nodes, pulses }: OpeningProps) {
+export function Opening({ services, nodes, pulses, problem: unknownOthers }: OpeningProps) {
   const { data, problem } = useAutopilot();
   const failed = nodes.filter((node) => nodeState(node) === 'critical');
   const critical = services.filter((row) => serviceState(row) === 'critical');
@@ -32,11 +36,16 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
   const outOfService = services.filter((row) => serviceState(row) === 'maintenance').length;
   const healthy = services.length - critical.length - warning.length - outOfService;
   const isCalm = failed.length + critical.length + warning.length === 0 && !isFirstRun(services);
+  const namespaces = new Set(services.map(({ Namespace }) => Namespace)).size;
   return (
     <header class={styles.opening}>
       <h1>
         {sentence({
-          ...{ hasLeader, services: isFirstRun(services) ? 0 : services.length, seesAll: seesAll() !== false },
+          ...{
+            hasLeader,
+            services: isFirstRun(services) ? 0 : services.length,
+            seesAll: seesAll() !== false && !unknownOthers,
+          },
           out: namesOf(critical.filter(isOut)),
           reduced: namesOf(critical.filter((row) => !isOut(row))),
           warning: namesOf(warning),
@@ -48,12 +57,13 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
       <p>
         {services.length > 0 && (
           <>
-            <a href={href('services')}>
+            <a href={href(namespaces > 1 ? 'namespaces' : 'services')}>
               {count(healthy)} of {counted(services.length, 'service')}
+              {namespaces > 1 && ` in ${namespaces} namespaces`}
             </a>{' '}
             {healthy === 1 || services.length === 1 ? 'is' : 'are'} healthy
             {outOfService > 0 && ` (${count(outOfService)} in maintenance)`}
-            {nodes.length > 0 ? ', ' : '. '}
+            {nodes.length > 0 ? ', and ' : '. '}
           </>
         )}
         {nodes.length > 0 && (
@@ -61,12 +71,13 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
             <a href={href('nodes')}>
               {count(nodes.length - failed.length)} of {counted(nodes.length, 'node')}
             </a>{' '}
-            {nodes.length - failed.length === 1 ? 'answers' : 'answer'}.{' '}
+            {nodes.length - failed.length === 1 || nodes.length === 1 ? 'is' : 'are'} up.{' '}
           </>
         )}
-        {hasLeader === false && 'Writes wait until a server leads.'}
-        {hasLeader && data && `Writes work, ${quorum(data.FailureTolerance)}.`}
+        {hasLeader === false && 'Writes wait until a leader is elected.'}
+        {hasLeader && data && toleranceText(data.FailureTolerance)}
         {isCalm && pulses !== NO_ANSWER && <Calm minutes={minutesOfCalm(pulses.values())} />}
+        {unknownOthers && ` Other namespaces could not be read: ${unknownOthers.message}`}
       </p>
     </header>
   );
@@ -74,12 +85,16 @@ export function Opening({ services, nodes, pulses }: OpeningProps) {
 
 const namesOf = (rows: readonly ServiceRow[]): readonly string[] => rows.map(({ Name }) => Name);
 
-const quorum = (tolerance: number): string =>
-  tolerance === 0 ? 'but no server may fail' : `and ${inWords(tolerance, 'server')} may fail`;
+const toleranceText = (tolerance: number): string =>
+  tolerance === 0 ? 'The servers have no failure tolerance.' : `Failure tolerance: ${counted(tolerance, 'server')}.`;
 
 /** Since when all is well. `minutes`: if something was in trouble in the last hour. */
 const Calm = ({ minutes }: { readonly minutes: number | undefined }) => (
-  <> Nothing has failed {minutes === undefined ? <LongCalm /> : `for ${Math.max(1, minutes)} min`}.</>
+  <>
+    {' '}
+    Nothing has failed {settings.tenants && `in ${tenant.value.namespace} `}
+    {minutes === undefined ? <LongCalm /> : `for ${Math.max(1, minutes)} min`}.
+  </>
 );
 
 function LongCalm() {

@@ -21,29 +21,30 @@ export interface Situation {
 const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
 /** `three services` */
-export const inWords = (value: number, one: string, many = `${one}s`): string =>
+const inWords = (value: number, one: string, many = `${one}s`): string =>
   value < WORDS.length ? `${WORDS[value]!} ${value === 1 ? one : many}` : counted(value, one, many);
 
 /** What is most important now. The first rule that fits speaks. */
 export function sentence(now: Situation): string {
   const { failedNodes, out, reduced, warning } = now;
-  if (now.hasLeader === false) return 'No server leads: writes wait.';
-  if (now.hasLeader && now.servers > 2 && now.tolerance === 0) return 'One more lost server, and writes stop.';
+  if (now.hasLeader === false) return 'The cluster has no leader.';
+  if (now.hasLeader && now.servers > 2 && now.tolerance === 0) return 'The cluster has no failure tolerance left.';
   if (failedNodes.length + out.length + reduced.length > 0) return failureText(now);
   if (warning.length > 0)
     return warning.length === 1
-      ? `${warning[0]} needs a look.`
-      : `${capital(inWords(warning.length, 'service'))} need a look.`;
-  if (!now.seesAll) return now.services === 0 ? 'Your token cannot see any services.' : 'All that you may see is well.';
-  return now.services === 0 ? 'Nothing is registered yet.' : 'All is well.';
+      ? `${warning[0]} has a warning.`
+      : `${capital(inWords(warning.length, 'service'))} have warnings.`;
+  if (!now.seesAll)
+    return now.services === 0 ? 'Your token cannot see any services.' : 'All services that you can see are healthy.';
+  return now.services === 0 ? 'Nothing is registered yet.' : 'All services are healthy.';
 }
 
-/** `Two nodes are down, three services are out, and 12 are reduced.` */
+/** `Two nodes are down, three services are down, and 12 are degraded.` */
 function failureText({ failedNodes, out, reduced }: Situation): string {
   const parts = [
     ...(failedNodes.length > 0 ? [`${inWords(failedNodes.length, 'node')} ${isOrAre(failedNodes)} down`] : []),
-    ...(out.length > 0 ? [`${subject(out, failedNodes)} ${isOrAre(out)} out`] : []),
-    ...(reduced.length > 0 ? [`${subject(reduced, failedNodes, out)} ${isOrAre(reduced)} reduced`] : []),
+    ...(out.length > 0 ? [`${subject(out, failedNodes)} ${isOrAre(out)} down`] : []),
+    ...(reduced.length > 0 ? [`${subject(reduced, failedNodes, out)} ${isOrAre(reduced)} degraded`] : []),
   ];
   const last = parts.pop()!;
   if (parts.length === 0) return `${out.length + reduced.length === 1 ? last : capital(last)}.`;

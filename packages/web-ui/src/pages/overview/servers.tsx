@@ -34,10 +34,10 @@ const Server = ({ server, isLeader }: { readonly server: ServerState; readonly i
       {server.Name}
     </b>
     {isLeader && <Tag>leader</Tag>}
-    <span title={isLeader ? 'Healthy since' : 'Last contact with the leader'}>
+    <span title={isLeader ? undefined : 'Last contact with the leader'}>
       {isLeader ? (
         <>
-          since <Since at={server.StableSince} />
+          healthy for <Since at={server.StableSince} />
         </>
       ) : (
         contactText(server.LastContact)

@@ -1,30 +1,32 @@
 import { useAnswer } from '../../live/answers';
+import { isListed } from '../../live/row-state';
 import type { NodeRow, ServiceRow } from '../../live/rows';
 import { seesAll } from '../../live/permissions';
+import { services } from '../../live/tables';
 import { count } from '../../parts/number';
 import { NumberList } from '../../parts/number-list';
 import { Section } from '../../parts/section';
 import { Filtered } from '../../parts/state-view';
 import { settings } from '../../settings';
-import { datacenter, href } from '../../shell/router';
+import { datacenter, href, tenant } from '../../shell/router';
 
 const EVERY_MS = 15_000;
 
-interface TotalsProps {
-  readonly services: readonly ServiceRow[];
-  readonly nodes: readonly NodeRow[];
-}
+const instancesOf = (rows: readonly ServiceRow[]): number => rows.reduce((sum, row) => sum + row.InstanceCount, 0);
 
-export function Totals({ services, nodes }: TotalsProps) {
+/** Counts what the pages of this namespace list. As for nodes and quotas, a sidecar proxy is an instance. */
+export function Totals({ nodes }: { readonly nodes: readonly NodeRow[] }) {
   const sessions = useAnswer('GET /v1/session/list', {}, { everyMs: EVERY_MS }).value.data;
   const intentions = useAnswer('GET /v1/connect/intentions', settings.connect ? {} : undefined, { everyMs: EVERY_MS })
     .value.data;
-  const instances = services.reduce((sum, { InstanceCount }) => sum + InstanceCount, 0);
+  void services.version.value;
+  const all = services.all();
   const counts: readonly (readonly [string, number | undefined, string])[] = [
-    ['Services', services.length, href('services')],
-    ['Instances', instances, href('services')],
+    ['Services', all.filter(isListed).length, href('services')],
+    ['Instances', instancesOf(all), href('services')],
+    ['Sidecar proxies among them', instancesOf(all.filter((row) => !isListed(row))) || undefined, href('services')],
     ['Nodes', nodes.length, href('nodes')],
-    ['Sessions', sessions?.length, href('nodes')],
+    ['Sessions', sessions?.length, href('sessions')],
     ['Intentions', intentions?.length, href('intentions')],
   ];
   const isPartial = seesAll() === false;
@@ -34,7 +36,7 @@ export function Totals({ services, nodes }: TotalsProps) {
   );
   if (rows.length === 0) return null;
   return (
-    <Section title={`In ${datacenter.value}`}>
+    <Section title={`In ${settings.tenants ? `the namespace ${tenant.value.namespace}` : datacenter.value}`}>
       <NumberList rows={rows} />
       {isPartial && <Filtered />}
     </Section>

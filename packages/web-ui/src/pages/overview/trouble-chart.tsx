@@ -4,7 +4,8 @@ import { count } from '../../parts/number';
 import { Section } from '../../parts/section';
 import { clockText, exactText } from '../../parts/time';
 import { TimePicker } from '../../parts/time-range/time-picker';
-import { href } from '../../shell/router';
+import { settings } from '../../settings';
+import { href, tenant } from '../../shell/router';
 import { cuesOf } from './cues';
 import styles from './overview.module.css';
 import type { Trouble } from './trouble';
@@ -27,13 +28,16 @@ export function TroubleChart() {
   const trouble = useTroubleIn(timeRange.value, USUAL);
   const isPast = timeRange.value.until !== '';
   return (
-    <Section title="Instances not passing" aside={<TimePicker usual={USUAL} />}>
+    <Section
+      title={`Instances not passing${settings.tenants ? ` in ${tenant.value.namespace}` : ''}`}
+      aside={<TimePicker usual={USUAL} />}
+    >
       <figure class={`trend ${styles.trend}`}>
         {trouble ? <Chart trouble={trouble} isPast={isPast} /> : <div class={styles.unknown} />}
       </figure>
       {isPast && (
         <p class="note">
-          <a href={href('events')}>What has changed in this time</a>
+          <a href={href('events')}>Events in this period</a>
         </p>
       )}
     </Section>
@@ -114,7 +118,7 @@ function Chart({ trouble, isPast }: ChartProps) {
         ))}
         <span>{isPast ? tickText(startMs + lengthMs, lengthMs) : 'now'}</span>
       </figcaption>
-      {isPartial && <p class={styles.most}>Known since {exactText(Date.parse(CompleteSince))}</p>}
+      {isPartial && <p class={styles.most}>Recorded since {exactText(Date.parse(CompleteSince))}</p>}
     </>
   );
 }

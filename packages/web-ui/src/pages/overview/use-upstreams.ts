@@ -3,6 +3,7 @@ import { call } from '../../api/request';
 import { several } from '../../api/several';
 import type { ServiceRow } from '../../live/rows';
 import { settings } from '../../settings';
+import { tenant } from '../../shell/router';
 import type { TopologyRow } from '../service/topology/neighbours';
 
 /** More are no single failure. */
@@ -11,7 +12,8 @@ const ASKED_MAX = 12;
 /** What services call, by their name: of those whose proxies name it. */
 export function useUpstreams(rows: readonly ServiceRow[]): ReadonlyMap<string, readonly string[]> {
   const [known, setKnown] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
-  const asked = rows.length < 2 || !settings.connect ? [] : rows.slice(0, ASKED_MAX);
+  const own = rows.filter(({ Namespace }) => !settings.tenants || Namespace === tenant.value.namespace);
+  const asked = own.length < 2 || !settings.connect ? [] : own.slice(0, ASKED_MAX);
   const names = JSON.stringify(asked.map(({ Name }) => Name));
   useEffect(() => {
     let isWanted = true;

@@ -7,12 +7,12 @@ import styles from './overview.module.css';
 export function Writes() {
   const { seconds, current } = useWriteRate();
   return (
-    <Section title="Writes">
+    <Section title="Writes per second">
       <p class={styles.rate}>
-        <b>{short(current)}</b> a second
+        <b>{short(current)}</b> now
         <span>last minute</span>
       </p>
-      <Spark values={seconds} label="Writes in each second of the last minute" />
+      <Spark values={seconds} label="Writes per second in the last minute" />
     </Section>
   );
 }

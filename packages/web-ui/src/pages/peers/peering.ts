@@ -15,6 +15,6 @@ export const STATES: Readonly<Record<Peering['State'], PeerState>> = {
   ACTIVE: { title: 'active', isHealthy: true, sign: 'passing' },
   PENDING: { title: 'invited: the other cluster has not connected yet', isHealthy: true, sign: 'waiting' },
   ESTABLISHING: { title: 'connecting', isHealthy: true, sign: 'waiting' },
-  FAILING: { title: 'failing: the peer does not respond', isHealthy: false, sign: 'critical' },
+  FAILING: { title: 'failing: the peer is not responding', isHealthy: false, sign: 'critical' },
   TERMINATED: { title: 'terminated by the peer', isHealthy: false, sign: 'critical' },
 };

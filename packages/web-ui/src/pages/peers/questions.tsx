@@ -76,7 +76,7 @@ const TokenField = () => (
 export const askToRemove = ({ Name, StreamStatus }: Peering): void =>
   ask({
     title: `Remove the peering with ${Name}?`,
-    text: 'Neither cluster sees services of the other any more.',
+    text: 'The clusters will no longer see each other’s services.',
     facts: [
       ['Imported services', String(StreamStatus.ImportedServices?.length ?? 0)],
       ['Exported services', String(StreamStatus.ExportedServices?.length ?? 0)],

@@ -11,8 +11,8 @@ export function RaftDials() {
   return (
     <Dials>
       <Dial title="Commits" value={short(current)} unit="a second" values={seconds} />
-      <TimeDial title="Commit time, 99 %" report={leader} member="CommitP99Ms" />
-      <TimeDial title="Disk sync, 99 %" report={leader} member="PersistP99Ms" />
+      <TimeDial title="Commit time, p99" report={leader} member="CommitP99Ms" />
+      <TimeDial title="Disk sync, p99" report={leader} member="PersistP99Ms" />
     </Dials>
   );
 }

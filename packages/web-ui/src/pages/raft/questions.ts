@@ -25,7 +25,7 @@ export function askToRemove({ ID, Name, Status }: ServerState, { Servers }: Auto
     text: 'It gets no more changes and does not vote. Stop the agent on that machine first, or it joins again.',
     facts: [
       ['Voters left', `${left} of ${voters}`],
-      ['Servers that may then fail', String(left - majorityOf(left))],
+      ['Failure tolerance afterwards', String(left - majorityOf(left))],
     ],
     commands: () => [{ name: 'operator raft remove-peer', flags: { id: ID } }],
     verb: 'Remove',

@@ -113,7 +113,7 @@ function DiskFree({ report }: { readonly report: ServerReport | undefined }) {
   const { DiskFreeBytes: free, DiskRequiredBytes: required = 0 } = report ?? {};
   if (free === undefined)
     return (
-      <span class="faint" title={report?.Answered === false ? 'The server does not respond' : undefined}>
+      <span class="faint" title={report?.Answered === false ? 'The server is not responding' : undefined}>
         –
       </span>
     );

@@ -7,7 +7,7 @@ const term = (Cause: Term['Cause'], Node: string, rest: Partial<Term> = {}): Ter
 
 test.each([
   ['elected at the start', term('elected', 'a'), undefined],
-  ['it led when the servers began to remember', term('found', 'a'), undefined],
+  ['already the leader when the history began', term('found', 'a'), undefined],
   ['transferred by a, 38 ms without a leader', term('transferred', 'b', { LeaderlessMs: 38 }), term('found', 'a')],
   ['elected after contact with id was lost', term('elected', 'b'), term('elected', '')],
 ])('%s', (reason, after, before) => {

@@ -11,7 +11,11 @@ export interface Instance {
   readonly Node: Pick<OnNode, 'Node' | 'Address' | 'TaggedAddresses' | 'Meta'>;
   readonly Service: NonNullable<OnNode['Services']>[number];
   readonly Checks: readonly Check[];
+  /** The pages of a service add the checks of its sidecar proxy. */
+  readonly SidecarChecks?: readonly Check[];
 }
+
+type Checked = Pick<Instance, 'Checks' | 'SidecarChecks'>;
 
 /** What a proxy is told. */
 export type Proxy = Instance['Service']['Proxy'];
@@ -36,10 +40,31 @@ export const overrideCheck = ({ Checks }: Pick<Instance, 'Checks'>): Check | und
 export const healthOfStatus = (status: string): HealthState =>
   status === 'passing' || status === 'critical' ? status : 'warning';
 
-/** At rest whatever the checks say; otherwise as bad as the worst check, those of the node included. */
-export function stateOf(instance: Pick<Instance, 'Checks'>): HealthState {
+/** A proxy that names no instance stands for all of its service on its node. The server counts in the same way. */
+export function withSidecars(instances: readonly Instance[], proxies: readonly Instance[]): readonly Instance[] {
+  const keyOf = ({ Node, Service }: Omit<Instance, 'Checks'>, id: string): string =>
+    `${Service.Namespace}/${Node.Node}/${id}`;
+  const checks = new Map<string, readonly Check[]>();
+  for (const { Node, Service, Checks } of proxies.filter((one) => one.Service.Kind === 'connect-proxy')) {
+    const key = keyOf(
+      { Node, Service },
+      Service.Proxy?.DestinationServiceID || `/${Service.Proxy?.DestinationServiceName}`,
+    );
+    const own = Checks.filter((check) => check.ServiceID !== '' && !overrideKindOf(check));
+    checks.set(key, [...(checks.get(key) ?? []), ...own]);
+  }
+  return instances.map((one) => ({
+    ...one,
+    SidecarChecks: one.Service.Kind
+      ? undefined
+      : (checks.get(keyOf(one, one.Service.ID)) ?? checks.get(keyOf(one, `/${one.Service.Service}`))),
+  }));
+}
+
+/** Maintenance wins whatever the checks say. Otherwise the worst check decides, including those of the node and the sidecar. */
+export function stateOf(instance: Checked): HealthState {
   if (overrideCheck(instance)) return 'maintenance';
-  const statuses = instance.Checks.map(({ Status }) => Status);
+  const statuses = [...instance.Checks, ...(instance.SidecarChecks ?? [])].map(({ Status }) => Status);
   if (statuses.includes('critical')) return 'critical';
   return statuses.every((status) => status === 'passing') ? 'passing' : 'warning';
 }
@@ -57,7 +82,7 @@ export function worstState(instances: readonly Instance[]): HealthState | undefi
 export function protectionText(instances: readonly Instance[]): string {
   const kept = instances.filter(({ Service }) => Service.Protected).length;
   if (kept === 0) return '';
-  return `Too few are healthy, so responses keep ${kept === 1 ? 'one that is' : `${kept} that are`} not.`;
+  return `Too few instances are healthy, so responses keep ${kept === 1 ? 'one that is' : `${kept} that are`} not.`;
 }
 
 const firstLine = (text: string): string => text.trim().split('\n')[0]!;
@@ -70,14 +95,15 @@ const NO_NAME = /^(Service '.*' check|Serf Health Status)$/;
 const nameOf = ({ Name, CheckID }: Check): string => (NO_NAME.test(Name) ? '' : `${Name || CheckID}: `);
 
 /** `all 3 passing`, or what the worst check says. */
-export function checksText(instance: Pick<Instance, 'Checks'>): string {
+export function checksText(instance: Checked): string {
   const outOfService = overrideCheck(instance);
   if (outOfService) {
     const word = overrideKindOf(outOfService) === 'drain' ? 'drained' : 'maintenance';
     const reason = NO_REASON.test(outOfService.Notes) ? '' : firstLine(outOfService.Notes);
     return `${outOfService.ServiceID === '' ? 'node: ' : ''}${word}${reason && `: ${reason}`}`;
   }
-  const { Checks } = instance;
+  const { Checks, SidecarChecks = [] } = instance;
+  if (stateOf(instance) !== stateOf({ Checks })) return `Sidecar proxy: ${checksText({ Checks: SidecarChecks })}`;
   const worst = Checks.find(({ Status }) => Status === 'critical') ?? Checks.find(({ Status }) => Status !== 'passing');
   if (worst) return `${nameOf(worst)}${reasonText(worst.Output) || worst.Status}`;
   return Checks.length === 0 ? 'no checks' : Checks.length === 1 ? 'passing' : `all ${Checks.length} passing`;
@@ -85,7 +111,7 @@ export function checksText(instance: Pick<Instance, 'Checks'>): string {
 
 /** What DNS gives it: nothing while it is at rest, or critical and not protected. */
 export function weightOf(instance: Instance): number {
-  const state = stateOf(instance);
+  const state = stateOf({ Checks: instance.Checks });
   const { Weights, Protected } = instance.Service;
   const { Passing, Warning } = Weights;
   return state === 'passing' || Protected ? Passing : state === 'warning' ? Warning : 0;

@@ -1,8 +1,8 @@
-import { useComputed } from '@preact/signals';
 import type { ComponentType } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { compareNames } from '../../live/name-order';
 import { reasonOf, serviceState } from '../../live/row-state';
-import { services, useTable } from '../../live/tables';
+import { services } from '../../live/tables';
 import { NotLoaded } from '../../parts/not-loaded';
 import { Tabs } from '../../parts/tabs';
 import { settings } from '../../settings';
@@ -17,6 +17,7 @@ import { ServiceHead } from './service-head';
 import { CheckTimelineView } from './timeline/check-timeline';
 import { Topology } from './topology/topology';
 import { Unknown } from './unknown';
+import { useInstances } from './use-instances';
 
 export interface SectionProps {
   readonly service: string;
@@ -52,25 +53,25 @@ export const isSection = (text: string): boolean =>
 
 /** `/ui/<dc>/services/<service>/<section>` */
 export function ServicePage({ service, section }: { readonly service: string; readonly section: string }) {
-  const table = useTable<Instance>(`service:${service}`);
-  const instances = useComputed(() => (void table.version.value, table.all().sort(byName)));
+  const known = useInstances(service);
+  const instances = useMemo(() => known?.toSorted(byName), [known]);
   const { name, View } = sections.find((one) => one.name === section || one.others?.includes(section)) ?? sections[0]!;
-  if (!table.isReady.value) return <NotLoaded name={service} place="services" known={lastKnown(service)} />;
+  if (!instances) return <NotLoaded name={service} place="services" known={lastKnown(service)} />;
   return (
     <>
-      <ServiceHead service={service} instances={instances.value} />
+      <ServiceHead service={service} instances={instances} />
       <Tabs
         tabs={sections.map((one) => ({
           title: one.title,
           to: href('services', service, one.name),
           isCurrent: one.name === name,
-          count: one.name === 'instances' ? instances.value.length : undefined,
+          count: one.name === 'instances' ? instances.length : undefined,
         }))}
       />
-      {instances.value.length === 0 && NEED_INSTANCES.has(name) ? (
+      {instances.length === 0 && NEED_INSTANCES.has(name) ? (
         <Unknown service={service} />
       ) : (
-        <View service={service} instances={instances.value} />
+        <View service={service} instances={instances} />
       )}
     </>
   );

@@ -26,7 +26,7 @@ function registration(way: Way, origin: string): string {
 }'`;
   const file = `{ "service": { "name": "web", "port": 8080,${member('namespace')}
   "check": { "http": "${origin}/v1/status/leader", "interval": "5s" } } }`;
-  if (way === 'file') return `cat > /etc/consul.d/web.json <<'END'\n${file}\nEND\ntribune reload`;
+  if (way === 'file') return `cat > /etc/tribune.d/web.json <<'END'\n${file}\nEND\ntribune reload`;
   return 'tribune services register -name=web -port=8080';
 }
 

@@ -14,7 +14,7 @@ export function NoServices() {
       {isFirstRun ? (
         <>
           <Empty title="No services yet">
-            <p>This page will show who is healthy, who was, and why. Two commands to see it work:</p>
+            <p>This page lists services with their health and its history. To register the first one:</p>
           </Empty>
           <FirstSteps />
         </>

@@ -11,7 +11,7 @@ function askRegistration(): void {
   const form = signal(EMPTY);
   ask({
     title: 'Register a service',
-    text: 'At the agent that has served this page. It then checks the service every ten seconds.',
+    text: 'It is registered with the agent that serves this page, which then checks the service every ten seconds.',
     children: <Fields form={form} />,
     commands: () => [{ ...addressOf('PUT /v1/agent/service/register', {}), body: registrationOf(form.value) }],
     verb: 'Register',
@@ -38,7 +38,7 @@ function Fields({ form }: { readonly form: Signal<Form> }) {
   return (
     <>
       <Field label="Name" value={name} onInput={set('name')} placeholder="web" isRequired autofocus />
-      <Field label="Address" value={address} onInput={set('address')} placeholder="That of the node" />
+      <Field label="Address" value={address} onInput={set('address')} placeholder="The node’s address" />
       <Field label="Port" value={port} onInput={set('port')} placeholder="8080" problem={portProblem(form.value)} />
       <Field label="Tags" value={tags} onInput={set('tags')} placeholder="v1, canary" />
       <Field

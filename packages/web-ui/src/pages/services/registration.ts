@@ -16,7 +16,7 @@ export const portProblem = ({ port }: Form): string | undefined =>
   /^\d*$/.test(port.trim()) && Number(port) <= PORT_MAX ? undefined : `A whole number up to ${PORT_MAX}`;
 
 export const urlProblem = ({ url }: Form): string | undefined =>
-  url.trim() === '' || /^https?:\/\/[^/]/.test(url.trim()) ? undefined : 'It begins with http:// or https://';
+  url.trim() === '' || /^https?:\/\/[^/]/.test(url.trim()) ? undefined : 'Must begin with http:// or https://';
 
 /** The body of `PUT /v1/agent/service/register`. */
 export function registrationOf({ name, address, port, tags, url }: Form): object {

@@ -25,7 +25,7 @@ import { askReturnToService, askMaintenance, askRemoval } from './service-overri
 import { useFailingWith } from './use-failing-with';
 
 const COLUMNS = 'minmax(200px, 1.2fr) 152px minmax(160px, 2fr) 120px 64px';
-const HEADINGS = ['Service', 'Passing', 'Reason or tags', 'Last hour', ['Changed', 'end']] as const;
+const HEADINGS = ['Service', 'Passing', 'Failure or tags', 'Last hour', ['Changed', 'end']] as const;
 
 const change = (changes: Readonly<Record<string, string>>): void => go(withQuery(changes), 'replace');
 

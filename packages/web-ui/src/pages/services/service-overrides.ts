@@ -7,7 +7,7 @@ import { deregister, isOutOfService, override, subjectOf } from '../service/inst
 
 export const askMaintenance: AskForAll = (names, onDone) =>
   askOverride('maintenance', {
-    text: 'Nobody finds an instance until the maintenance ends.',
+    text: 'No instance is in any response until the maintenance ends.',
     ...forEach(instancesOf(names), override),
     ...{ what: titleOf(names), onDone },
   });
@@ -19,7 +19,7 @@ export const askReturnToService: AskForAll = (names, onDone) => {
 
 export const askRemoval: AskForAll = (names, onDone) =>
   askOverride('removal', {
-    text: 'All instances leave every response and list with their checks. They come back when a program registers them again.',
+    text: 'All instances are removed from the catalog with their checks. They come back when a program registers them again.',
     ...forEach(instancesOf(names), deregister),
     ...{ what: titleOf(names), onDone },
   });

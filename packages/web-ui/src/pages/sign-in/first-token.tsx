@@ -29,7 +29,7 @@ export function FirstToken({ secret, onCreated }: FirstTokenProps) {
     return (
       <section class={styles.first}>
         <h2>Nobody has a token yet</h2>
-        <p>The first one has all permissions. With it, you create those for others.</p>
+        <p>The bootstrap token has all permissions. Use it to create all other tokens.</p>
         {problem && <p role="alert">{problem}</p>}
         <Button look="main" onClick={() => void create()}>
           Create the bootstrap token
@@ -42,7 +42,7 @@ export function FirstToken({ secret, onCreated }: FirstTokenProps) {
       <p>Keep it in a safe place: it is shown only now. You are signed in with it.</p>
       <Command text={secret} />
       <Button look="main" onClick={() => go(href('overview'), 'replace')}>
-        I have kept it
+        I have saved it
       </Button>
     </section>
   );

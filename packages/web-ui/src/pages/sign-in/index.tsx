@@ -47,7 +47,7 @@ function Forms() {
       <hr />
       <MethodForm isRemembered={isRemembered} />
       <Button look="quiet" onClick={goOn}>
-        {token.value ? 'Sign out and go on as anonymous' : 'Go on as anonymous'}
+        {token.value ? 'Sign out and continue anonymously' : 'Continue anonymously'}
       </Button>
     </>
   );

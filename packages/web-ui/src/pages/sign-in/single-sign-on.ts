@@ -44,8 +44,8 @@ export async function completeLogin(query: URLSearchParams): Promise<void> {
   const text = sessionStorage.getItem(PENDING);
   sessionStorage.removeItem(PENDING);
   const refusal = query.get('error_description') ?? query.get('error');
-  if (refusal) throw new Error(`The identity provider has refused: ${refusal}`);
-  if (text === null) throw new Error('This login was not begun in this tab, or has been completed already.');
+  if (refusal) throw new Error(`The identity provider refused the login: ${refusal}`);
+  if (text === null) throw new Error('This login was not started in this tab, or is already complete.');
   const { method, tenancy, nonce, isRemembered, to } = JSON.parse(text) as Pending;
   const given = { State: query.get('state') ?? '', Code: query.get('code') ?? '' };
   const body = { AuthMethod: method, ClientNonce: nonce, ...given, ...tenancy };

@@ -7,7 +7,7 @@ export const ChooseRow = ({ choosing, name }: { readonly choosing: Choosing; rea
   <span role="cell" class={styles.box}>
     <input
       type="checkbox"
-      aria-label={`Choose ${name}`}
+      aria-label={`Select ${name}`}
       checked={choosing.chosen.value.has(name)}
       onChange={({ currentTarget }) => choosing.choose([name], currentTarget.checked)}
     />
@@ -30,7 +30,7 @@ export function ChooseAll({ choosing, count, names }: ChooseAllProps) {
       <input
         ref={box}
         type="checkbox"
-        aria-label="Choose all"
+        aria-label="Select all"
         checked={size > 0 && size === count}
         onChange={({ currentTarget }) => choosing.choose(names(), currentTarget.checked)}
       />

@@ -24,16 +24,16 @@ interface ChosenBarProps {
 export function ChosenBar({ choosing, what, children }: ChosenBarProps) {
   const { chosen, isOpen, clear } = choosing;
   useShortcuts([
-    { keys: 'x', title: 'Choose the row', run: chooseFocused },
-    { keys: 'escape', title: 'Choose none', run: clear },
+    { keys: 'x', title: 'Select the row', run: chooseFocused },
+    { keys: 'escape', title: 'Select none', run: clear },
   ]);
   if (!isOpen.value) return null;
   const names = [...chosen.value];
   return (
-    <div class={styles.bar} role="region" aria-label={`Chosen ${what}s`}>
-      <p role="status">{names.length === 0 ? `Choose ${what}s` : `${counted(names.length, what)} chosen`}</p>
+    <div class={styles.bar} role="region" aria-label={`Selected ${what}s`}>
+      <p role="status">{names.length === 0 ? `Select ${what}s` : `${counted(names.length, what)} selected`}</p>
       {names.length > 0 && children(names)}
-      <Button look="bare" icon="close" label="Choose none" onClick={clear} />
+      <Button look="bare" icon="close" label="Select none" onClick={clear} />
     </div>
   );
 }
@@ -45,7 +45,7 @@ const chooseFocused = (): void =>
 export const ChooseButton = ({ choosing }: { readonly choosing: Choosing }) => (
   <span class={styles.start}>
     <Button look="quiet" onClick={choosing.isOpen.value ? choosing.clear : choosing.open}>
-      {choosing.isOpen.value ? 'Done' : 'Choose'}
+      {choosing.isOpen.value ? 'Done' : 'Select'}
     </Button>
   </span>
 );

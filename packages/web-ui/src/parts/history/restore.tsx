@@ -36,7 +36,7 @@ const commandFor = (
 
 /** Never takes away what the user has not seen. */
 async function restore({ name, restore: attempt }: Versioned, aim: Aim): Promise<string> {
-  if (!(await attempt(aim))) throw conflict(`${name} has changed meanwhile. Look at it again`);
+  if (!(await attempt(aim))) throw conflict(`${name} was changed by somebody else. Review it and try again`);
   go(withQuery({ revision: undefined, change: undefined, view: undefined }), 'replace');
   return `Restored ${name}`;
 }

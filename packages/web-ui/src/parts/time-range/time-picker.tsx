@@ -37,7 +37,7 @@ export function TimePicker({ usual }: TimePickerProps) {
         look="quiet"
         title={
           <>
-            <span class="cut">{isPast ? rangeText(timeRange.value) : 'Other time'}</span>
+            <span class="cut">{isPast ? rangeText(timeRange.value) : 'Custom range'}</span>
             <Icon name="down" />
           </>
         }
@@ -96,7 +96,7 @@ function FromTo() {
         <input type="datetime-local" value={to} onInput={({ currentTarget }) => setTo(currentTarget.value)} />
       </label>
       <Button
-        isOff={!isValid && 'It needs a beginning, and an end after that or none.'}
+        isOff={!isValid && 'Enter a start time. The end is optional, and must be later.'}
         onClick={() => chooseTime({ since: iso(from), until: iso(to) })}
       >
         Show

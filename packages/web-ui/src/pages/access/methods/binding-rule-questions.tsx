@@ -59,13 +59,13 @@ function RuleFields({ draft }: { readonly draft: Signal<BindingRule> }) {
   return (
     <>
       <Field
-        label="For whom"
+        label="Selector"
         placeholder='"admins" in list.groups; empty: everybody'
         value={Selector}
         onInput={(text) => change({ Selector: text })}
         autofocus
       />
-      <Select label="Gives" value={BindType} options={TYPES} onChange={(text) => change({ BindType: text })} />
+      <Select label="Grants" value={BindType} options={TYPES} onChange={(text) => change({ BindType: text })} />
       <Field label="Name" value={BindName} onInput={(text) => change({ BindName: text })} isRequired />
       {BindType === 'templated-policy' && (
         <Field

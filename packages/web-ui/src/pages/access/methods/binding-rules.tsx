@@ -22,7 +22,7 @@ export function BindingRules({ method }: { readonly method: string }) {
           </Button>
         }
       >
-        <p class="quiet">Who signs in gets what all matching rules give. If none matches, the login is denied.</p>
+        <p class="quiet">A login gets the permissions of all matching rules. If none matches, the login is denied.</p>
         <Answered answer={answer}>
           {(rules) => (
             <ul>

@@ -13,7 +13,7 @@ export function PolicyMenu({ policy }: { readonly policy: Policy }) {
   const remove = (): void =>
     ask({
       title: `Delete the policy ${policy.Name}?`,
-      text: 'Roles and tokens lose what it allows at once.',
+      text: 'Roles and tokens immediately lose its permissions.',
       facts: [
         ['Roles that have it', count(roles.length)],
         ['Tokens that have it', count(tokens.length)],

@@ -53,7 +53,7 @@ function RoleMenu({ role }: { readonly role: Role }) {
   const remove = (): void =>
     ask({
       title: `Delete the role ${role.Name}?`,
-      text: 'Tokens lose what it allows at once.',
+      text: 'Tokens immediately lose its permissions.',
       facts: [['Tokens that have it', count(tokens.length)]],
       commands: () => [{ name: 'acl role delete', flags: { name: role.Name } }],
       verb: 'Delete',

@@ -53,7 +53,7 @@ export function Allowed(props: AllowedProps) {
         <>
           {reading.unknown.map((kind) => (
             <p key={kind} class={styles.problem} role="status">
-              <code>{kind}</code> is no kind of rule: it has no effect.
+              <code>{kind}</code> is not a kind of rule, so it has no effect.
             </p>
           ))}
           <Sentences rules={reading.rules} />

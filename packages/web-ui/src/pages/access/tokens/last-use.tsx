@@ -11,7 +11,7 @@ interface LastUseProps {
 export function LastUse({ token: { LastUse: use, UnusedSince }, hasPlace }: LastUseProps) {
   if (!use)
     return (
-      <span class="faint" title={UnusedSince ? undefined : 'Known about a minute after access control has started'}>
+      <span class="faint" title={UnusedSince ? undefined : 'Recorded from about a minute after access control starts'}>
         {UnusedSince ? (
           <>
             none for <Since at={UnusedSince} />

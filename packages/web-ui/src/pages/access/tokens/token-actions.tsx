@@ -17,7 +17,7 @@ export function TokenActions({ token }: { readonly token: Token }) {
   const isAnonymous = token.AccessorID === ANONYMOUS;
   const offUse =
     (isOwn && 'This tab uses it already.') ||
-    (isAnonymous && 'Sign out to go on without a token.') ||
+    (isAnonymous && 'Sign out to continue without a token.') ||
     (isHidden(token) && 'Needs acl:write');
   const off = missing('acl', 'write');
   return (
@@ -71,7 +71,7 @@ const DescriptionField = ({ value }: { readonly value: { value: string } }) => (
 function askRemoval(token: Token, isOwn: boolean): void {
   ask({
     title: `Delete ${tokenName(token)}?`,
-    text: `Whoever uses this token is anonymous at once, or denied.${isOwn ? ' This tab uses it.' : ''}`,
+    text: `Requests with this token fail immediately.${isOwn ? ' This tab uses it.' : ''}`,
     facts: [['Accessor ID', token.AccessorID]],
     commands: () => [{ name: 'acl token delete', flags: { 'accessor-id': token.AccessorID } }],
     verb: 'Delete',

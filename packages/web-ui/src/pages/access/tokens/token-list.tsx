@@ -50,7 +50,7 @@ const NoTokens = () =>
       <FilterBar>
         <UnusedMenu />
       </FilterBar>
-      <p class="quiet">No token has been unused for so long.</p>
+      <p class="quiet">No token has been unused for that long.</p>
     </>
   ) : (
     <p class="quiet">There are no tokens.</p>

@@ -82,7 +82,7 @@ function TokenField({ accessor }: { readonly accessor: string }) {
       problem={
         typed !== undefined &&
         ![...names.keys()].some((name) => name.toLowerCase().includes(typed.trim().toLowerCase()))
-          ? 'There is none with this name.'
+          ? 'Nothing has this name.'
           : undefined
       }
     />

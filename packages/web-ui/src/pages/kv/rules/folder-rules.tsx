@@ -31,7 +31,7 @@ const concerns = ({ Keys }: Rule, folder: string): boolean =>
 const demandsOf = ({ Schema, NeedsApproval }: Rule): string =>
   [Schema !== undefined && 'schema', NeedsApproval && 'second token'].filter(Boolean).join(', ');
 
-const SORT_VALUES = { Rule: ({ Name }: Rule) => Name, Keys: ({ Keys }: Rule) => Keys, 'Asks for': demandsOf };
+const SORT_VALUES = { Rule: ({ Name }: Rule) => Name, Keys: ({ Keys }: Rule) => Keys, Requires: demandsOf };
 
 function Rules({ folder }: { readonly folder: string }) {
   const answer = useAnswer('GET /v1/config/{kind}', { kind }).value;
@@ -52,7 +52,7 @@ const NoRules = () => (
   <p class="quiet">
     {missing('operator', 'read')
       ? 'Your token cannot list rules: it needs operator:read.'
-      : 'No rule is about these keys. A rule can require schema validation and approval.'}
+      : 'No rule applies to these keys. A rule can require schema validation and approval.'}
   </p>
 );
 
@@ -60,7 +60,7 @@ const RuleList = ({ rules }: { readonly rules: readonly Rule[] }) => (
   <List
     label="Rules"
     columns="minmax(96px, 1fr) minmax(96px, 1.5fr) minmax(96px, 1.5fr)"
-    headings={['Rule', 'Keys', 'Asks for']}
+    headings={['Rule', 'Keys', 'Requires']}
     items={rules}
     keyOf={({ Name }) => Name}
     sortValues={SORT_VALUES}
@@ -83,4 +83,4 @@ const RuleList = ({ rules }: { readonly rules: readonly Rule[] }) => (
 );
 
 const askForRule = (): void =>
-  askForEntry(kind, { title: 'New rule for keys', text: 'You can write what it asks for next.', example: 'shop' });
+  askForEntry(kind, { title: 'New rule for keys', text: 'You enter its requirements next.', example: 'shop' });

@@ -18,7 +18,7 @@ export async function consequencesOf(names: readonly string[]): Promise<NonNulla
   const instances = found.reduce((sum, { Services }) => sum + (Services?.length ?? 0), 0);
   return [
     ['Instances there', `${counted(instances, 'instance')} of ${counted(rest.length, 'service')}`],
-    ['Services with nothing passing left', lost.length === 0 ? 'none' : shortened(lost)],
+    ['Services left without a passing instance', lost.length === 0 ? 'none' : shortened(lost)],
   ];
 }
 
@@ -27,7 +27,7 @@ const shortened = (names: readonly string[]): string =>
     ? names.join(', ')
     : `${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`;
 
-/** Keys that are freed when their sessions end. Undefined if the token may not know them. */
+/** Locks that are released when their sessions end. Undefined if the token may not know them. */
 export async function locksOf(names: readonly string[]): Promise<number | undefined> {
   const answers = several(names, (name) => call('GET /v1/session/locks/{node}', { node: name }));
   return answers.then(

@@ -12,9 +12,9 @@ export function askEndOfSession({ ID, Name, Behavior, LockDelay }: Session, keys
   const delayMs = LockDelay / NS_PER_MS;
   ask({
     title: `End the session ${Name || ID}?`,
-    text: 'The program that has it loses its locks, and others can take them.',
+    text: 'The program that holds it loses its locks, and others can take them.',
     facts: [
-      [Behavior === 'delete' ? 'Keys that are deleted' : 'Keys that are freed', String(keys.length)],
+      [Behavior === 'delete' ? 'Keys that are deleted' : 'Locks that are released', String(keys.length)],
       ['Others can lock them', delayMs > 0 ? `after ${spanText(delayMs)}` : 'at once'],
     ],
     commands: () => [addressOf('PUT /v1/session/destroy/{id}', { id: ID })],

@@ -9,7 +9,7 @@ import { consequencesOf, locksOf } from './consequences';
 export const askDrain: AskForAll = (names, onDone) =>
   askOverride('drain', {
     ...forEach(names, override),
-    text: 'Nothing there gets new requests from now on. Services stay registered, with their open connections and locks.',
+    text: 'Its instances get no new requests. Services stay registered, with their open connections and locks.',
     facts: consequencesOf(names),
     onDone,
   });
@@ -17,7 +17,7 @@ export const askDrain: AskForAll = (names, onDone) =>
 export const askMaintenance: AskForAll = (names, onDone) =>
   askOverride('maintenance', {
     ...forEach(names, override),
-    text: 'Everything there is left out of every response until the maintenance ends.',
+    text: 'Its instances are left out of every response until the maintenance ends.',
     facts: consequencesOf(names),
     onDone,
   });
@@ -28,9 +28,9 @@ export const askReturnToService: AskForAll = (names, onDone) =>
 export const askRemoval: AskForAll = (names, onDone) =>
   askOverride('removal', {
     ...forEach(names, remove),
-    text: `${names.length === 1 ? 'Its' : 'Their'} services and checks leave every response and list. A node comes back when its agent starts or joins again.`,
+    text: `${names.length === 1 ? 'Its' : 'Their'} services and checks are removed from the catalog. A node comes back when its agent starts or joins again.`,
     facts: Promise.all([consequencesOf(names), locksOf(names)]).then(([facts, locks]) =>
-      locks === undefined ? facts : [...facts, ['Locks that are freed', String(locks)]],
+      locks === undefined ? facts : [...facts, ['Locks that are released', String(locks)]],
     ),
     onDone,
   });

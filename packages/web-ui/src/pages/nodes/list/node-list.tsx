@@ -24,7 +24,7 @@ import { useLeader } from './use-leader';
 
 const COLUMNS = 'minmax(160px, 1fr) 112px minmax(96px, 1.6fr) 60px minmax(40px, 92px) 48px 68px 90px';
 const HEADINGS = [
-  ...['Node', 'Address', 'Reason or services'],
+  ...['Node', 'Address', 'Failure or services'],
   ['Instances', 'end'] as const,
   ...['Zone', 'Version'],
   ['Round trip', 'end'] as const,

@@ -1,4 +1,5 @@
 import { Empty } from '../../../parts/state-view';
+import { settings } from '../../../settings';
 import { worstFirst } from '../../service/instance';
 import { CheckView } from '../../service/instances/check-list';
 import { instancesOn } from '../on-node';
@@ -6,6 +7,7 @@ import { HowKnown } from './how-known';
 import { InstancesHere } from './instances-here';
 import styles from './node-page.module.css';
 import type { SectionProps } from './node-page';
+import { OtherNamespaces } from './other-namespaces';
 import { ownHealth } from './own-health';
 
 export function ChecksAndServices({ node }: SectionProps) {
@@ -25,6 +27,7 @@ export function ChecksAndServices({ node }: SectionProps) {
           <InstancesHere instances={instances} />
         )}
       </section>
+      {settings.tenants && <OtherNamespaces node={node.Node} />}
       <section>
         <h2>Checks of the node</h2>
         {own.length === 0 && (

@@ -12,7 +12,7 @@ export function HowKnown({ name }: { readonly name: string }) {
   const gossip = useAnswer('GET /v1/operator/gossip/log', { node: name }).value.data;
   return (
     <section>
-      <h2>How we know</h2>
+      <h2>How the failure was detected</h2>
       <Answered answer={answer.value}>
         {(timeline) => {
           const steps = failureOf(timeline, gossip);

@@ -24,7 +24,7 @@ export function NodeHead({ node }: { readonly node: OnNode }) {
       <Copy text={Address} />
       {state === 'critical' ? (
         <Button onClick={remove} isOff={off}>
-          Remove for good
+          Deregister
         </Button>
       ) : (
         <Button onClick={isOutOfService ? rest : drain} isOff={off}>
@@ -34,7 +34,7 @@ export function NodeHead({ node }: { readonly node: OnNode }) {
       <Menu icon="more" look="bare" label={`Actions for ${name}`}>
         {[
           ...(isOutOfService ? [] : ([['Maintenance', rest]] as const)),
-          ...(state === 'critical' ? ([['Drain', drain]] as const) : ([['Remove for good', remove]] as const)),
+          ...(state === 'critical' ? ([['Drain', drain]] as const) : ([['Deregister', remove]] as const)),
         ].map(([title, act]) => (
           <button type="button" key={title} disabled={off !== undefined} title={off} onClick={act}>
             {title}

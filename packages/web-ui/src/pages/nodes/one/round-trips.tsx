@@ -27,7 +27,7 @@ export function RoundTrips({ node: { Node: name } }: SectionProps) {
   if (trips.length === 0)
     return (
       <Empty title="No round trips are known">
-        <p>Agents find them out while they probe each other. A node without an agent has none.</p>
+        <p>Agents measure them while they probe each other. A node without an agent has none.</p>
       </Empty>
     );
   const [median, farthest] = [medianOf(trips), trips.at(-1)!];

@@ -56,7 +56,7 @@ export function Answers({ service, instances }: SectionProps) {
         {({ DNS, Instances }) => (
           <>
             <p class={styles.sentence}>
-              Whoever asks for {service} now gets{' '}
+              A request for {service} now gets{' '}
               <b>
                 {Instances.filter(({ Included }) => Included[way]).length} of {Instances.length}
               </b>{' '}

@@ -8,7 +8,7 @@ const SEVERITY = ['critical', 'warning', 'passing'];
 /** Its own checks and those of its node, the worst first, with all that they say. */
 export function CheckList({ instance }: { readonly instance: Instance }) {
   const rank = ({ Status }: Check): number => SEVERITY.indexOf(healthOfStatus(Status));
-  const checks = [...instance.Checks].sort((a, b) => rank(a) - rank(b));
+  const checks = [...instance.Checks, ...(instance.SidecarChecks ?? [])].sort((a, b) => rank(a) - rank(b));
   return (
     <section>
       <h2>Checks</h2>
@@ -18,13 +18,23 @@ export function CheckList({ instance }: { readonly instance: Instance }) {
         </Empty>
       )}
       {checks.map((check) => (
-        <CheckView key={`${check.ServiceID}/${check.CheckID}`} check={check} />
+        <CheckView
+          key={`${check.ServiceID}/${check.CheckID}`}
+          check={check}
+          isSidecar={!instance.Checks.includes(check)}
+        />
       ))}
     </section>
   );
 }
 
-export function CheckView({ check, isAtNode }: { readonly check: Check; readonly isAtNode?: boolean }) {
+interface CheckViewProps {
+  readonly check: Check;
+  readonly isAtNode?: boolean;
+  readonly isSidecar?: boolean;
+}
+
+export function CheckView({ check, isAtNode, isSidecar }: CheckViewProps) {
   const { Name, CheckID, Status, ServiceID, Type, Notes, Output } = check;
   const text = [Notes, Output].filter((part) => part.trim() !== '').join('\n');
   return (
@@ -35,7 +45,9 @@ export function CheckView({ check, isAtNode }: { readonly check: Check; readonly
           {Name || CheckID}
         </b>
         <span class="faint">
-          {[ServiceID === '' && !isAtNode ? 'of the node' : '', Type].filter(Boolean).join(', ')}
+          {[ServiceID === '' && !isAtNode ? 'of the node' : '', isSidecar && 'of the sidecar proxy', Type]
+            .filter(Boolean)
+            .join(', ')}
         </span>
       </header>
       {text && <pre tabIndex={0}>{text}</pre>}

@@ -1,5 +1,3 @@
-import { useComputed } from '@preact/signals';
-import { useTable } from '../../../live/tables';
 import { Button } from '../../../parts/button';
 import { Health } from '../../../parts/health';
 import { whyOff } from '../../../parts/overrides';
@@ -8,6 +6,7 @@ import { Loading } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
 import { useShortcuts } from '../../../shell/use-shortcuts';
 import { checksText, instanceKey, LEASED_NODE, stateOf, type Instance } from '../instance';
+import { useInstances } from '../use-instances';
 import { CheckList } from './check-list';
 import { InstanceFacts } from './instance-facts';
 import styles from './instance-page.module.css';
@@ -23,10 +22,9 @@ interface InstancePageProps {
 
 /** `/ui/<dc>/services/<service>/instances/<node>/<id>`. Consul's sections of it, such as `health-checks`, are parts of this page. */
 export function InstancePage({ service, node, id }: InstancePageProps) {
-  const table = useTable<Instance>(`service:${service}`);
-  const all = useComputed(() => (void table.version.value, table.all()));
-  if (!table.isReady.value) return <Loading />;
-  const instance = all.value.find((one) => instanceKey(one) === `${node}/${id}`);
+  const all = useInstances(service);
+  if (!all) return <Loading />;
+  const instance = all.find((one) => instanceKey(one) === `${node}/${id}`);
   const trail = [
     ['Services', href('services')],
     [service, href('services', service, 'instances')],
@@ -38,13 +36,12 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
         <RemovedInstance service={service} node={node} id={id} />
       </>
     );
-  const current = table.get(instanceKey(instance))?.value ?? instance;
   return (
     <>
       <PageHead
         title={id}
         trail={trail}
-        sign={<Health state={stateOf(current)} />}
+        sign={<Health state={stateOf(instance)} />}
         note={
           <>
             {node === LEASED_NODE ? (
@@ -55,16 +52,16 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
               </>
             )}
             {' · '}
-            {checksText(current)}
-            {current.Service.Protected && ' · responses keep it, because too few others are healthy'}
+            {checksText(instance)}
+            {instance.Service.Protected && ' · responses keep it, because too few others are healthy'}
           </>
         }
       >
-        <Actions instance={current} all={all.value} />
+        <Actions instance={instance} all={all} />
       </PageHead>
       <div class={styles.page}>
-        <CheckList instance={current} />
-        <InstanceFacts instance={current} />
+        <CheckList instance={instance} />
+        <InstanceFacts instance={instance} />
       </div>
     </>
   );

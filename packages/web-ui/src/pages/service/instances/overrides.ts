@@ -20,7 +20,7 @@ async function neededBy({ Service }: Instance): Promise<Facts> {
   const name = Service.Proxy?.DestinationServiceName || Service.Service;
   const defaults = call('GET /v1/config/{kind}/{name}', { kind: 'service-defaults', name });
   const share = await defaults.then(({ ProtectionThreshold = 0 }) => Number(ProtectionThreshold)).catch(() => 0);
-  return share > 0 ? [['Needed, by its protection threshold', percent(share, 1)]] : [];
+  return share > 0 ? [['Required by the protection threshold', percent(share, 1)]] : [];
 }
 
 /** What is left without some instances, and how many are needed. */
@@ -69,10 +69,10 @@ export function askReturnToService(what: string, outOfService: readonly Instance
     subjects: own.map(subjectOf),
     facts: [
       ['Checks pass now', `${passing.length} of ${counted(outOfService.length, 'instance')}`],
-      ...(nodes.length > 0 ? ([['Stay out of use with their node', nodes.slice(0, 3).join(', ')]] as const) : []),
+      ...(nodes.length > 0 ? ([['Stay out of service with their node', nodes.slice(0, 3).join(', ')]] as const) : []),
     ],
     act: (body) => several(own, (one) => override(one, body)),
-    told: nodes.length > 0 ? `${nodes[0]} is still out of use: end that at the node` : undefined,
+    told: nodes.length > 0 ? `${nodes[0]} is still out of service: end that on the node’s page` : undefined,
   });
 }
 
@@ -80,7 +80,7 @@ export const askRemoval = (instance: Instance, all: readonly Instance[]): void =
   askOverride('removal', {
     what: instance.Service.ID,
     subjects: [subjectOf(instance)],
-    text: 'It leaves every response and list with its checks. It comes back when a program registers it again.',
+    text: 'It is removed from the catalog with its checks. It comes back when a program registers it again.',
     facts: leftWithout([instance], all).then((left) => [...left, ['Node', instance.Node.Node]]),
     act: () => deregister(instance),
   });

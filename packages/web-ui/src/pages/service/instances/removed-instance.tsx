@@ -33,7 +33,7 @@ export function RemovedInstance({ service, node, id }: RemovedProps) {
       </p>
       {isRemoved && (
         <Button onClick={() => void undo()} isOff={whyOff('service', [service])}>
-          Let it come back
+          Undo the removal
         </Button>
       )}
     </Empty>

@@ -62,12 +62,12 @@ function WeightField({ text, instance, all }: WeightFieldProps) {
       />
       <dl>
         <div>
-          <dt>Share now</dt>
+          <dt>Current share</dt>
           <dd>{percent(now, others + now)}</dd>
         </div>
         {isInUse && typeof weight === 'number' && (
           <div>
-            <dt>Share then</dt>
+            <dt>New share</dt>
             <dd>{percent(weight, others + weight)}</dd>
           </div>
         )}

@@ -42,7 +42,7 @@ export function askToDelete({ SourceName, DestinationName }: Rule, next: Rule | 
     title: `Delete the rule ${nameOf(SourceName)} → ${nameOf(DestinationName)}?`,
     facts: [
       [
-        'Then decides',
+        'Applies instead',
         next ? `${nameOf(next.SourceName)} → ${nameOf(next.DestinationName)}, ${accessOf(next)}` : 'the default',
       ],
     ],

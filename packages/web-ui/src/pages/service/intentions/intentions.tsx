@@ -21,7 +21,7 @@ export function Intentions({ service, instances }: SectionProps) {
         {to.length > 0 && <RuleList label={`Calls to ${service}`} rules={to} others="SourceName" />}
         {!hasRuleForAny && others !== undefined && (
           <p class={styles.default}>
-            {to.length > 0 ? 'Any other service' : 'No rule is about it: any service'}{' '}
+            {to.length > 0 ? 'Any other service' : 'No intention matches: any service'}{' '}
             {others ? 'may call it' : 'is denied'} by default.
           </p>
         )}

@@ -23,13 +23,13 @@ export const SERVICE_KINDS: readonly EntryKind[] = [
   },
   {
     kind: 'service-router',
-    title: 'Sends requests by path, method and header',
+    title: 'Routes requests by path, method and header',
     template: { Routes: [{ Match: { HTTP: { PathPrefix: '/v2/' } }, Destination: { Service: '' } }] },
     resource: 'service',
   },
   {
     kind: 'service-splitter',
-    title: 'Shares requests between versions',
+    title: 'Splits traffic between versions',
     template: { Splits: [{ Weight: 100 }] },
     resource: 'service',
   },
@@ -69,7 +69,7 @@ export const MESH_KINDS: readonly EntryKind[] = [
   },
   {
     kind: 'jwt-provider',
-    title: 'Who signs tokens that intentions ask for',
+    title: 'The issuer of the JWTs that intentions require',
     template: { Issuer: '', JSONWebKeySet: { Remote: { URI: 'https://', FetchAsynchronously: true } } },
     resource: 'mesh',
   },
@@ -79,13 +79,13 @@ export const MESH_KINDS: readonly EntryKind[] = [
 export const LIMIT_KINDS: readonly EntryKind[] = [
   {
     kind: 'control-plane-request-limit',
-    title: 'Requests a second of each client at each server. 0 is no limit',
+    title: 'Requests per second for each client at each server. 0 is unlimited',
     template: { Mode: 'permissive', Source: 'address', ReadRate: 500, WriteRate: 50, KV: { WriteRate: 10 } },
     resource: 'operator',
   },
   {
     kind: 'rate-limit',
-    title: 'Requests a second of all clients together at each server',
+    title: 'Requests per second for all clients together at each server',
     template: { Config: { ReadRate: 5000, WriteRate: 500 } },
     ...{ resource: 'operator', only: 'global' },
   },

@@ -34,7 +34,7 @@ export function askForEntry(kind: string, words: Readonly<Record<'title' | 'text
     children: <TextField label="Name" text={name} placeholder={words.example} autofocus />,
     verb: 'Next',
     act: async () => {
-      if (name.value.trim() === '') throw new Error('It needs a name.');
+      if (name.value.trim() === '') throw new Error('Enter a name.');
       go(withQuery({ entry: kind, name: name.value.trim() }));
     },
   });

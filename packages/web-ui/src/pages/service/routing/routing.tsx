@@ -23,7 +23,7 @@ export function Routing({ service, instances }: SectionProps) {
         <div class={styles.page}>
           <p class={styles.protocol}>
             Proxies route requests for {service} over {Chain.Protocol.toUpperCase()}
-            {Chain.Protocol === 'tcp' && ': routes and shares need the protocol http in service-defaults'}.
+            {Chain.Protocol === 'tcp' && ': routes and splits need the protocol http in service-defaults'}.
           </p>
           <RateLimit entry={entries?.get('service-defaults')} />
           <OtherPorts names={portServices(instances)} />
@@ -41,7 +41,7 @@ function RateLimit({ entry }: { readonly entry: ConfigEntry | undefined }) {
   const limit = entry && serviceLimit(entry);
   return limit ? (
     <p class={styles.protocol}>
-      <a href={href('limits')}>Limit</a> of each instance in a second: {limit.rates}.
+      <a href={href('limits')}>Limit</a> per instance and second: {limit.rates}.
       {limit.mode === 'dry run' && ' It is a dry run: nothing is rejected.'}
     </p>
   ) : null;

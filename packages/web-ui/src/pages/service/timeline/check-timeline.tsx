@@ -65,12 +65,12 @@ export function TimelineView({ useTimeline, arrange }: TimelineViewProps) {
                 ))}
                 {hidden > 0 && <p class="note">{hidden} more checks are not drawn. Their changes are in the list.</p>}
               </div>
-              <h2>What the checks said</h2>
+              <h2>Check output</h2>
               {changes.length > 0 ? (
                 <ChangeList changes={changes} />
               ) : (
                 <Empty>
-                  <p>No check has changed in this time.</p>
+                  <p>No check changed in this period.</p>
                 </Empty>
               )}
             </>

@@ -45,7 +45,7 @@ function limited(all: readonly Lane[]): Lanes {
   return { lanes, hidden: all.length - lanes.length };
 }
 
-/** What the checks said, the newest first. A check of a node is told once. */
+/** Check output, the newest first. A check of a node is told once. */
 export const changesOf = ({ Instances, Nodes }: Timeline): readonly Change[] =>
   [...Nodes, ...Instances]
     .flatMap(({ Checks }) => Checks.flatMap(({ Changes }) => Changes))

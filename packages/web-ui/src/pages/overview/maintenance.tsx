@@ -15,7 +15,7 @@ import { olderAgents } from './versions';
 const EVERY_MS = 300_000;
 
 /** What somebody has to do one day. Nothing, if there is nothing. */
-export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {
+export function Maintenance({ nodes }: { readonly nodes: readonly NodeRow[] }) {
   const { data } = useAnswer('GET /v1/connect/ca/roots', settings.connect ? {} : undefined, {
     everyMs: EVERY_MS,
   }).value;
@@ -34,10 +34,10 @@ export function Upkeep({ nodes }: { readonly nodes: readonly NodeRow[] }) {
     if (leftMs > 0) rows.push([`${title} expires`, `in ${spanText(leftMs)}`, href('nodes')]);
     else rows.push([`${title} expired`, `${spanText(-leftMs)} ago`, href('nodes')]);
   }
-  if (older > 0) rows.push(['Agents to update', `${count(older)} of ${count(known)}`, href('nodes')]);
+  if (older > 0) rows.push(['Agents with an older version', `${count(older)} of ${count(known)}`, href('nodes')]);
   if (rows.length === 0) return null;
   return (
-    <Section title="Upkeep">
+    <Section title="Maintenance">
       <NumberList rows={rows} />
     </Section>
   );

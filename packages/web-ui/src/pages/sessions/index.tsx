@@ -1,0 +1,57 @@
+import { useAnswer } from '../../live/answers';
+import { Command } from '../../parts/command';
+import { FilterBar, FilterField } from '../../parts/filter-bar';
+import { counted } from '../../parts/number';
+import { PageHead } from '../../parts/page-head';
+import { Answered, Empty, Filtered, NoMatch } from '../../parts/state-view';
+import { address, go, withQuery } from '../../shell/router';
+import { hasWords, wordsOf } from '../../shell/search-names';
+import type { Session } from '../nodes/one/use-sessions';
+import { keysBySession, SessionList, type LockedKeys } from './session-list';
+
+const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace');
+
+/** `/ui/<dc>/sessions`: all sessions, with the locks that they hold. */
+export function Page() {
+  const sessions = useAnswer('GET /v1/session/list', {}).value;
+  const locks = useAnswer('GET /v1/session/locks', {}).value;
+  const held = locks.data?.Locks;
+  const note = sessions.data && held && `${counted(sessions.data.length, 'session')}, ${counted(held.length, 'lock')}.`;
+  return (
+    <>
+      <PageHead title="Sessions and locks" note={note} />
+      <Answered answer={sessions}>
+        {(rows) => (rows.length === 0 ? <NoSessions /> : <Sessions sessions={rows} keys={keysBySession(held ?? [])} />)}
+      </Answered>
+      {(sessions.isFiltered || locks.isFiltered) && <Filtered />}
+    </>
+  );
+}
+
+const NoSessions = () => (
+  <Empty title="No sessions">
+    <p>A program holds its locks through a session, until that expires or its checks fail. To hold one for a minute:</p>
+    <Command text="tribune lock app/leader 'sleep 60'" />
+  </Empty>
+);
+
+function Sessions({ sessions, keys }: { readonly sessions: readonly Session[]; readonly keys: LockedKeys }) {
+  const text = address.value.query.get('filter') ?? '';
+  const words = wordsOf(text);
+  const matching = sessions.filter(({ ID, Name, Node }) =>
+    hasWords([ID, Name, Node, ...(keys.get(ID) ?? [])].join(' '), words),
+  );
+  const holdersFirst = matching.sort((a, b) => Number(keys.has(b.ID)) - Number(keys.has(a.ID)));
+  return (
+    <>
+      <FilterBar>
+        <FilterField label="Filter sessions" placeholder="Name, ID, node or key" value={text} onInput={setFilter} />
+      </FilterBar>
+      {matching.length === 0 ? (
+        <NoMatch what="session" hidden={sessions.length} onClear={() => setFilter('')} />
+      ) : (
+        <SessionList sessions={holdersFirst} keys={keys} />
+      )}
+    </>
+  );
+}
