@@ -76,6 +76,8 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     ['monitoring', blocks.claim('monitor'), /leader.*"Healthy":true.*tribune_raft_core_healthy/s],
     ['the agent answers DNS', blocks.claim('dns-forwarding'), isInstalled('dig') ? /^127\./m : ''],
     ['change history', blocks.claim('troubleshoot'), /service\/web|web-3/],
+    ['a watch', blocks.claim('watches'), /"Value": "Ymx1ZQ=="/],
+    ['prepared queries', blocks.claim('prepared-queries'), /"Port": 5432.*"Name": "geo-".*"Service": "db"/s],
     ['a lease', blocks.claim('applications', 'lease register'), /web-1/],
     ['a new gossip key', blocks.claim('tls', 'keyring -install'), KEY],
     ['the first gossip key', blocks.claim('tls', 'for `encrypt`'), /^\S{44}$/m],
@@ -211,7 +213,7 @@ describe('the commands of the manual, on an agent with ACLs', () => {
   });
 
   const bootstrap = blocks
-    .claim('access-control', 'acl bootstrap')
+    .claim('access-control', 'works only once')
     .replace('<accessor>', '"$accessor"')
     .replace(/^tribune acl token create.*$/m, (line) => `accessor=$(${line} | awk '/^AccessorID/ { print $2 }')`);
   test('the bootstrap token, a policy, and why it denies a write', () => {
@@ -224,11 +226,18 @@ describe('the commands of the manual, on an agent with ACLs', () => {
     ["Vault's token", blocks.claim('vault'), /SecretID.* - vault$/ms],
     [
       'an auth method for AWS',
-      without(blocks.claim('access-control', 'aws-iam'), /tribune login/),
+      without(blocks.claim('access-control', 'aws-iam'), /tribune login|sink-file/),
       /BindName: +\$\{entity_name\}/,
     ],
   ])('%s', (_, script, expected) => {
     expect(paste(server, MANAGER + script)).toMatch(expected);
+  });
+
+  const recovery = blocks.claim('access-control', 'acl-bootstrap-reset');
+  test('a lost management token is replaced', () => {
+    const script = recovery.replaceAll('/var/lib/tribune', server.dataFolder);
+    const output = paste(server, `${script}tribune acl token list -token-file=recovered.token`);
+    expect(output.match(/Description: +Bootstrap Token/g)!.length).toBeGreaterThan(1);
   });
 
   const approval = without(blocks.claim('keys', 'kv approve'), /kv withdraw/);
