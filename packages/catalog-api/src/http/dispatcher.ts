@@ -220,8 +220,9 @@ export class Dispatcher {
     if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
     else if (outcome instanceof Forward) this.forward(exchange, call, outcome);
     else {
-      call.caller.account?.spendResponseBytes(encodedLength(outcome));
-      this.responses.answer(exchange, outcome);
+      const { account } = call.caller;
+      account?.spendResponseBytes(encodedLength(outcome));
+      this.responses.answer(exchange, outcome, account);
     }
   }
 

@@ -1,4 +1,6 @@
 import { constants, gzip, gzipSync } from 'node:zlib';
+import type { Account } from '@tribune/client-limits';
+import { inClientsTurn } from './gzip-turns';
 
 const FASTEST = { level: constants.Z_BEST_SPEED };
 /** Longer bodies are compressed in another thread. For shorter ones that takes longer than the compression (0.1 ms). Bytes. */
@@ -7,8 +9,9 @@ const SYNC_BYTES_MAX = 16_384;
 /** Shorter bodies are not compressed, as in Consul: they fit into one packet. Bytes. */
 export const GZIP_BYTES_MIN = 1_400;
 
-export function compress(bytes: Buffer | string): Buffer | Promise<Buffer> {
-  return bytes.length <= SYNC_BYTES_MAX ? gzipSync(bytes, FASTEST) : compressOffLoop(bytes);
+export function compress(bytes: Buffer | string, account?: Account): Buffer | Promise<Buffer> {
+  if (bytes.length <= SYNC_BYTES_MAX) return gzipSync(bytes, FASTEST);
+  return inClientsTurn(account, bytes.length, () => compressOffLoop(bytes));
 }
 
 /** Whether `Accept-Encoding` names gzip with a weight above zero. */

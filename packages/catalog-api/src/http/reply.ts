@@ -30,7 +30,8 @@ export type ReplyBody =
 export interface SharedBody {
   readonly bytes: string | Buffer;
   readonly byteLength: number;
-  gzipped: SharedBody | undefined;
+  /** A promise while another thread compresses it. */
+  gzipped: SharedBody | Promise<SharedBody> | undefined;
   last?: SentReply;
 }
 

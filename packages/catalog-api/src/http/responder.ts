@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Account } from '@tribune/client-limits';
 import { formatGoDuration, type JsonLayout } from '@tribune/http-api';
 import { messageOf, unmappedAddress, type Logger } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
@@ -59,7 +60,7 @@ export class Responder {
     }
   }
 
-  answer(exchange: Exchange, reply: Reply): void {
+  answer(exchange: Exchange, reply: Reply, account?: Account): void {
     const { request, response, endpoint, layout, isBlocking, startedMs, end } = exchange;
     const elapsedMs = performance.now() - startedMs;
     this.metrics.answered(endpoint.pattern, request.method ?? 'GET', reply.status, isBlocking ? undefined : elapsedMs);
@@ -70,6 +71,7 @@ export class Responder {
     this.write(response, reply, {
       layout,
       gzip,
+      account,
       headers: this.discardingBody(request, response, reply, this.endpointHeaders),
     });
   }
@@ -93,8 +95,8 @@ export class Responder {
 
   /** Throws, or fails later, if the answer cannot be sent. */
   private write(response: ServerResponse, reply: Reply, style: Omit<WriteStyle, 'stalledMs'>): void {
-    const { layout, gzip, headers } = style;
-    const written = writeReply(response, reply, { layout, gzip, headers, stalledMs: this.stalledMs });
+    const { layout, gzip, account, headers } = style;
+    const written = writeReply(response, reply, { layout, gzip, account, headers, stalledMs: this.stalledMs });
     if (written instanceof Promise) written.catch((error: unknown) => this.fail(response.req, response, error));
   }
 

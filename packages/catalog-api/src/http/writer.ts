@@ -1,5 +1,7 @@
 import type { ServerResponse } from 'node:http';
+import type { Account } from '@tribune/client-limits';
 import { encodeJson, type JsonLayout } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import { firstEvent, ownedBuffer } from '@tribune/platform';
 import { cutOffWhenStalled, endBody } from '@tribune/platform/http';
 import type { Reply, SharedBody } from './reply';
@@ -9,6 +11,8 @@ import { EncodedAnswer } from './encoded-answer';
 export interface WriteStyle {
   readonly layout: JsonLayout;
   readonly gzip: boolean;
+  /** It pays for the compression. */
+  readonly account?: Account | undefined;
   /** Headers before those of the reply: names and values alternate. */
   readonly headers: readonly string[];
   /** A client that reads nothing for this time is cut off. Milliseconds. */
@@ -42,11 +46,7 @@ export function writeReply(response: ServerResponse, reply: Reply, style: WriteS
     case 'shared': {
       const shared = body.bytes;
       if (!style.gzip || shared.byteLength < GZIP_BYTES_MIN) return endShared(response, reply, style, shared);
-      if (shared.gzipped) return endShared(response, reply, style, shared.gzipped, GZIPPED);
-      return compressThen(shared.bytes, (packed) => {
-        shared.gzipped = { bytes: ownedBuffer(packed), byteLength: packed.length, gzipped: undefined };
-        endShared(response, reply, style, shared.gzipped, GZIPPED);
-      });
+      return chain(gzippedForm(shared, style), (packed) => endShared(response, reply, style, packed, GZIPPED));
     }
     case 'stream':
       return writeStream(response, reply, style, body.chunks);
@@ -65,13 +65,17 @@ function writeBytes(
 ): void | Promise<void> {
   const length = typeof bytes === 'string' ? Buffer.byteLength(bytes) : bytes.length;
   if (style.gzip && length >= GZIP_BYTES_MIN)
-    return compressThen(bytes, (packed) => end(response, reply, style, packed, packed.length, GZIPPED));
+    return chain(compress(bytes, style.account), (packed) =>
+      end(response, reply, style, packed, packed.length, GZIPPED),
+    );
   end(response, reply, style, bytes, length);
 }
 
-function compressThen(bytes: string | Buffer, write: (packed: Buffer) => void): void | Promise<void> {
-  const packed = compress(bytes);
-  return packed instanceof Promise ? packed.then(write) : write(packed);
+/** Compresses a shared body once, also for the requests that come in the meantime, such as all that one change wakes. */
+function gzippedForm(shared: SharedBody, { account }: WriteStyle): SharedBody | Promise<SharedBody> {
+  const keep = (packed: Buffer): SharedBody =>
+    (shared.gzipped = { bytes: ownedBuffer(packed), byteLength: packed.length, gzipped: undefined });
+  return (shared.gzipped ??= chain(compress(shared.bytes, account), keep));
 }
 
 /** Status texts of Go that differ from those of Node. */

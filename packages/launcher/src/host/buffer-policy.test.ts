@@ -12,3 +12,12 @@ test('garbage gets its room while large buffers flow, and for a moment after', (
 test('a process that is large for its room is left to V8', () => {
   expect(new BufferPolicy(16 * MIB).growth(10 * MIB, 40 * MIB, 60 * MIB)).toBeUndefined();
 });
+
+test('memory is released twice after a flood, and not after a few large values', () => {
+  const policy = new BufferPolicy(200 * MIB);
+  const releasesAfter = (total: number): number[] =>
+    Array.from({ length: 100 }, (_, check) => check).filter(
+      () => (policy.growth(total * MIB, MIB, MIB), policy.releases),
+    );
+  expect([releasesAfter(100), releasesAfter(110)]).toEqual([[12, 70], []]);
+});

@@ -4,14 +4,19 @@ const FLOW_BYTES = 1 << 20;
 const LASTS_CHECKS = 3;
 /** V8 lets a heap grow by a tenth anyway. */
 const PERCENT_MIN = 25;
+/** After this volume, memory is released when the flow has ended for so many checks, and again when the caches have expired. */
+const RELEASED_BYTES_MIN = 32 << 20;
+const RELEASE_CHECKS = [12, 70];
 
 /**
  * Decides how much garbage may pile up while large values pass through the process. V8 counts their buffers as growth of the heap,
  * and would collect a small heap every 8 MiB, which is every few writes. It is asked once per second.
  */
 export class BufferPolicy {
-  private checksLeft = 0;
+  private quietChecks = Infinity;
   private lastTotal = 0;
+  /** The total when the latest flows began. */
+  private firstTotal = 0;
 
   /** @param roomBytes the garbage that the process can afford */
   constructor(private readonly roomBytes: number) {}
@@ -24,9 +29,15 @@ export class BufferPolicy {
    * @param bufferBytes the size of the buffers that exist now
    */
   growth(totalBytes: number, heapBytes: number, bufferBytes: number): number | undefined {
-    this.checksLeft = totalBytes - this.lastTotal >= FLOW_BYTES ? LASTS_CHECKS : Math.max(0, this.checksLeft - 1);
+    if (this.quietChecks >= RELEASE_CHECKS.at(-1)!) this.firstTotal = this.lastTotal;
+    this.quietChecks = totalBytes - this.lastTotal >= FLOW_BYTES ? 0 : this.quietChecks + 1;
     this.lastTotal = totalBytes;
     const percent = Math.floor((100 * this.roomBytes) / (heapBytes + bufferBytes));
-    return this.checksLeft > 0 && percent >= PERCENT_MIN ? percent : undefined;
+    return this.quietChecks < LASTS_CHECKS && percent >= PERCENT_MIN ? percent : undefined;
+  }
+
+  /** Whether the memory that the buffers have taken should be returned to the system at this check. */
+  get releases(): boolean {
+    return RELEASE_CHECKS.includes(this.quietChecks) && this.lastTotal - this.firstTotal >= RELEASED_BYTES_MIN;
   }
 }

@@ -3,7 +3,7 @@ import type { Activity } from './activity';
 /** How much the heap grows between two collections. */
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
-const COLLECTED_BYTES_MAX = 96 << 20;
+export const COLLECTED_BYTES_MAX = 96 << 20;
 const DOUBLED_BYTES_MAX = 128 << 20;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;

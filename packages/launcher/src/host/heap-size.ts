@@ -5,6 +5,7 @@ import {
   collectUnusedCode,
   keepBufferPoolsSmall,
   largeBufferBytes,
+  libc,
   setV8Flag,
   systemClock,
   untilBeat,
@@ -13,7 +14,7 @@ import {
 } from '@tribune/platform';
 import { ActivityMeter, type Load } from './activity';
 import { BufferPolicy } from './buffer-policy';
-import { HeapPolicy } from './heap-policy';
+import { COLLECTED_BYTES_MAX, HeapPolicy } from './heap-policy';
 import { ReducerPolicy } from './reducer-policy';
 
 const CHECK_MS = 1_000;
@@ -69,6 +70,11 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     const forBuffers = IS_NODE_24 ? buffers.growth(largeBufferBytes(), ...usedBytes()) : undefined;
     treatBuffersAsUsual(forBuffers === undefined);
     growBy(forBuffers ?? (doubles ? 100 : 0));
+    if (buffers.releases) {
+      if (activity !== 'busy' && bytes <= COLLECTED_BYTES_MAX) collectGarbage();
+      // Another thread frees the collected buffers.
+      systemClock.setTimer(CHECK_MS / 2, trimAllocator);
+    }
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
     const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
     reduceMemory(reducer.runs(!compacts, performance.now()));
@@ -98,6 +104,15 @@ function numberFlag(name: string): (value: number) => void {
     if (value !== last) setV8Flag(`${name}=${value}`);
     last = value;
   };
+}
+
+/** glibc keeps freed memory that lies between blocks in use, until it is told to return it. */
+function trimAllocator(): void {
+  try {
+    libc()?.func('int malloc_trim(size_t)')(0);
+  } catch {
+    // Other C libraries lack this function.
+  }
 }
 
 function usedBytes(): [heap: number, buffers: number] {

@@ -30,7 +30,8 @@ export class LogSpace {
   reserve(bytes: number): void {
     this.leftBytes -= bytes;
     this.batches++;
-    if (this.leftBytes > 0) return;
+    // A large batch would use up the new space at once.
+    if (this.leftBytes > 0 || bytes >= CHUNK.byteLength / 4) return;
     const unitBytes = this.batches >= SMALL_UNITS.fromBatches ? SMALL_UNITS.bytes : CHUNK.byteLength;
     this.batches = 0;
     this.leftBytes = USABLE_BYTES;

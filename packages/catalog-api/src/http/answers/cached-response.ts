@@ -8,7 +8,7 @@ const STRING_BYTES_MAX = 16_384;
 export class CachedResponse implements SharedBody {
   readonly bytes: string | Buffer;
   readonly byteLength: number;
-  gzipped: SharedBody | undefined;
+  gzipped: SharedBody['gzipped'];
   last: SharedBody['last'];
   /** `X-Consul-Index`. It rises above {@link index} with the tables' indexes, while the rows stay the same. */
   reportedIndex: number;
