@@ -74,6 +74,7 @@ const layers = {
 const DECODERS = [
   'acl/src/enforcement/row-access.ts',
   'acl/src/resolution/shared-rules.ts',
+  'catalog-api/src/areas/apply/record.ts',
   'catalog-api/src/areas/config-entry/entry-history.ts',
   'catalog-api/src/areas/kv/watchers/watcher-answers.ts',
   'catalog-api/src/areas/search/cursor.ts',

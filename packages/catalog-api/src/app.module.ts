@@ -3,6 +3,7 @@ import { DiscoveryModule } from '@nestjs/core';
 import { coreProviders } from './core-providers';
 import { aclArea } from './areas/acl/acl.module';
 import { agentArea } from './areas/agent/agent.module';
+import { ApplyController } from './areas/apply/apply.controller';
 import { catalogArea } from './areas/catalog/catalog.module';
 import { configEntryArea } from './areas/config-entry/config-entry.module';
 import { connectArea } from './areas/connect/connect.module';
@@ -58,8 +59,9 @@ const AREAS = [
   txnArea,
 ];
 
-/** Areas that need only the providers of {@link coreProviders}. */
+/** Areas without providers of their own. */
 const CONTROLLERS = [
+  ApplyController,
   DebugController,
   OverrideController,
   ProbesController,

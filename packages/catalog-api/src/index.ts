@@ -2,6 +2,8 @@
  * Consul's HTTP API over a view: stateless, one Nest module per area.
  * @packageDocumentation
  */
+import type * as OfflineModule from './areas/apply/offline';
+
 export { createCatalogApi, type CatalogApi } from './catalog-api';
 export { catalogApiDefaults, type AgentControl, type CatalogApiOptions, type CatalogApiSettings } from './http/options';
 export type { CatalogApiCollaborators } from './collaborators';
@@ -17,3 +19,7 @@ export { createPublicApi, type PublicApi } from './areas/public-grpc/public-api'
 export { servePublicGrpc } from './areas/public-grpc/serve-public-grpc';
 export { publicApiDefaults } from './areas/public-grpc/options';
 export { Watches } from './watch/watches';
+export type { Directory, PlanJson } from './areas/apply/offline';
+
+/** Loads what the command line needs to plan and export directories. */
+export const directories = (): typeof OfflineModule => require('./areas/apply/offline') as typeof OfflineModule;

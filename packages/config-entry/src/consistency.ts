@@ -27,16 +27,23 @@ export interface Change {
   readonly entry: Entry | undefined;
 }
 
-/** Why a change does not fit the other entries, in Consul's words. `entries` include the change. */
-export function inconsistency(change: Change, previous: Entry | undefined, all: Entries): string | undefined {
+/** Why a change does not fit the other entries, in Consul's words. `all` include the change. If others are made with it, `before` has none of them. */
+export function inconsistency(
+  change: Change,
+  previous: Entry | undefined,
+  all: Entries,
+  before = withEntry(all, { ...change, entry: previous }),
+): string | undefined {
   const partition = partitionOfName(change.name);
   // No entry of another partition can stand in the way of a change.
-  const entries: Entries = {
-    get: (kind, name) => all.get(kind, name),
-    ofKind: (kind) => all.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
-  };
+  const ownOf = (some: Entries): Entries => ({
+    get: (kind, name) => some.get(kind, name),
+    ofKind: (kind) => some.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
+  });
+  const entries = ownOf(all);
   return (
-    referenceProblem(change, previous, entries) ?? chainProblem(change, previous, entries, all.hasTenants !== false)
+    referenceProblem(change, previous, entries) ??
+    chainProblem(change, ownOf(before), entries, all.hasTenants !== false)
   );
 }
 
@@ -55,16 +62,11 @@ export function referenceProblem(change: Change, previous: Entry | undefined, en
 type Problem = readonly [subject: string, text: string];
 
 /** A deleted namespace leaves behind the references to its services. What is wrong with them is no fault of a later change. */
-function chainProblem(
-  change: Change,
-  previous: Entry | undefined,
-  entries: Entries,
-  hasTenants: boolean,
-): string | undefined {
+function chainProblem(change: Change, before: Entries, entries: Entries, hasTenants: boolean): string | undefined {
   let earlier: ReadonlyMap<string, string> | undefined;
   for (const [subject, text] of chainProblems(change, entries)) {
     if (!hasTenants) return text;
-    earlier ??= new Map(chainProblems(change, withEntry(entries, { ...change, entry: previous })));
+    earlier ??= new Map(chainProblems(change, before));
     if (!earlier.has(subject)) return text;
   }
   return undefined;

@@ -64,6 +64,7 @@ export {
 export { aggregatedCheckRecord, checkDefinitionSchema, checkRecord, checkWithTagsOrNull } from './records/check';
 export { nodeInfoRecord, serviceHealthRecord } from './records/health';
 export { agentServiceRecord, instanceRecord, instanceWithTagsOrNull, serviceNodeRecord } from './records/instance';
+export { declaredKey } from './requests/apply';
 export { keyFields, keyRecord } from './records/key';
 export { memberRecord } from './records/member';
 export { nodeRecord } from './records/node';

@@ -21,3 +21,7 @@ export const readServerSnapshot: typeof RaftModule.readSnapshotFile = (path, use
 /** Discards the entries after an index from the log of a stopped server. */
 export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last) =>
   (require('@tribune/raft-core') as typeof RaftModule).recoverDataDir(path, last);
+
+/** Returns a thread that compares values with schemas, as the leader's does. */
+export const schemaThread = (): RaftModule.SchemaThread =>
+  new (require('@tribune/raft-core') as typeof RaftModule).SchemaThread();

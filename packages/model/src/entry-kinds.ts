@@ -146,6 +146,9 @@ export const ENTRY_KINDS: readonly string[] = [...KINDS.keys()];
 /** Kinds of configuration entries. Their value is the entry as `GET /v1/config/<kind>/<name>` shows it, without the indexes. */
 export const CONFIG_ENTRY_KINDS: readonly string[] = Object.keys(CONFIG_KINDS);
 
+/** The kinds that a batch can write. The others have admission rules that judge one write at a time. */
+export const BATCH_KINDS: readonly string[] = [...CONFIG_ENTRY_KINDS, ACL_KINDS.policy, ACL_KINDS.role, PREPARED_QUERY];
+
 /** Undefined for a kind without a row. No entry of such a kind is admitted to the log. */
 export const entryKind = (kind: string): EntryKind | undefined =>
   KINDS.get(kind) ?? KINDS.get(kind.slice(0, kind.indexOf('/') + 1));

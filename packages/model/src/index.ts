@@ -137,8 +137,17 @@ export {
 export { ANY_CASE, KEY_RULES } from './config-entry';
 export { HISTORY_PURGE } from './history-purge';
 export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
-export { CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
-export { ENFORCED_LEVEL, ENTRIES_LEVEL, LEVEL, LEVEL_SETTING, LEVEL_TAGS, levelOf, levelTags } from './cluster-level';
+export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
+export {
+  BATCH_LEVEL,
+  ENFORCED_LEVEL,
+  ENTRIES_LEVEL,
+  LEVEL,
+  LEVEL_SETTING,
+  LEVEL_TAGS,
+  levelOf,
+  levelTags,
+} from './cluster-level';
 export { LEVEL_MARKS, RELEASED_LEVEL, type LevelMark } from './released-levels';
 export {
   AUTHORITY_PROVIDERS,

@@ -16,5 +16,6 @@ export type { LogBatch, LogStore, RestoredLog } from './storage/log-store';
 export type { PeerReceiver, PeerTransport, SnapshotHeader } from './transport/peer-transport';
 export type { FollowerPlan } from './server/following';
 export { refuseStranger, type Predecessor, type PredecessorState } from './server/predecessor';
+export { SchemaThread } from './server/key-rules/schema-thread';
 export { readSnapshotFile } from './storage/file-snapshot-store';
 export { recoverDataDir } from './server/recover-offline';

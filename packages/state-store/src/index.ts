@@ -17,8 +17,11 @@ export { isKnownCommand } from './commands/command-shape';
 export { readProposal, type Proposal } from './commands/proposal';
 export { changesNode } from './commands/register';
 export type {
+  BatchCommand,
+  BatchOperation,
   Command,
   DeregisterCommand,
+  EntryCommand,
   EntryCondition,
   EntryDeleteCommand,
   EntrySetCommand,

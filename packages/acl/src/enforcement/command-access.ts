@@ -3,6 +3,7 @@ import { FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT } from '@tribune/m
 import {
   changesNode,
   isReadOnlyTxn,
+  type BatchCommand,
   type Command,
   type EntrySetCommand,
   type Outcome,
@@ -14,7 +15,7 @@ import { enforceNode, enforceOverride, enforceRegistration, vetDeregistration, v
 import { enforceEntry, queryName } from './entry-access';
 import { enforceKeyWrite } from './key-writes';
 import { toWrite } from './requirement';
-import { transactionErrors } from './transaction-access';
+import { enforceKey, transactionErrors } from './transaction-access';
 
 /** Only servers write the others, such as their own token. */
 const OPERATOR_SETTINGS: ReadonlySet<string> = new Set(['autopilot', FEATURE_GATE_SETTING]);
@@ -39,6 +40,8 @@ export function vetCommand(grant: Grant, command: Command, tables: ReadTables): 
       return vetDestruction(grant, command.id, tables);
     case 'entry-set':
       return vetEntry(grant, command, tables);
+    case 'batch':
+      return vetBatch(grant, command, tables);
     default:
       enforceCommand(grant, command, tables);
       // Nobody without any permission can fill the log.
@@ -52,6 +55,17 @@ function writesNothing(command: Command, tables: ReadTables): boolean {
   if (command.type === 'coordinate-update') return command.updates.length === 0;
   if (command.type !== 'register') return false;
   return !command.service && command.checks.length === 0 && !changesNode(tables, command);
+}
+
+/** Each part needs the permissions that it needs alone. */
+function vetBatch(grant: Grant, { operations, entries }: BatchCommand, tables: ReadTables): Outcome | undefined {
+  if (entries.length === 0 && isReadOnlyTxn(operations)) return { kind: 'error', message: 'the batch writes nothing' };
+  for (const operation of operations) enforceKey(grant, operation);
+  for (const entry of entries) {
+    const outcome = vetCommand(grant, entry, tables);
+    if (outcome) return outcome;
+  }
+  return undefined;
 }
 
 function vetEntry(grant: Grant, command: EntrySetCommand, tables: ReadTables): Outcome | undefined {
@@ -75,7 +89,7 @@ function vetDestruction(grant: Grant, id: string, { sessions }: ReadTables): Out
 
 function enforceCommand(
   grant: Grant,
-  command: Exclude<Command, { type: 'txn' | 'deregister' | 'lease-end' | 'session-destroy' | 'entry-set' }>,
+  command: Exclude<Command, { type: 'txn' | 'deregister' | 'lease-end' | 'session-destroy' | 'entry-set' | 'batch' }>,
   tables: ReadTables,
 ): void {
   switch (command.type) {

@@ -57,7 +57,7 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
   }
 }
 
-function enforceKey(grant: Grant, { operation }: Operation<'kv'>): void {
+export function enforceKey(grant: Grant, { operation }: Operation<'kv'>): void {
   switch (operation.verb) {
     case 'get':
     case 'get-or-empty':

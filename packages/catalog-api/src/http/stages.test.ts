@@ -25,6 +25,13 @@ test('a blocked path is refused even if its response is cached', async () => {
   await expect(read('', spec)).rejects.toThrow('Endpoint is blocked by agent configuration');
 });
 
+test('an apply does not get around a blocked endpoint whose work it can do', () => {
+  const ask = (blocked) =>
+    testPipeline({ blockEndpoints: [blocked] }).run(httpCall('PUT /v1/apply/{name}', '', handled));
+  expect(() => ask('/v1/acl')).toThrow('Endpoint is blocked by agent configuration');
+  expect(ask('/v1/acl/bootstrap')).toBe('handled');
+});
+
 test('only the listed networks may write, and everybody may read', () => {
   const { run } = testPipeline({ allowWriteFrom: ['10.1.0.0/16'] });
   const ask = (method, address) => run(httpCall(`${method} /v1/kv/{key}`, '', handled, { address }));

@@ -237,6 +237,10 @@ export const commands: Group['commands'] = {
     manual: () => (require('@tribune/config') as typeof import('@tribune/config')).agentManual(),
     run: (argv, terminal) => (require('./agent') as typeof import('./agent')).runAgent(argv, terminal),
   },
+  apply: leaf(
+    'Writes the objects of a directory: all, or none',
+    () => (require('./directory/apply') as typeof import('./directory/apply')).apply,
+  ),
   catalog,
   config,
   connect,
@@ -254,6 +258,10 @@ export const commands: Group['commands'] = {
     () => (require('./events/events') as typeof import('./events/events')).events,
   ),
   exec: leaf('Executes a command on Consul nodes', () => (require('./exec/exec') as typeof import('./exec/exec')).exec),
+  export: leaf(
+    'Writes a directory for plan and apply from the cluster',
+    () => (require('./directory/export') as typeof import('./directory/export')).exportDirectory,
+  ),
   'force-leave': leaf(
     'Forces a member of the cluster to enter the "left" state',
     () => (require('./members') as typeof import('./members')).forceLeave,
@@ -304,6 +312,10 @@ export const commands: Group['commands'] = {
   operator,
   partition,
   peering,
+  plan: leaf(
+    'Validates a directory, and shows what applying it would change',
+    () => (require('./directory/plan') as typeof import('./directory/plan')).plan,
+  ),
   reload: leaf(
     'Triggers the agent to reload configuration files',
     () => (require('./local-agent') as typeof import('./local-agent')).reload,

@@ -45,6 +45,8 @@ export interface Reach {
   readonly hasWatchers?: boolean;
   /** Whether a refused read tells nothing about the state, as in Consul: it has no index. */
   readonly refusesWithoutIndex?: boolean;
+  /** The paths of other operations whose work this one can do. An agent that blocks one of them blocks this one, too. */
+  readonly standsFor?: readonly string[];
   /** Whether it keeps something alive, and so never waits for its client's share. Neither do requests without a limit. */
   readonly isRenewal?: boolean;
   /** Whether `?message=` gives the reason for the change. @default for all but reads */

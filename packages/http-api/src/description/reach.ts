@@ -1,11 +1,12 @@
 import type { Method, Operation, Reach } from './operation';
 
 /** Who answers, with all defaults. */
-export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast' | 'limitedAs'>> {
+export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast' | 'limitedAs' | 'standsFor'>> {
   readonly shared: Reach['shared'];
   readonly sharedPast: Reach['sharedPast'];
   readonly limitedAs: Reach['limitedAs'];
   readonly parameters: readonly string[];
+  readonly standsFor?: Reach['standsFor'];
   /** Parameters that only servers can answer. */
   readonly askedOfServers: readonly string[];
 }
@@ -18,6 +19,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     shared: operation.shared,
     sharedPast: operation.sharedPast,
     limitedAs: operation.limitedAs,
+    standsFor: operation.standsFor,
     tenancy: operation.tenancy ?? 'namespace',
     needsTenants: operation.needsTenants ?? false,
     hasAnyNamespace: operation.hasAnyNamespace ?? false,

@@ -1,5 +1,6 @@
 import { acl } from './acl';
 import { agent } from './agent';
+import { apply } from './apply';
 import { catalog } from './catalog';
 import { config } from './config';
 import { connect } from './connect';
@@ -36,6 +37,7 @@ export { reachOf } from '../description/reach';
 export const httpApi = {
   ...acl,
   ...agent,
+  ...apply,
   ...catalog,
   ...config,
   ...connect,

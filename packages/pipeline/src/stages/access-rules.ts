@@ -6,8 +6,9 @@ import type { Stage } from '../stage';
 /** Applies `http_config.block_endpoints`. */
 export const blockedPaths: Stage<Operation> = ({ blockEndpoints = [] }, next) => {
   if (blockEndpoints.length === 0) return next;
+  const isBlocked = (path: string): boolean => blockEndpoints.some((prefix) => path.startsWith(prefix));
   return (operation) => {
-    if (!blockEndpoints.some((prefix) => operation.path.startsWith(prefix))) return next(operation);
+    if (!isBlocked(operation.path) && !operation.reach.standsFor?.some(isBlocked)) return next(operation);
     throw new HttpError(403, 'Endpoint is blocked by agent configuration');
   };
 };

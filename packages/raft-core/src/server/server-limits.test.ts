@@ -24,6 +24,8 @@ test('writes count for the limit of their client, except those that change limit
   expect(refusal(key)).toBeUndefined();
   expect(refusal(key)).toBe('rate limit exceeded, try again later or against a different server');
   expect([refusal(key, ''), refusal(key, '10.0.0.2'), refusal(set)]).toEqual([undefined, undefined, undefined]);
+  const batch = { type: 'batch', unchanged: { kinds: [], since: 0 }, operations: [], entries: [set] } as const;
+  expect([refusal(batch), refusal(batch, '10.0.0.3')]).toEqual([expect.stringContaining('rate limit'), undefined]);
   limits.reload({ requestLimits: { mode: 'enforcing', writeRate: 0 } });
   expect(refusal(set)).toContain('only be performed by the leader');
   limits.stop();

@@ -2,7 +2,7 @@ import type { Grant } from '@tribune/acl';
 import { ClientLimits, teamOf } from '@tribune/client-limits';
 import type { RequestCategory } from '@tribune/config-entry';
 import type { Clock, Logger, Metrics } from '@tribune/platform';
-import { entryKind } from '@tribune/model';
+import { entryKind, type EntryKind } from '@tribune/model';
 import { RETRY_ELSEWHERE, RETRY_LATER, type Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
@@ -18,6 +18,8 @@ const CATEGORIES: ReadonlyMap<string, RequestCategory> = new Map<string, Request
   ...['session-create', 'session-destroy'].map((kind) => [kind, 'Session'] as const),
   ['coordinate-update', 'Coordinate'],
 ]);
+
+const categoryOf = (kind: string): EntryKind['limitedAs'] => CATEGORIES.get(kind) ?? entryKind(kind)?.limitedAs;
 
 export interface ServerLimitsCollaborators {
   readonly clock: Clock;
@@ -69,10 +71,16 @@ export class ServerLimits {
   }
 
   /** Undefined: it is accepted. */
-  refusalOfWrite({ kind, by: { token = '', origin } }: Write): string | undefined {
+  refusalOfWrite(write: Write): string | undefined {
     if (this.ofAll?.refuses('write')) return RETRY_LATER;
     if (!this.ofClients.isOn) return undefined;
-    const category = CATEGORIES.get(kind) ?? entryKind(kind)?.limitedAs;
+    if (write.kind !== 'batch') return this.refusalAs(categoryOf(write.kind), write);
+    // A batch counts once for each category that it writes.
+    const categories = new Set(['kv', ...write.batchEntries.map(({ kind }) => kind)].map(categoryOf));
+    return [...categories].some((category) => this.refusalAs(category, write)) ? RETRY_ELSEWHERE : undefined;
+  }
+
+  private refusalAs(category: EntryKind['limitedAs'], { by: { token = '', origin } }: Write): string | undefined {
     if (category === 'exempt') return undefined;
     const request = { op: 'write', category, token, node: origin.node, address: origin.address } as const;
     return this.ofClients.refuses(request) ? RETRY_ELSEWHERE : undefined;

@@ -1,5 +1,6 @@
 import { CodedError } from '@tribune/platform';
 import type { Transaction } from '../transaction/transaction';
+import { applyBatch } from './batch';
 import type { TableCommand } from './command';
 import { problemOf, isKnownCommand } from './command-shape';
 import { applyEntryDelete, applyEntrySet } from './entry';
@@ -68,5 +69,7 @@ function dispatch(txn: Transaction, command: TableCommand): Outcome {
       return applyEntrySet(txn, command);
     case 'entry-delete':
       return applyEntryDelete(txn, command);
+    case 'batch':
+      return applyBatch(txn, command);
   }
 }

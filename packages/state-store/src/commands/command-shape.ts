@@ -122,12 +122,17 @@ const operation = tagged('kind', {
   session: record({ verb: oneOf('delete'), id: text }),
 });
 
-const entryFields = {
-  kind: text,
-  name: text,
-  cas: optional(index),
-  unchanged: optional(record({ kinds: listOf(text), since: index })),
+const unchanged = record({ kinds: listOf(text), since: index });
+const entryFields = { kind: text, name: text, cas: optional(index), unchanged: optional(unchanged) };
+const entryCommands = {
+  'entry-set': record({ ...entryFields, value: text, session: optional(text) }),
+  'entry-delete': record(entryFields),
 };
+
+const batchOperation = record({
+  kind: oneOf('kv'),
+  operation: tagged('verb', { cas: kvWrites.cas, delete: kvWrites.delete, 'check-index': kvReads['check-index'] }),
+});
 
 const COMMANDS: { readonly [T in Command['type']]: Shape } = {
   register: record({
@@ -162,8 +167,8 @@ const COMMANDS: { readonly [T in Command['type']]: Shape } = {
   'tombstone-reap': record({ throughIndex: index, keepsIndexes: optional(flag) }),
   'coordinate-update': record({ updates: listOf(coordinate) }),
   setting: record({ name: text, value: text, cas: optional(index) }),
-  'entry-set': record({ ...entryFields, value: text, session: optional(text) }),
-  'entry-delete': record(entryFields),
+  ...entryCommands,
+  batch: record({ unchanged, operations: listOf(batchOperation), entries: listOf(tagged('type', entryCommands)) }),
   audit: record({
     previous: optional(record({ index, tables: mapOf(text) })),
     report: optional(record({ server: text, format: index, index, tables: mapOf(text) })),

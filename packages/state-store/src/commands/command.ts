@@ -23,7 +23,8 @@ export type TableCommand =
   | CoordinateUpdateCommand
   | SettingCommand
   | EntrySetCommand
-  | EntryDeleteCommand;
+  | EntryDeleteCommand
+  | BatchCommand;
 
 export type { Unindexed };
 
@@ -216,6 +217,21 @@ export interface EntrySetCommand extends EntryCondition {
 
 export interface EntryDeleteCommand extends EntryCondition {
   readonly type: 'entry-delete';
+}
+
+export type EntryCommand = EntrySetCommand | EntryDeleteCommand;
+
+/** Writes keys and entries at one revision. If any condition does not hold, it writes nothing, and the outcome is `ok: false`. */
+export interface BatchCommand {
+  readonly type: 'batch';
+  readonly unchanged: NonNullable<EntryCondition['unchanged']>;
+  readonly operations: readonly BatchOperation[];
+  readonly entries: readonly EntryCommand[];
+}
+
+export interface BatchOperation {
+  readonly kind: 'kv';
+  readonly operation: Extract<KvOperation | KvTxnRead, { readonly verb: 'cas' | 'delete' | 'check-index' }>;
 }
 
 /**

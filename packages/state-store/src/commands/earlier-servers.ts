@@ -4,7 +4,7 @@ import type { Command, TxnOperation, Unindexed } from './command';
 
 type ServiceFields = Partial<Pick<ServiceInstance, 'ports' | 'socketPath' | 'locality'>>;
 
-const ADDED: ReadonlySet<Command['type']> = new Set(['entry-set', 'entry-delete', 'override', 'lease-end']);
+const ADDED: ReadonlySet<Command['type']> = new Set(['entry-set', 'entry-delete', 'override', 'lease-end', 'batch']);
 
 /**
  * The command without the fields that servers before `1.22` drop. While one of them applies the log, all servers must

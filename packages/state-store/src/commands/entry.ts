@@ -56,6 +56,8 @@ export function applyEntryDelete(txn: Transaction, command: EntryDeleteCommand):
 
 function holds(txn: Transaction, { cas, unchanged }: EntryCondition, existing: EntryRow | undefined): boolean {
   if (cas !== undefined && cas !== (existing?.modifyIndex ?? 0)) return false;
-  const isOld = (kind: string): boolean => txn.read.indexes.get(entryIndexName(kind)) <= unchanged!.since;
-  return unchanged === undefined || unchanged.kinds.every(isOld);
+  return unchanged === undefined || areUnchanged(txn, unchanged);
 }
+
+export const areUnchanged = (txn: Transaction, { kinds, since }: NonNullable<EntryCondition['unchanged']>): boolean =>
+  kinds.every((kind) => txn.read.indexes.get(entryIndexName(kind)) <= since);

@@ -3,8 +3,16 @@ import type { ReadTables, Tables } from '../tables/tables';
 import { Transaction } from '../transaction/transaction';
 import type { Delta, Rows, TableName } from '../view/delta';
 import { ensureCheck } from './check';
-import type { Command, KvOperation, KvTxnRead, RegisterCommand, TxnOperation, Unindexed } from './command';
-import { applyEntrySet } from './entry';
+import type {
+  Command,
+  EntryCommand,
+  KvOperation,
+  KvTxnRead,
+  RegisterCommand,
+  TxnOperation,
+  Unindexed,
+} from './command';
+import { applyEntryDelete, applyEntrySet } from './entry';
 import { deleteEntry, deleteTree } from './kv-delete';
 import { replaceLeasedChecks } from './lease';
 import { ensureNode } from './node';
@@ -60,12 +68,13 @@ class Forecast {
       case 'session-create':
         txn.put('sessions', { ...command.session, ...NEW });
         break;
-      case 'entry-set': {
-        const { type, kind, name, value, session = '' } = command;
-        const given = { kind, name, value, session };
-        this.write('entries', given, () => applyEntrySet(txn, { type, ...given }).kind === 'error');
+      case 'entry-set':
+        this.operateOnEntry(command);
         break;
-      }
+      case 'batch':
+        for (const operation of command.operations) this.operate(operation);
+        for (const entry of command.entries) this.operateOnEntry(entry);
+        break;
       case 'deregister':
       case 'lease-end':
       case 'session-destroy':
@@ -111,6 +120,14 @@ class Forecast {
     if ('value' in operation) this.txn.put('kv', keyRow(operation));
     else if (verb === 'delete' || verb === 'delete-cas') deleteEntry(this.txn, key);
     else if (verb === 'delete-tree') deleteTree(this.txn, key);
+  }
+
+  private operateOnEntry(command: EntryCommand): void {
+    const { txn } = this;
+    const { kind, name } = command;
+    if (command.type === 'entry-delete') return void applyEntryDelete(txn, { type: 'entry-delete', kind, name });
+    const given = { kind, name, value: command.value, session: command.session ?? '' };
+    this.write('entries', given, () => applyEntrySet(txn, { type: 'entry-set', ...given }).kind === 'error');
   }
 
   private remove(one: Extract<TxnOperation, { kind: 'node' | 'service' | 'check' }>): void {

@@ -11,7 +11,7 @@ import { writePaths } from './write-paths';
 const VALUE_BYTES_MAX = 8_192;
 export const VALUE_LIMIT = { limits: { kv_max_value_size: VALUE_BYTES_MAX } };
 
-const WRITES = ROUTES.filter(({ name }) => /^PUT \/v1\/(kv|txn|key-change\/propose)/.test(name));
+const WRITES = ROUTES.filter(({ name }) => /^PUT \/v1\/(kv|txn|apply|key-change\/propose)/.test(name));
 
 async function isStored({ cluster, name, naming, value }: Subject): Promise<boolean> {
   const lines = [`GET /v1/kv/${name}`, `GET /v1/key-changes?prefix=${name}`];

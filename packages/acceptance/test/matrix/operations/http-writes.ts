@@ -35,7 +35,14 @@ const constant = (body: unknown) => (): unknown => body;
 const canary = { given: ['canary'], parts: { key: '$/canary' }, shownBy: 'key-changes?prefix=$' } as const;
 const session = { given: ['node', 'session'], shownBy: 'session/node/$' } as const;
 
+const directory = ({ name, value }: Subject): object => ({
+  Keys: [{ Key: name, Value: btoa(value) }],
+  ConfigEntries: [{ Kind: 'service-defaults', Name: name, Protocol: 'http' }],
+});
+
 const keys: Samples = {
+  'POST /v1/plan/{name}': { given: ['key'], body: directory, needs: ['key:read', 'service:read'] },
+  'PUT /v1/apply/{name}': { body: directory, needs: ['key:write', 'service:write'], shownBy: 'kv/$' },
   'PUT /v1/kv/{key}': { body: ({ value }) => value, shownBy: 'kv/$' },
   'DELETE /v1/kv/{key}': { given: ['key'], shownBy: 'kv/$' },
   'PUT /v1/txn': {

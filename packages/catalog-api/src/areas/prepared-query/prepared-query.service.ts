@@ -11,7 +11,6 @@ import type { Topic } from '@tribune/protocol';
 import { EntryWrites, Fence, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
 import {
-  compileTemplate,
   conflictOf,
   findQuery,
   isAboveQuery,
@@ -32,7 +31,7 @@ import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
 import { QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
-import { problemOf } from './problem';
+import { problemOf, templateProblem } from './problem';
 import { tenantJson } from '../../http/tenant-json';
 import { groupPlaces, NO_GROUP } from '../health/sameness';
 import { EXPORT_TOPICS, tablesWith } from '../catalog/imports';
@@ -330,14 +329,4 @@ function requireExisting(tables: ReadTables, id: string): void {
     throw serverError(`Prepared Query lookup failed: failed prepared query lookup: ${malformed}`);
   if (!tables.entries.get(PREPARED_QUERY, unscoped(id)))
     throw serverError(`Cannot modify non-existent prepared query: '${id}'`);
-}
-
-function templateProblem(query: PreparedQuery): string | undefined {
-  if (!isTemplate(query)) return undefined;
-  try {
-    compileTemplate(query);
-    return undefined;
-  } catch (error) {
-    return `failed compiling template: ${(error as Error).message}`;
-  }
 }

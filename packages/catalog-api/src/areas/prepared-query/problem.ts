@@ -1,6 +1,6 @@
 import { goDurationProblem, parseGoDuration, type PreparedQuery, type ServiceQuery } from '@tribune/http-api';
 import { metadataProblem } from '@tribune/model';
-import { isTemplate } from '@tribune/state-store/prepared-queries';
+import { compileTemplate, isTemplate } from '@tribune/state-store/prepared-queries';
 import { tenantProblem } from './definition';
 
 /** What Consul shows instead of a token that the reader may not see. */
@@ -44,4 +44,14 @@ function ttlProblem(ttl: string): string | undefined {
   const ns = parseGoDuration(ttl);
   if (ns === undefined) return `Bad DNS TTL '${ttl}': ${goDurationProblem(ttl)}`;
   return ns < 0 ? `DNS TTL '${ns}', must be >=0` : undefined;
+}
+
+export function templateProblem(query: PreparedQuery): string | undefined {
+  if (!isTemplate(query)) return undefined;
+  try {
+    compileTemplate(query);
+    return undefined;
+  } catch (error) {
+    return `failed compiling template: ${(error as Error).message}`;
+  }
 }

@@ -80,7 +80,7 @@ function accessOf(decisions: Decisions, source: StoredName): 'allow' | 'some' | 
   return HasPermissions ? 'some' : Allowed ? 'allow' : 'deny';
 }
 
-class MeshCalls {
+export class MeshCalls {
   /** For each destination, its sources and whether a registration names the call. */
   readonly callers = new Map<StoredName, Map<StoredName, boolean>>();
   isCut = false;
@@ -88,7 +88,7 @@ class MeshCalls {
   private readonly targets = new Map<string, readonly StoredName[]>();
 
   constructor(
-    private readonly request: MeshCallsRequest,
+    private readonly request: Pick<MeshCallsRequest, 'datacenter' | 'authorizer' | 'tenant'>,
     private readonly entries: StoredEntries,
   ) {}
 

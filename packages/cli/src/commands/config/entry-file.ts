@@ -15,10 +15,10 @@ export interface EntryInFile {
 /** Reads an entry in HCL or JSON from a file, or from standard input for `-`. */
 export async function readEntryFile(path: string, stdin: Readable): Promise<EntryInFile> {
   const bytes = await withContext('Failed to load data', () => readPath(path, stdin));
-  return withContext('Failed to decode config entry input', () => parse(bytes));
+  return withContext('Failed to decode config entry input', () => parseEntry(bytes));
 }
 
-function parse(bytes: Buffer): EntryInFile {
+export function parseEntry(bytes: Buffer): EntryInFile {
   const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const { entryRequest, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
   const reading = readSource({ name: '', format: 'hcl', ...fileText(bytes) });

@@ -103,7 +103,7 @@ async function importAll(client: HttpClient, entries: readonly KeyEntry[], termi
 }
 
 /** All entries are checked before the first is written. */
-function readEntries(source: Buffer, name: string): readonly KeyEntry[] {
+export function readEntries(source: Buffer, name: string): readonly KeyEntry[] {
   const parsed = parse(source, name);
   if (!Array.isArray(parsed)) throw refusal('the top level must be an array');
   return parsed.map((one: Json, at) => readEntry(one, at));

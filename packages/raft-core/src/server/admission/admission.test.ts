@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { policyEntry, tokenEntry } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import { KIND_NAMES } from '@tribune/config-entry';
-import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
+import { BATCH_LEVEL, CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
 import { Metrics, silentLogger } from '@tribune/platform';
-import { decodeCommand, encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { decodeCommand, encodeCommand, outcomeOf, StateMachine, type Command } from '@tribune/state-store';
 import { aCheck, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
@@ -162,6 +162,67 @@ describe('rules for keys', () => {
     apply(rule({ NeedsApproval: true }));
     for (const value of ['1', '2']) void admit(setKey('other', value), 'ann');
     expect(log).toHaveLength(2);
+  });
+});
+
+describe('a batch', () => {
+  const write = { kind: 'kv', operation: { verb: 'cas', key: 'k', value: Buffer.from('1'), flags: 0n, index: 0 } };
+  const batch = (...entries: Command[]) =>
+    ({ type: 'batch', unchanged: { kinds: [], since: 0 }, operations: [write], entries }) as Command;
+
+  test.each(['process', 'client', 'server'] as const)('from a %s needs the permission of each part', async (source) => {
+    const { admit, log } = leader();
+    for (const kind of ['service-defaults', 'acl-policy', 'acl-role', 'prepared-query'])
+      expect(await admit(batch(entry(kind, 'n', { Name: 'n' })), 'ann', source)).toMatchObject({ denied: true });
+    expect(await admit(batch(), '', source)).toMatchObject({ denied: true });
+    expect(log).toEqual([]);
+  });
+
+  test.each([KEY_PROPOSAL, 'namespace', 'tenancy', 'acl-token', 'new-kind'])('cannot write a %s', async (kind) => {
+    expect(await leader().admit(batch(entry(kind, 'n', {})))).toMatchObject({
+      reason: `invalid command: a batch cannot write "${kind}" entries`,
+    });
+  });
+
+  test('is refused while a server is older', async () => {
+    const { admit } = leader({ level: { current: BATCH_LEVEL - 1, isCertain: true } });
+    expect(await admit(batch())).toMatchObject({ reason: expect.stringContaining('all servers have been upgraded') });
+  });
+
+  test('cannot lift the need for its own approval', async () => {
+    const { admit, apply, commit, row } = leader();
+    apply(rule({ NeedsApproval: true }));
+    const verdict = admit(batch({ type: 'entry-delete', kind: KEY_RULES, name: 'r' }), 'ann');
+    await commit();
+    await verdict;
+    expect(row()).toBeUndefined();
+  });
+
+  test('is judged by its own schemas', async () => {
+    const { admit, comparisons, log } = leader();
+    const verdict = admit(batch(rule({ Schema: {} })), 'ann');
+    comparisons.shift()!();
+    await settle();
+    comparisons.shift()!('it is too small');
+    expect(outcomeOf((await verdict) as never)).toMatchObject({
+      errors: [{ what: expect.stringContaining('too small') }],
+    });
+    expect(log).toEqual([]);
+  });
+
+  test('with a rule is in force for the writes behind it, and waits for a rule before it', async () => {
+    const first = leader();
+    const verdicts = Promise.all([
+      first.admit(batch(rule({ NeedsApproval: true })), 'ann'),
+      first.admit(setKey('k', '2'), 'ann'),
+    ]);
+    await first.commit();
+    expect(await verdicts).toMatchObject([{ kind: 'applied' }, { kind: 'refused', invalid: true }]);
+    const second = leader();
+    const both = Promise.all([second.admit(rule({ NeedsApproval: true }), 'ann'), second.admit(batch(), 'ann')]);
+    await second.commit();
+    await both;
+    expect(second.row()).toBeUndefined();
   });
 });
 

@@ -1,10 +1,21 @@
 /** The checks that a write passes before it enters the log, in their order. */
-import { ENTRIES_LEVEL, entryKind, isKnownAt, LEVEL, NAMESPACE, needsLevel6, PARTITION } from '@tribune/model';
+import {
+  BATCH_KINDS,
+  BATCH_LEVEL,
+  ENTRIES_LEVEL,
+  entryKind,
+  isKnownAt,
+  LEVEL,
+  NAMESPACE,
+  needsLevel6,
+  PARTITION,
+} from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import {
   adds,
   forEarlierServers,
   isKnownCommand,
+  type EntryCommand,
   type EntrySetCommand,
   type ReadTables,
   type RegisterCommand,
@@ -89,8 +100,14 @@ function foreignToken(write: Write, parts: CheckParts): Finding {
 /** Without a row in the table of kinds, nothing would know who may read the entry, or from which level it can be stored. */
 function knownKind(write: Write): Finding {
   const { kind } = write;
+  if (kind === 'batch') return foreignKindIn(write);
   if (isKnownCommand(kind) || entryKind(kind) || write.command.type !== 'entry-set') return undefined;
   return refused(`invalid command: unknown kind of entry ${quoteGo(kind)}`, false);
+}
+
+function foreignKindIn({ batchEntries }: Write): Finding {
+  const foreign = batchEntries.find(({ kind }) => !BATCH_KINDS.includes(kind));
+  return foreign && refused(`invalid command: a batch cannot write ${quoteGo(foreign.kind)} entries`, false);
 }
 
 function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): Finding {
@@ -113,16 +130,22 @@ function keepsClusterWorking(write: Write, { entries }: ReadTables): boolean {
 function level(write: Write, parts: CheckParts): Finding {
   const { current } = parts.level;
   if (current >= LEVEL) return undefined;
-  const kind = entryKind(write.kind);
-  const isKnown = kind
-    ? write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value)
-    : current >= 6 || !hasNewLeasedChecks(write);
+  const isKnown = isKnownBy(current, write);
   if (isKnown && current >= ENTRIES_LEVEL) return undefined;
   if (!parts.level.isCertain && !parts.hasCaughtUp()) return 'later';
   const bytes = isKnown ? forEarlierServers(write.bytes, write.command) : undefined;
   if (!bytes) return NOT_YET;
   write.bytes = bytes;
   return undefined;
+}
+
+function isKnownBy(current: number, write: Write): boolean {
+  const isKnownEntry = (entry: EntryCommand): boolean =>
+    entry.type === 'entry-delete' || isKnownAt(current, entryKind(entry.kind)!, () => entry.value);
+  if (write.kind === 'batch') return current >= BATCH_LEVEL && write.batchEntries.every(isKnownEntry);
+  const kind = entryKind(write.kind);
+  if (!kind) return current >= 6 || !hasNewLeasedChecks(write);
+  return write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value);
 }
 
 /** An older server would be given its share of these checks, and would not run them. */

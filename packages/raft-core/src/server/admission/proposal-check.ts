@@ -36,6 +36,7 @@ const FROM_CLIENTS: Readonly<Record<Command['type'], boolean>> = {
   'tombstone-reap': false,
   'entry-set': true,
   'entry-delete': true,
+  batch: true,
   audit: false,
   'cluster-level': false,
 };
@@ -57,6 +58,7 @@ function problemOf(command: Command, sender: Sender): string | undefined {
   if (command.type === 'setting') return settingProblem(command);
   if (command.type === 'restore-chunk') return checksumProblem(command);
   if (command.type === 'entry-set' || command.type === 'entry-delete') return kindProblem(command, sender);
+  if (command.type === 'batch') return command.entries.map((entry) => kindProblem(entry, sender)).find(Boolean);
   return undefined;
 }
 

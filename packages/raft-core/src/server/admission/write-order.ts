@@ -3,9 +3,9 @@
  * while an earlier one could change its verdict: a change of the rules, a restore, or a write that concerns the same key and its approval.
  */
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
-import { isReadOnlyTxn, type Command, type KvOperation } from '@tribune/state-store';
+import { isReadOnlyTxn, type Command, type EntryCommand, type KvOperation } from '@tribune/state-store';
 import type { Approvals } from '../key-rules/approvals';
-import type { Write } from './write';
+import { writesKeys, type Write } from './write';
 
 interface Keys {
   readonly key: string;
@@ -32,7 +32,7 @@ export class WriteOrder {
   turnOf(write: Write): Promise<void> | undefined {
     const own = this.byWrite.get(write) ?? this.join(write);
     if (own) return this.lastBefore(own)?.ended;
-    const isJudged = this.turns.length > 0 && (write.kind === 'kv' || write.kind === 'txn');
+    const isJudged = this.turns.length > 0 && writesKeys(write);
     return isJudged ? this.turns.findLast(({ keys }) => keys === EVERY_KEY)?.ended : undefined;
   }
 
@@ -67,15 +67,17 @@ export class WriteOrder {
   /** The keys for which this write can change the verdict on a later one. */
   private keysOf(write: Write): readonly Keys[] {
     const { kind } = write;
-    if (kind === KEY_RULES || kind === 'restore-commit') return EVERY_KEY;
+    if (kind === KEY_RULES || kind === 'restore-commit' || write.batchEntries.some(isRule)) return EVERY_KEY;
     if (kind === KEY_PROPOSAL || kind === STAGED_KEY)
       return [{ key: (write.command as Extract<Command, { kind: string }>).name, isPrefix: false }];
-    if ((kind !== 'kv' && kind !== 'txn') || !this.approvals.areInUse) return NO_KEY;
+    if (!writesKeys(write) || !this.approvals.areInUse) return NO_KEY;
     return keyWritesOf(write.command)
       .map(({ key, verb }) => ({ key, isPrefix: verb === 'delete-tree' }))
       .filter(({ key, isPrefix }) => this.approvals.areNeeded(key, isPrefix));
   }
 }
+
+const isRule = ({ kind }: EntryCommand): boolean => kind === KEY_RULES;
 
 const overlap = (one: Keys, other: Keys): boolean =>
   one.key === other.key ||
@@ -84,7 +86,7 @@ const overlap = (one: Keys, other: Keys): boolean =>
 
 function keyWritesOf(command: Command): readonly KvOperation[] {
   if (command.type === 'kv') return [command.operation];
-  const operations = command.type === 'txn' ? command.operations : [];
+  const operations = command.type === 'txn' || command.type === 'batch' ? command.operations : [];
   return operations.flatMap((one) =>
     one.kind === 'kv' && !isReadOnlyTxn([one]) ? [one.operation as KvOperation] : [],
   );

@@ -6,13 +6,17 @@ import {
   decodeCommand,
   encodeCommand,
   withShortOutputs,
+  type BatchCommand,
   type Command,
+  type EntryCommand,
   type ReadTables,
 } from '@tribune/state-store';
 import type { Proponent } from '../stamps';
 
 /** Where a write comes from: a duty of this leader, this process, another process, or a server that forwards it to its leader. */
 export type Source = 'leader' | 'process' | 'client' | 'server';
+
+const NO_ENTRIES: readonly EntryCommand[] = [];
 
 /** A command on its way to the log. It is decoded when a check needs that, and at most once. */
 export class Write {
@@ -57,10 +61,17 @@ export class Write {
     return (this.head ??= commandKind(this.bytes)).kind;
   }
 
+  /** The entries that a batch writes or deletes. Other commands have none, and are not decoded for this. */
+  get batchEntries(): readonly EntryCommand[] {
+    return this.kind === 'batch' ? (this.command as BatchCommand).entries : NO_ENTRIES;
+  }
+
   get deletesEntry(): boolean {
     return (this.head ??= commandKind(this.bytes)).deletes;
   }
 }
+
+export const writesKeys = ({ kind }: Write): boolean => kind === 'kv' || kind === 'txn' || kind === 'batch';
 
 /** Whether the servers make a write that no client has asked for, such as a copy from another datacenter. */
 export function isOfServer({ source, by: { token, origin } }: Write, hasAcls: boolean, tables: ReadTables): boolean {

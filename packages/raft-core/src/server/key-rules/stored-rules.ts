@@ -1,6 +1,6 @@
-import { concernsKey, type KeyRules } from '@tribune/config-entry';
+import { concernsKey, isSameName, type KeyRules } from '@tribune/config-entry';
 import { KEY_RULES } from '@tribune/model';
-import { latestEntryIndex, type ReadTables, type View } from '@tribune/state-store';
+import { latestEntryIndex, type EntryCommand, type ReadTables, type View } from '@tribune/state-store';
 import { isUnder, qualifyLike, type StoredName } from '@tribune/tenancy';
 
 /** A rule as it is needed for each write. */
@@ -34,8 +34,19 @@ export class StoredRules {
     return this.rules;
   }
 
-  for(key: string): readonly KeyRule[] {
-    return this.all().filter(({ keys }) => concernsKey(keys, key));
+  /** Returns the rules that are in force after these commands. */
+  after(commands: readonly EntryCommand[]): readonly KeyRule[] {
+    const changes = commands.filter(({ kind }) => kind === KEY_RULES);
+    if (changes.length === 0) return this.all();
+    const rows = new Map(this.view.tables.entries.ofKind(KEY_RULES).map(({ name, value }) => [name, value]));
+    for (const change of changes) {
+      if (change.type === 'entry-delete') rows.delete(change.name);
+      else {
+        for (const name of rows.keys()) if (isSameName(name, change.name)) rows.delete(name);
+        rows.set(change.name, change.value);
+      }
+    }
+    return [...rows].flatMap(([name, value]) => ruleIn(value, name) ?? []);
   }
 
   get hasApprovals(): boolean {

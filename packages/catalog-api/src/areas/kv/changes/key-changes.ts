@@ -85,9 +85,17 @@ export class KeyChanges {
     const isFirst = change.First !== undefined;
     if (isFirst) await this.stage(key, { ...change, ApprovedBy }, await this.look(key, change.Service), caller);
     else await this.write(key, change, caller);
-    await this.close(found.row, 'approved', caller);
-    if (withdrawal) await this.close(withdrawal, 'approved', caller);
+    await this.closeApproved({ proposal, withdrawal }, caller);
     return isFirst ? 'staged' : 'done';
+  }
+
+  /** Ends a proposal that has been carried out. */
+  async closeApproved(
+    { proposal, withdrawal }: Pick<KeyState, 'proposal' | 'withdrawal'>,
+    caller: Caller,
+  ): Promise<void> {
+    if (proposal) await this.close(proposal.row, 'approved', caller);
+    if (withdrawal) await this.close(withdrawal, 'approved', caller);
   }
 
   async release(key: StoredName, id: string, caller: Caller): Promise<State> {

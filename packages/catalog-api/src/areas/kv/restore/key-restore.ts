@@ -40,9 +40,9 @@ type Attempt = 'conflict' | 'casMismatch' | Omit<Restored, 'restoredTo'>;
 
 /** An attempt fails only if one of the keys is written at the same time. */
 const ATTEMPTS_MAX = 20;
-const PROPOSALS_MAX = 128;
+export const PROPOSALS_MAX = 128;
 /** The leader of an earlier release says "person". */
-const NEEDS_APPROVAL = / changes only with the approval of a second (?:token|person): [^"]*$/;
+export const NEEDS_APPROVAL = / changes only with the approval of a second (?:token|person): [^"]*$/;
 
 /** Brings keys back to what they were, in one transaction. */
 @Injectable()

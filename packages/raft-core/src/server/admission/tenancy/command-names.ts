@@ -59,6 +59,8 @@ export function subjectsOf(command: Command): readonly Subject[] {
     }
     case 'entry-set':
       return isOwnedByTenant(command.kind) ? [ofEntry(command)] : [];
+    case 'batch':
+      return [...command.operations.flatMap(subjectsOfOperation), ...command.entries.flatMap(subjectsOf)];
     default:
       return [];
   }

@@ -1,5 +1,5 @@
 /** Computes what a command would add to a namespace, judged by the applied tables. */
-import { entryKind } from '@tribune/model';
+import { entryKind, namespaceEntryName } from '@tribune/model';
 import {
   bytesOf,
   bytesOfRow,
@@ -12,6 +12,7 @@ import {
   RESOURCES,
   rowBefore,
   type Amounts,
+  type BatchCommand,
   type Command,
   type Delta,
   type EntryRow,
@@ -41,10 +42,19 @@ const COPIED_BYTES_MIN = 512;
 /** Returns the namespaces whose quotas can refuse a command. `written` are those in which it writes rows. */
 export function payersOf(command: Command, written: readonly Tenant[], tables: ReadTables): readonly Tenant[] {
   if (command.type === 'override') return [tenantOf(command.serviceId || command.node)];
+  if (command.type === 'batch') return payersOfBatch(command, tables);
   if (command.type !== 'entry-set') return written;
   // No quota may keep an operator from setting limits or purging the history.
   if (entryKind(command.kind)?.write === 'operator') return [];
   return [payerOfRow(tables, { table: 'entries', row: command as Partial<EntryRow> as EntryRow })];
+}
+
+function payersOfBatch({ operations, entries }: BatchCommand, tables: ReadTables): readonly Tenant[] {
+  const payers = [
+    ...operations.flatMap(({ operation }) => (operation.verb === 'cas' ? tenantOf(operation.key) : [])),
+    ...entries.flatMap((entry) => payersOf(entry, [], tables)),
+  ];
+  return [...new Map(payers.map((payer) => [namespaceEntryName(payer), payer])).values()];
 }
 
 /** @param deltas the forecast of the command */

@@ -396,6 +396,12 @@ describe('every stored byte counts for a tenant', () => {
     { type: 'override', node: NODE, serviceId: own('w'), maintenance: true, reason: 'r' },
     { ...session, session: { ...session.session, id: SESSION.replaceAll('1', '2') } },
     { ...entry(PREPARED_QUERY, 'id'), session: SESSION },
+    {
+      type: 'batch',
+      unchanged: { kinds: [], since: 0 },
+      operations: [{ kind: 'kv', operation: { ...set('k', 'v', TEAM), verb: 'cas', index: 0 } }],
+      entries: [entry('service-defaults', own('e'))],
+    },
   ];
   const REMOVALS = [
     'deregister',

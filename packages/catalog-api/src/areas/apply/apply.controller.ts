@@ -1,0 +1,47 @@
+import { Controller, Inject } from '@nestjs/common';
+import { PrimaryDatacenter } from '@tribune/federation';
+import type { Random } from '@tribune/platform';
+import { Fence, Writes } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
+import type { Call } from '../../http/call';
+import type { CatalogApiOptions } from '../../http/options';
+import type { QueryResources } from '../../http/queries/query-run';
+import type { Reply } from '../../http/reply';
+import { RequestTokens } from '../../http/request-tokens';
+import { Serves } from '../../http/route';
+import { OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../http/tokens';
+import { JournalReads } from '../journal/journal-reads';
+import { KeyChanges } from '../kv/changes/key-changes';
+import type * as RequestModule from './directory-request';
+
+/** Plans and applies directories. The code for that is loaded by the first request. */
+@Controller()
+export class ApplyController {
+  constructor(
+    readonly fence: Fence,
+    readonly writes: Writes,
+    readonly journal: JournalReads,
+    readonly keyChanges: KeyChanges,
+    readonly primary: PrimaryDatacenter,
+    readonly tokens: RequestTokens,
+    @Inject(VIEW) readonly view: View,
+    @Inject(RANDOM) readonly random: Random,
+    @Inject(QUERY_RESOURCES) readonly resources: QueryResources,
+    @Inject(OPTIONS) readonly options: CatalogApiOptions,
+  ) {}
+
+  @Serves('POST /v1/plan/{name}')
+  async plan(call: Call): Promise<Reply> {
+    return (await this.requestOf(call)).plan();
+  }
+
+  @Serves('PUT /v1/apply/{name}')
+  async apply(call: Call): Promise<Reply> {
+    return (await this.requestOf(call)).apply();
+  }
+
+  private requestOf(call: Call): Promise<RequestModule.DirectoryRequest> {
+    const { DirectoryRequest } = require('./directory-request') as typeof RequestModule;
+    return DirectoryRequest.read(call, this);
+  }
+}

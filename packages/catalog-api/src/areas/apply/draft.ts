@@ -1,0 +1,115 @@
+import { ObjectError, RulesError, type Grant } from '@tribune/acl';
+import type { CallVerdict } from '@tribune/config-entry/changed-calls';
+import { DecodeError } from '@tribune/http-api';
+import { badRequest, HttpError } from '@tribune/platform/http-error';
+import type { KeyLimits } from '@tribune/protocol';
+import { frozenTables, hasTenants, type ReadTables, type Tables } from '@tribune/state-store';
+import { qualify, type StoredName, type Tenant } from '@tribune/tenancy';
+import { described, enforceRead, idText, isKey, isSame, StoredObjects, type ObjectId, type Row } from './objects';
+import { decodeRecord, NO_RECORD, RECORD_PREFIX, type DirectoryRecord } from './record';
+
+/** What a plan depends on, besides the objects of its directory. */
+export interface Surroundings {
+  /** They must not change while the plan is made. */
+  readonly tables: ReadTables;
+  readonly grant: Grant;
+  /** The name of the directory. */
+  readonly name: string;
+  /** The record is in this tenant, and so are the objects that name none. */
+  readonly tenant: Tenant;
+  readonly datacenter: string;
+  readonly primaryDatacenter: string;
+  readonly hasAcls: boolean;
+  readonly keyLimits: Pick<KeyLimits, 'kvMaxValueSize' | 'allowsAnyKey'>;
+  /** The verdict on a call that no intention matches. */
+  readonly byDefault: CallVerdict;
+  readonly tenantExists: (tenant: Tenant) => boolean;
+  /** Whether the changes must fit into one log entry. Offline, nobody knows how many of them the cluster lacks. */
+  readonly limitsChanges: boolean;
+  readonly newId: () => string;
+}
+
+/** What a plan does with one object. */
+export interface Step {
+  readonly id: ObjectId;
+  /** Such as `Roles[0]`; empty if the request does not declare the object. */
+  readonly place: string;
+  readonly before: Row | undefined;
+  /** This is `before` itself if the object does not change. */
+  readonly after: Row | undefined;
+}
+
+export interface Problem {
+  readonly place: string;
+  readonly message: string;
+}
+
+const PROBLEMS_MAX = 100;
+
+/** Collects the steps of a plan, and makes its changes of entries in a copy of the tables. */
+export class Draft {
+  readonly stored: StoredObjects;
+  readonly after: Tables;
+  readonly hasTenants: boolean;
+  readonly steps = new Map<string, Step>();
+  readonly problems: Problem[] = [];
+  /** What the directory manages afterwards. */
+  readonly managed = new Map<string, ObjectId>();
+  /** The directory no longer holds these, but they stay. */
+  readonly unpruned: ObjectId[] = [];
+  readonly recordKey: StoredName;
+  readonly record: DirectoryRecord;
+
+  constructor(readonly surroundings: Surroundings) {
+    const { tables, tenant, name } = surroundings;
+    this.stored = new StoredObjects(tables);
+    this.after = frozenTables(tables) as Tables;
+    this.hasTenants = hasTenants(tables);
+    this.recordKey = qualify(tenant, RECORD_PREFIX + name);
+    const row = tables.kv.get(this.recordKey);
+    const record = row ? decodeRecord(row.value) : NO_RECORD;
+    if (!record)
+      this.refuse('', `the key ${RECORD_PREFIX}${name} is not the record of a directory: restore or delete it`);
+    this.record = record ?? NO_RECORD;
+  }
+
+  get changes(): readonly Step[] {
+    return [...this.steps.values()].filter(({ before, after }) => before !== after);
+  }
+
+  /** Returns the stored object. A plan shows it, so the token must be allowed to read it. */
+  find(id: ObjectId): Row | undefined {
+    enforceRead(this.surroundings.grant, id);
+    return this.stored.find(id);
+  }
+
+  /** Makes an object what it should be; undefined deletes it. */
+  set(id: ObjectId, wanted: Row | undefined, place = ''): void {
+    const other = this.steps.get(idText(id));
+    if (other) throw badRequest(`${described(id)} is also declared in ${other.place}`);
+    const before = this.find(id);
+    const after = isSame(this.stored.tables, before, wanted, this.after) ? before : wanted;
+    this.steps.set(idText(id), { id, place, before, after });
+    if (before === after) return;
+    if (before && !isKey(before)) this.after.entries.remove(before);
+    if (after && !isKey(after)) this.after.entries.put(after);
+  }
+
+  manage(id: ObjectId): void {
+    this.managed.set(idText(id), id);
+  }
+
+  refuse(place: string, message: string): void {
+    if (this.problems.length < PROBLEMS_MAX) this.problems.push({ place, message });
+  }
+
+  /** Records a mistake in what `work` reads as a problem. A missing permission ends the plan. */
+  attempt(place: string, work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      if (![HttpError, ObjectError, RulesError, DecodeError].some((kind) => error instanceof kind)) throw error;
+      this.refuse(place, (error as Error).message);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+/** Checks the steps of a draft together, and completes the plan. */
+import { createHash } from 'node:crypto';
+import { entryOf, inconsistency } from '@tribune/config-entry';
+import { StoredEntries } from '@tribune/config-entry/stored-entries';
+import { PREPARED_QUERY } from '@tribune/model';
+import type { BatchCommand, EntryRow } from '@tribune/state-store';
+import { ANY_NAMESPACE, DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
+import { patternProblem } from '../config-entry/entry-patterns';
+import { batchOf, sizeProblem } from './batch';
+import type { Draft, Step } from './draft';
+import { callsOf, meshEffects, type MeshEffects } from './mesh-effects';
+import { described, formOf, idText, isConfigEntry, isKey, KEY } from './objects';
+
+export interface Plan {
+  /** If it has problems, the other members are empty. */
+  readonly draft: Draft;
+  /** The digests of the request and of the stored objects, with a dash between them. */
+  readonly id: string;
+  readonly effects: MeshEffects;
+  /** Undefined if there is nothing to write. */
+  readonly batch: BatchCommand | undefined;
+}
+
+const DIGEST_LENGTH = 16;
+
+/** @param request what was asked, for the ID */
+export function* planOf(
+  draft: Draft,
+  steps: Generator<void>,
+  request: readonly (string | Uint8Array)[],
+): Generator<void, Plan> {
+  yield* steps;
+  if (draft.problems.length === 0) yield* check(draft);
+  if (draft.problems.length > 0) return { draft, id: '', effects: { calls: [], omitted: 0 }, batch: undefined };
+  const asked = request.reduce((hash, part) => hash.update(part).update('\n'), createHash('sha256')).digest('hex');
+  const id = [asked, yield* storedDigest(draft)].map((digest) => digest.slice(0, DIGEST_LENGTH)).join('-');
+  return { draft, id, effects: yield* meshEffects(draft), batch: batchOf(draft) };
+}
+
+function* check(draft: Draft): Generator<void> {
+  for (const step of draft.changes) {
+    const problem = placementProblem(draft, step) ?? entryProblem(draft, step);
+    if (problem !== undefined) draft.refuse(step.place, step.place ? problem : `${described(step.id)}: ${problem}`);
+    yield;
+  }
+  const problem = draft.surroundings.limitsChanges ? sizeProblem(draft) : undefined;
+  if (problem !== undefined) draft.refuse('', problem);
+}
+
+function placementProblem({ surroundings }: Draft, { id, after }: Step): string | undefined {
+  const { datacenter, primaryDatacenter, tenantExists } = surroundings;
+  if (datacenter !== primaryDatacenter && id.kind !== KEY && id.kind !== PREPARED_QUERY)
+    return `only the primary datacenter ${JSON.stringify(primaryDatacenter)} can write it, and an apply is one write in one datacenter`;
+  if (id.kind === PREPARED_QUERY || !after) return undefined;
+  const { partition, namespace } = tenantOf(id.name);
+  const exists = tenantExists({ partition, namespace: namespace === ANY_NAMESPACE ? DEFAULT_NAME : namespace });
+  return exists
+    ? undefined
+    : `the namespace ${JSON.stringify(namespace)} of the partition ${JSON.stringify(partition)} does not exist`;
+}
+
+/** Each changed entry must fit the others as they are after all changes. */
+function entryProblem(draft: Draft, { id, before, after }: Step): string | undefined {
+  if (!isConfigEntry(id)) return undefined;
+  const [previous, entry] = [before, after].map((row) => row && entryOf(row as EntryRow));
+  const [earlier, later] = [new StoredEntries(draft.stored.tables), new StoredEntries(draft.after)];
+  return patternProblem(entry, previous) ?? inconsistency({ ...id, entry }, previous, later, earlier);
+}
+
+/** It covers the record, the objects of the directory, and the effect on calls, which also depends on other intentions. */
+function* storedDigest(draft: Draft): Generator<void, string> {
+  const { stored, recordKey, surroundings } = draft;
+  const hash = createHash('sha256');
+  const add = (...parts: readonly unknown[]): void => void hash.update(JSON.stringify(parts));
+  add(surroundings.datacenter, recordKey, stored.tables.kv.get(recordKey)?.modifyIndex);
+  for (const { id, before } of draft.steps.values())
+    // The servers write the status of gateways and routes, so the index of an entry says too much.
+    yield add(
+      idText(id),
+      before && (isKey(before) ? before.modifyIndex : [before.name, formOf(stored.tables, before)]),
+    );
+  for (const calls of callsOf(draft, new Map())) yield calls.length > 0 ? add(calls) : undefined;
+  return hash.digest('hex');
+}
+
+/** Makes a plan without pauses. */
+export function finished(planning: Generator<void, Plan>): Plan {
+  for (let step = planning.next(); ; step = planning.next()) if (step.done) return step.value;
+}

@@ -1,0 +1,66 @@
+import { existsSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { CommandError, withContext } from '../../errors/command-error';
+import { text } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
+import { oneLine } from '../../output/printable';
+import { command } from '../command';
+import { directories } from './directories';
+import { ExportedFiles } from './exported-files';
+import { EXPORTS } from './exported-parts';
+import { Files } from './files';
+import { IDENTITY_FILE, identityText } from './identity';
+import { counted } from './plan-text';
+import { directoryOf } from './planning';
+
+const PARTS = Object.keys(EXPORTS);
+
+export const exportDirectory = command({
+  usage: 'export [options] DIRECTORY',
+  about: `  Writes the keys, configuration entries, intentions, ACL policies and roles, and
+  prepared queries of one namespace into a new directory for "tribune plan" and
+  "tribune apply". It holds what the token may read, including secrets.
+
+      $ tribune export -name=shop -prefix=shop/ cluster/`,
+  api: 'server',
+  flags: {
+    name: text('The name of the directory in the cluster. The default is the last part of its path.'),
+    only: text(`The parts to export, separated by commas. The default value is ${PARTS.join(',')}.`, PARTS.join(',')),
+    prefix: text('Only the keys that begin with this.'),
+    ...tenancyFlags,
+  },
+  async run({ flags, args, terminal, client }) {
+    const root = directoryOf(args);
+    const name = flags.name || basename(resolve(root));
+    const parts = flags.only.split(',').map((part) => part.trim());
+    refuseMistakes(root, name, parts);
+    const files = new ExportedFiles();
+    for (const part of new Set(parts))
+      await withContext(`Error exporting ${part} (-only can leave it out)`, () =>
+        EXPORTS[part]!(client(), files, flags.prefix),
+      );
+    const problem = directories().sizeProblemOf(files.count, files.requestBytes);
+    if (problem !== undefined) throw new CommandError(`Nothing was exported: ${problem} with -prefix and -only`);
+    const identity = [IDENTITY_FILE, identityText({ name, tenancy: client().tenancy })] as const;
+    for (const [file, content] of [...files.all(), identity])
+      await withContext(`Error writing ${join(root, file)}`, () => write(join(root, file), content));
+    for (const line of files.leftOut) terminal.printError(oneLine(`Left out: ${line}`));
+    terminal.print(`Exported ${counted(files.count, 'object')} to ${root}`);
+    return 0;
+  },
+});
+
+function refuseMistakes(root: string, name: string, parts: readonly string[]): void {
+  const unknown = parts.find((part) => !PARTS.includes(part));
+  if (unknown !== undefined) throw new CommandError(`-only: ${JSON.stringify(unknown)} is none of ${PARTS.join(', ')}`);
+  const problem = directories().nameProblem(name);
+  if (problem !== undefined) throw new CommandError(`${problem}. Choose one with -name`);
+  if (existsSync(root) && new Files(root).entriesOf('').length > 0) throw new CommandError(`${root} is not empty`);
+}
+
+/** Only the owner may read the files, because values can be secrets. */
+async function write(path: string, content: string | Uint8Array): Promise<void> {
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, content, { flag: 'wx', mode: 0o600 });
+}

@@ -1,0 +1,93 @@
+/** Makes the plan of a directory, at the servers or in this process. */
+import type { PlanJson } from '@tribune/catalog-api';
+import { CommandError, usageError } from '../../errors/command-error';
+import { optionalText, toggle, type FlagValues } from '../../flags/flag';
+import { tenancyFlags } from '../../flags/http-flags';
+import { HttpFailure } from '../../http/failure';
+import type { HttpClient } from '../../http/http-client';
+import { printJson } from '../../json/exact-json';
+import { tenantParameters, type Tenancy } from '../../tenancy/tenancy';
+import { directories } from './directories';
+import { invalid } from './files';
+import { IDENTITY_FILE, readIdentity } from './identity';
+import { DirectoryContents } from './read-directory';
+import { schemaProblems } from './schemas';
+
+export const planningFlags = {
+  prune: toggle('Also delete the objects that this directory has managed and no longer holds.'),
+  undo: optionalText('Revert the apply of this directory that has this revision, or the "last" one.', 'revision'),
+  ...tenancyFlags,
+};
+
+export function directoryOf(args: readonly string[]): string {
+  if (args.length === 0) throw usageError('Missing DIRECTORY argument');
+  if (args.length > 1) throw new CommandError(`Too many arguments (expected 1, got ${args.length})`);
+  return args[0]!;
+}
+
+export interface Planned {
+  readonly plan: PlanJson;
+  /** An apply sends the same. */
+  readonly parameters: { readonly name: string };
+  readonly body: string | undefined;
+}
+
+export async function planAtServers(
+  root: string,
+  { prune, undo }: FlagValues<typeof planningFlags>,
+  client: HttpClient,
+): Promise<Planned> {
+  if (undo === '') throw new CommandError('-undo needs a revision, or "last"');
+  const { name, tenancy } = readIdentity(root);
+  refuseOtherTenant(tenancy, client.tenancy);
+  const contents = undo === undefined ? new DirectoryContents(root) : undefined;
+  const body = contents && printJson(contents.request);
+  const parameters = { name, ...tenantParameters(tenancy), ...(prune && { prune }), ...(undo && { undo }) };
+  const plan = await requested('Error planning', () => client.ask('POST /v1/plan/{name}', parameters, { body }));
+  if (contents) await refuseInvalid(plan, contents);
+  else if (plan.Problems.length > 0)
+    throw new CommandError(
+      ['The apply cannot be undone:', ...plan.Problems.map(({ Message }) => Message)].join('\n  '),
+    );
+  return { plan, parameters, body };
+}
+
+function refuseOtherTenant(own: Tenancy, asked: Tenancy): void {
+  for (const part of ['Namespace', 'Partition'] as const)
+    if (own[part] && asked[part] && own[part].toLowerCase() !== asked[part].toLowerCase())
+      throw new CommandError(
+        `${IDENTITY_FILE} names the ${part.toLowerCase()} "${own[part]}", but a flag or variable names "${asked[part]}"`,
+      );
+}
+
+/** Plans a directory for a cluster that holds nothing, or only the objects of `base`. */
+export async function planOffline(root: string, base: string | undefined, prunes: boolean): Promise<PlanJson> {
+  const { tenancy } = readIdentity(root);
+  const [own, earlier] = [new DirectoryContents(root), base === undefined ? undefined : new DirectoryContents(base)];
+  const { OfflineCluster } = directories();
+  const cluster = new OfflineCluster(tenancy, [own.request, earlier?.request ?? {}]);
+  if (earlier) await refuseInvalid({ ...cluster.apply(earlier.request, false), Schemas: [] }, earlier);
+  const plan = cluster.apply(own.request, prunes);
+  await refuseInvalid(plan, own);
+  return plan;
+}
+
+async function refuseInvalid(plan: PlanJson, contents: DirectoryContents): Promise<void> {
+  const problems = [
+    ...plan.Problems.map(({ Place, Message }) => contents.located(Place, Message)),
+    ...(await schemaProblems(plan, contents)),
+  ];
+  if (problems.length > 0) throw invalid(contents.root, problems);
+}
+
+/** Earlier releases, and Consul, do not have the routes. */
+export async function requested<T>(context: string, request: () => Promise<T>): Promise<T> {
+  try {
+    return await request();
+  } catch (error) {
+    if (!(error instanceof HttpFailure)) throw error;
+    const reason =
+      error.status === 404 ? 'this agent or its servers cannot apply directories yet: upgrade them' : error.message;
+    throw new CommandError(`${context}: ${reason}`);
+  }
+}

@@ -1,0 +1,398 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
+import { TestAgent } from './test-agent';
+
+const ROOT = '11111111-2222-3333-4444-555555555555';
+const SECOND = '22222222-2222-3333-4444-555555555555';
+const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }`;
+
+let agent: TestAgent;
+beforeAll(async () => {
+  agent = await TestAgent.start(`${ACCESS}\njournal { exclude_prefixes = ["unrecorded/"] }`, ROOT);
+  await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
+});
+afterAll(() => agent.stop());
+
+type Contents = Record<string, string | object | undefined>;
+
+/** Writes files into the directory with this name, and deletes those that are undefined. */
+function directory(name: string, contents: Contents): string {
+  for (const [file, content] of Object.entries({ 'tribune.hcl': `name = "${name}"`, ...contents })) {
+    const path = join(agent.path(name), file);
+    mkdirSync(dirname(path), { recursive: true });
+    if (content === undefined) rmSync(path);
+    else
+      writeFileSync(path, typeof content === 'string' || Buffer.isBuffer(content) ? content : JSON.stringify(content));
+  }
+  return agent.path(name);
+}
+
+/** Returns all output of a command that must end with this exit code. */
+async function tribune(code: number, ...words: string[]): Promise<string> {
+  const outcome = await agent.run(...words);
+  expect(outcome).toEqual({ ...outcome, code });
+  return outcome.stdout + outcome.stderr;
+}
+
+const valueOf = (key: string, query = ''): Promise<string> => agent.get(`/v1/kv/${key}?raw${query}`);
+const read = async (path: string) => JSON.parse(await agent.get(`/v1/${path}`));
+const http = (Name: string) => ({ Kind: 'service-defaults', Name, Protocol: 'http' });
+const router = (Name: string) => ({
+  Kind: 'service-router',
+  Name,
+  Routes: [{ Match: { HTTP: { PathPrefix: '/a' } } }],
+});
+const intentions = (Name: string, actions: Record<string, string>) => ({
+  ...{ Kind: 'service-intentions', Name },
+  Sources: Object.entries(actions).map(([source, Action]) => ({ Name: source, Action })),
+});
+
+async function tokenWith(Name: string, Rules: string): Promise<string> {
+  await agent.put('/v1/acl/policy', JSON.stringify({ Name, Rules }));
+  return `-token=${JSON.parse(await agent.put('/v1/acl/token', JSON.stringify({ Policies: [{ Name }] }))).SecretID}`;
+}
+
+test('the examples of the guide do what it says', async () => {
+  const guide = readFileSync(join(__dirname, '../../../docs/guides/apply.md'), 'utf8');
+  const [files, ...commands] = [...guide.matchAll(/```sh\n(.*?)\n```/gs)].map(([, code]) => code!);
+  execFileSync('sh', ['-ec', files!], { cwd: agent.path('') });
+  const outcomes = [];
+  for (const line of commands.join('\n').split('\n')) {
+    const words = line.split(/ +#/)[0]!.replace(/cluster|exported|plan\.id/g, (name) => agent.path(name));
+    outcomes.push({ ...(await agent.run(...words.split(' ').slice(1))), color: await valueOf('shop/color') });
+  }
+  expect(outcomes.map(({ code, stderr, color }) => `${code}${stderr}${color}`)).toEqual([
+    '2',
+    '0blue',
+    '0',
+    '0',
+    '0',
+    '0',
+    '2',
+  ]);
+  expect(outcomes[0]!.stdout).toContain(/```text\n(.*?)```/s.exec(guide)![1]);
+  expect(outcomes.at(-1)!.stdout).toContain('shop => db: allowed (before: default policy)');
+  expect(await tribune(0, 'kv', 'history', 'shop/color')).toMatch(/undo of revision \d+.*launch/s);
+});
+
+test('objects of all kinds that need each other are written at one revision, and pruned and restored', async () => {
+  const all = {
+    'kv/all/key': 'one',
+    'config/a-router.json': router('all'),
+    'config/defaults.hcl': '\uFEFFKind = "service-defaults"\r\nName = "all"\r\nProtocol = "http"\r\n',
+    'policies/all.hcl': 'node_prefix "" {\r\n policy = "read"\r\n}',
+    'policies/all.json': { Description: 'reads nodes' },
+    'roles/all.json': { ID: 'of another cluster', Name: 'all', Policies: [{ ID: 'the same', Name: 'all' }] },
+    'queries/all.json': { Name: 'all', Service: { Service: 'all' } },
+  };
+  const root = directory('all', { ...all, 'README.md': '', '.git/config': '', 'kv/.gitkeep': '' });
+  const revision = Number(/6 changes at revision (\d+)/.exec(await tribune(0, 'apply', root))![1]);
+  const paths = [
+    'kv/all/key',
+    'config/service-router/all',
+    'config/service-defaults/all',
+    'acl/policy/name/all',
+    'acl/role/name/all',
+    'query',
+  ];
+  const stored = async () => (await Promise.all(paths.map(read))).flat();
+  const written = await stored();
+  expect(written.map(({ ModifyIndex }) => ModifyIndex)).toEqual(paths.map(() => revision));
+  expect(written[3]).toMatchObject({ Description: 'reads nodes', Rules: 'node_prefix "" {\n policy = "read"\n}' });
+  expect(await tribune(0, 'plan', root)).toBe('No changes.\n');
+
+  await agent.put('/v1/kv/all/foreign', 'stays');
+  directory('all', { 'policies/all.hcl': undefined, 'policies/all.json': undefined });
+  expect(await tribune(0, 'plan', root)).toContain('-prune deletes them:\n  acl-policy all');
+  expect(await tribune(3, 'plan', '-prune', root)).toContain('roles/all.json: No such ACL policy with name "all"');
+  rmSync(root, { recursive: true });
+  expect(await tribune(0, 'apply', '-prune', directory('all', {}))).toContain('0 to update, 6 to delete');
+  expect([await valueOf('all/key'), await valueOf('all/foreign'), await read('query')]).toEqual(['', 'stays', []]);
+
+  expect(await tribune(2, 'plan', '-undo=last', root)).toContain('6 to create');
+  await tribune(0, 'apply', '-undo=last', root);
+  const withoutIndexes = (objects: object[]) => objects.map((one) => ({ ...one, CreateIndex: 0, ModifyIndex: 0 }));
+  expect(withoutIndexes(await stored())).toEqual(withoutIndexes(written));
+  expect(await tribune(2, 'plan', '-prune', root)).toContain('6 to delete');
+  await tribune(0, 'apply', `-undo=${revision}`, root);
+  expect(await tribune(0, 'plan', '-prune', root)).toBe('No changes.\n');
+});
+
+test('an object that has moved to another directory is not pruned', async () => {
+  for (const name of ['from', 'to']) await tribune(0, 'apply', directory(name, { 'kv/moved': 'here' }));
+  await tribune(0, 'apply', '-prune', directory('from', { 'kv/moved': undefined }));
+  expect(await valueOf('moved')).toBe('here');
+});
+
+test('an apply is refused if the directory, one of its objects, or its effect on calls has changed', async () => {
+  const root = directory('stale', { 'kv/stale/same': 'same', 'config/same.json': http('stale') });
+  await tribune(0, 'apply', root);
+  directory('stale', { 'kv/stale/new': 'new', 'intentions/a.json': intentions('stale', { web: 'allow' }) });
+  const applyAfter = async (code: number, change: () => unknown): Promise<string> => {
+    const plan = /-plan=\S+/.exec(await tribune(2, 'plan', root))![0];
+    await change();
+    return tribune(code, 'apply', plan, root);
+  };
+  const write = (entry: object) => () => agent.put('/v1/config', JSON.stringify(entry));
+  for (const change of [
+    () => agent.put('/v1/kv/stale/same', 'other'),
+    write({ ...http('stale'), Protocol: 'grpc' }),
+    write(intentions('*', { web: 'allow' })),
+  ])
+    expect(await applyAfter(1, change)).toContain('the cluster has changed since the plan');
+  expect(await applyAfter(1, () => directory('stale', { 'kv/stale/new': 'newer' }))).toContain(
+    'the directory or the options have changed',
+  );
+  expect(await tribune(1, 'apply', '-plan=', root)).toBe('-plan is empty\n');
+  expect(await valueOf('stale/new')).toBe('');
+  await applyAfter(0, write(http('unrelated')));
+  await tribune(0, 'config', 'delete', '-kind=service-intentions', '-name=*');
+});
+
+test('a plan names the calls that it allows or denies, also those that only a proxy names', async () => {
+  const root = directory('calls', {
+    'intentions/db.json': intentions('calls-db', { '*': 'allow', old: 'deny', same: 'allow' }),
+  });
+  await tribune(0, 'apply', root);
+  const Proxy = { DestinationServiceName: 'billing', Upstreams: [{ DestinationName: 'calls-db', LocalBindPort: 1 }] };
+  const Service = { Kind: 'connect-proxy', Service: 'billing-proxy', Port: 1, Proxy };
+  await agent.put('/v1/catalog/register', JSON.stringify({ Node: 'n', Address: '192.0.2.1', Service }));
+  const single = (SourceName: string, more: object) => ({
+    SourceName,
+    SourceNS: 'default',
+    DestinationName: 'calls-db',
+    ...more,
+  });
+  directory('calls', {
+    'intentions/db.json': undefined,
+    'config/db.json': http('calls-db'),
+    'intentions/old.json': single('old', { Action: 'allow' }),
+    'intentions/same.json': single('same', { Action: 'allow' }),
+    'intentions/web.json': single('web', { Permissions: [{ Action: 'allow', HTTP: { Methods: ['GET'] } }] }),
+  });
+  expect((await tribune(2, 'plan', root)).match(/\S+ => .*/g)).toEqual([
+    'billing => calls-db: denied (before: allowed)',
+    'old => calls-db: allowed (before: denied)',
+    '* => calls-db: denied (before: allowed)',
+    'web => calls-db: depends on the request (before: allowed)',
+  ]);
+});
+
+test.each<[string, Contents]>([
+  ['tribune.hcl: unknown key "nmae"', { 'tribune.hcl': 'nmae = "x"' }],
+  ['polices: unknown name; did you mean policies?', { 'polices/a.hcl': '' }],
+  ['config/a.yaml: the name must end with .hcl or .json', { 'config/a.yaml': '' }],
+  ['invalid HCL: line 2', { 'config/a.hcl': 'Kind = "mesh"\nName = ' }],
+  ['invalid config key "Protocl"', { 'config/a.json': { Kind: 'service-defaults', Name: 'a', Protocl: 'http' } }],
+  ['config/a.json: discovery chain "a" uses a protocol "tcp"', { 'config/a.json': router('a') }],
+  [
+    'config/b.json: service-defaults "A" is also declared in config/a.json',
+    { 'config/a.json': http('a'), 'config/b.json': http('A') },
+  ],
+  ['roles/a.json: invalid JSON: line 2', { 'roles/a.json': '{\n"Name" "a"}' }],
+  ['roles/a.json: the file is in UTF-16', { 'roles/a.json': Buffer.from('{}', 'utf16le') }],
+  ['unknown field "Polices"', { 'roles/a.json': { Name: 'a', Polices: [] } }],
+  ['policies/a.hcl: ', { 'policies/a.hcl': 'key "a" { policy = "sudo" }' }],
+  ['queries/a.json: Must provide a Service name', { 'queries/a.json': { Name: 'a' } }],
+  ['cannot have the field "Acton"', { 'intentions/a.json': { SourceName: 'a', DestinationName: 'b', Acton: 'deny' } }],
+  ['kv.json: "/a": invalid key name', { 'kv.json': [{ key: '/a' }] }],
+  ['are the records of directories', { 'kv/tribune/apply/other': '{}' }],
+  ['kv/large: the value is too large', { 'kv/large': 'x'.repeat(524_289) }],
+])('a directory is not valid, with or without a cluster: %s', async (problem, contents) => {
+  rmSync(agent.path('invalid'), { recursive: true, force: true });
+  const root = directory('invalid', { 'kv/invalid': 'never', ...contents });
+  for (const words of [['plan'], ['plan', '-offline'], ['apply']])
+    expect(await tribune(3, ...words, root)).toContain(problem);
+  expect(await valueOf('invalid')).toBe('');
+});
+
+test('a link, and changes that do not fit into one log entry, are refused', async () => {
+  const large = (letter: string, ...names: string[]) =>
+    Object.fromEntries(names.map((name) => [`kv/large/${name}`, letter.repeat(500_000)]));
+  const root = directory('large', large('a', '1', '2', '3', '4'));
+  expect(await tribune(3, 'apply', root)).toContain('exceed 1520 KiB: apply the changes in steps');
+  symlinkSync(join(root, 'tribune.hcl'), join(root, 'kv/link'));
+  expect(await tribune(3, 'plan', '-offline', root)).toContain('kv/link: it is a symbolic link');
+});
+
+test('a plan needs to read, and an apply to write, each object', async () => {
+  const root = directory('rights', { 'kv/rights/a': 'a', 'config/a.json': http('rights') });
+  const rules = (key: string, service: string) =>
+    `key_prefix "" { policy = "${key}" } service "rights" { policy = "${service}" }`;
+  expect(await tribune(1, 'plan', await tokenWith('blind', rules('write', 'deny')), root)).toContain("'service:read'");
+  const reader = await tokenWith('reader', rules('read', 'read'));
+  const plan = /-plan=\S+/.exec(await tribune(2, 'plan', reader, root))![0];
+  expect(await tribune(1, 'apply', reader, root)).toContain("'key:write'");
+  expect(await tribune(1, 'apply', await tokenWith('half', rules('write', 'read')), root)).toContain("'service:write'");
+  expect(await valueOf('rights/a')).toBe('');
+  await tribune(0, 'apply', await tokenWith('writer', rules('write', 'write')), plan, root);
+});
+
+test('a schema changes together with its values, and no value gets around it', async () => {
+  const rule = (type: string) => ({
+    'config/rule.json': { Kind: 'key-rules', Name: 'typed', Keys: 'typed/', Schema: { type } },
+  });
+  const root = directory('typed', { ...rule('number'), 'kv/typed/a': '1' });
+  await tribune(0, 'apply', root);
+  directory('typed', rule('array'));
+  expect(await tribune(3, 'plan', '-offline', root)).toContain('kv/typed/a: the value breaks the rule "typed"');
+  await tribune(0, 'apply', directory('typed', { 'kv/typed/a': '[1]' }));
+  const body = JSON.stringify({ Keys: [{ Key: 'typed/b', Value: btoa('1') }] });
+  expect(await agent.put('/v1/apply/direct', body)).toMatch(/^Nothing was applied: .* breaks the rule "typed"/);
+});
+
+test('an apply with keys that need approval is proposed by one token, and written by a second', async () => {
+  const rule = { Kind: 'key-rules', Name: 'guarded', Keys: 'guarded/', NeedsApproval: true };
+  const root = directory('guarded', { 'config/rule.json': rule, 'kv/guarded/a': '1', 'kv/guarded/b': '1' });
+  await tribune(0, 'apply', root);
+  directory('guarded', { 'kv/guarded/a': '2', 'kv/guarded/b': undefined, 'kv/free': '2' });
+  const plan = await tribune(2, 'plan', '-prune', root);
+  expect(plan).toContain('update key guarded/a (needs approval)\n  -1\n  +2\n');
+  const words = ['-prune', /-plan=\S+/.exec(plan)![0], root];
+  for (const _ of ['proposes', 'repeats'])
+    expect(await tribune(1, 'apply', ...words)).toContain('2 keys need approval');
+  expect([await valueOf('free'), (await read('key-changes')).length]).toEqual(['', 2]);
+  await tribune(0, 'apply', `-token=${SECOND}`, ...words);
+  expect(await Promise.all(['free', 'guarded/a', 'guarded/b'].map((key) => valueOf(key)))).toEqual(['2', '2', '']);
+  expect(await read('key-changes')).toEqual([]);
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('2 keys need approval');
+});
+
+test('an undo changes nothing if it cannot revert everything', async () => {
+  const query = (Token: string) => ({ 'queries/a.json': { Name: 'secret', Token, Service: { Service: 'a' } } });
+  const root = directory('undo', { 'kv/undo/a': '1', 'kv/undo/b': '1', ...query(SECOND) });
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('has not been applied');
+  expect(await tribune(0, 'apply', root)).not.toContain(SECOND);
+  await agent.put('/v1/kv/undo/b', 'by hand');
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('key "undo/b" was changed again since');
+  expect(await tribune(1, 'apply', '-undo=1', root)).toContain('no apply of this directory with the revision 1');
+  expect(await tribune(0, 'apply', directory('undo', query(ROOT)))).toMatch(/cannot be undone.*<hidden, changed>/s);
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('had a secret');
+  await tribune(0, 'apply', directory('undo', { 'kv/unrecorded/a': '1', 'kv/undo/a': '2' }));
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('key "unrecorded/a" is not in the history');
+  expect(await valueOf('undo/a')).toBe('2');
+});
+
+test('an agent without the routes is named as the reason', async () => {
+  const earlier = createServer((_, response) => response.writeHead(404).end());
+  await once(earlier.listen(0, '127.0.0.1'), 'listening');
+  const address = `-http-addr=127.0.0.1:${(earlier.address() as AddressInfo).port}`;
+  const output = await tribune(1, 'apply', address, directory('earlier', {})).finally(() => earlier.close());
+  expect(output).toContain('cannot apply directories yet: upgrade them');
+});
+
+async function expectEmptyPlanOfExport(name: string, ...flags: string[]): Promise<string> {
+  await tribune(0, 'export', ...flags, agent.path(name));
+  expect(await tribune(0, 'plan', '-prune', agent.path(name))).toMatch(/\nNo changes.\n$/);
+  return agent.path(name);
+}
+
+test('a plan of an export is empty, whatever the objects are', async () => {
+  const keys = [
+    'odd',
+    'odd/below',
+    'odd/Below',
+    'Odd/x',
+    'odd/',
+    'odd/.hidden',
+    'odd/a b',
+    'odd//c',
+    'odd/ü',
+    `odd/${'x'.repeat(300)}`,
+  ];
+  const operations = keys.map((Key) => ({
+    KV: { Verb: 'set', Key, Value: Buffer.from([0, 255, 13, 10]).toString('base64') },
+  }));
+  await agent.put('/v1/txn', JSON.stringify(operations));
+  await agent.put('/v1/kv/flagged?flags=18446744073709551615', 'x');
+  await tribune(0, 'intention', 'create', '-meta=a=b', 'legacy', 'destination');
+  const listeners = [{ Name: 'l', Port: 80, Protocol: 'tcp' }];
+  const entries = [
+    { Kind: 'proxy-defaults', Name: 'global', Config: { a: 1.5, large: 2 ** 60, b: '', c: [{}] } },
+    { Kind: 'mesh', TransparentProxy: { MeshDestinationsOnly: true } },
+    { Kind: 'api-gateway', Name: 'gateway', Listeners: listeners },
+    { Kind: 'tcp-route', Name: 'route', Parents: [{ Name: 'gateway' }], Services: [{ Name: 'a' }] },
+    { Kind: 'service-resolver', Name: 'a', ConnectTimeout: '3s', Failover: { '*': { Service: 'b' } } },
+    { Kind: 'service-splitter', Name: 'stale', Splits: [{ Weight: 33.33 }, { Weight: 66.67, Service: 'unrelated' }] },
+    intentions('*', { '*': 'deny' }),
+  ];
+  for (const entry of entries) expect(await agent.put('/v1/config', JSON.stringify(entry))).toMatch(/^true/);
+  await agent.put(
+    '/v1/acl/policy',
+    JSON.stringify({ Name: 'team/a', Rules: 'acl = "read"\r\n', Datacenters: ['dc1'] }),
+  );
+  await agent.put('/v1/acl/policy', JSON.stringify({ Name: 'json', Rules: '{"acl": "read"}' }));
+  await tribune(
+    0,
+    'acl',
+    'role',
+    'create',
+    '-name=odd',
+    '-policy-name=global-management',
+    '-service-identity=a:dc1',
+    '-templated-policy=builtin/dns',
+  );
+  const query = {
+    Template: { Type: 'name_prefix_match' },
+    Service: { Service: '${name.full}', Tags: [], NodeMeta: { a: '' } },
+  };
+  await fetch(`http://${agent.address}/v1/query?token=${ROOT}`, { method: 'POST', body: JSON.stringify(query) });
+  const root = await expectEmptyPlanOfExport('everything-again');
+  expect(readFileSync(join(root, 'kv/undo/a'), 'utf8')).toBe('2');
+  await tribune(0, 'plan', '-offline', root);
+  expect(await tribune(1, 'export', root)).toContain('is not empty');
+});
+
+describe('with namespaces', () => {
+  beforeAll(async () => {
+    await tribune(0, 'operator', 'tenancy', 'enable');
+    await agent.put('/v1/namespace', JSON.stringify({ Name: 'team', Quota: { Keys: 3 } }));
+  });
+
+  test('a directory is applied in its namespace, within the quota', async () => {
+    const root = directory('team', {
+      'tribune.hcl': 'name = "team"\nnamespace = "team"',
+      'kv/own': 'team',
+      'policies/own.hcl': 'key "own" { policy = "read" }',
+      'roles/own.json': { Name: 'own', Policies: [{ Name: 'own' }] },
+      'intentions/a.json': { SourceName: 'web', SourceNS: 'default', DestinationName: 'db', Action: 'allow' },
+    });
+    await tribune(0, 'plan', '-offline', root);
+    expect(await tribune(0, 'apply', root)).toMatch(/create key team\/own.*\n {2}web => team\/db: allowed/s);
+    expect([await valueOf('own'), await valueOf('own', '&ns=team')]).toEqual(['', 'team']);
+    await expectEmptyPlanOfExport('of-team', '-namespace=team');
+    expect(await tribune(1, 'plan', '-namespace=default', root)).toContain('tribune.hcl names the namespace "team"');
+    writeFileSync(join(root, 'kv/second'), '');
+    writeFileSync(join(root, 'kv/third'), '');
+    expect(await tribune(1, 'apply', root)).toContain('quota exceeded');
+    await tribune(0, 'apply', '-undo=last', root);
+    expect(await valueOf('own', '&ns=team')).toBe('');
+  });
+
+  test('two entries with the same mistake do not hide each other, and a namespace must exist', async () => {
+    const splitter = { Kind: 'service-splitter', Name: 'tcp', Splits: [{ Weight: 100 }] };
+    const root = directory('twice', {
+      'config/a.json': router('tcp'),
+      'config/b.json': splitter,
+      'kv.json': [{ key: 'a', namespace: 'none' }],
+    });
+    expect(await tribune(3, 'plan', root)).toMatch(/a.json: discovery chain.*the namespace "none" .* does not exist/s);
+  });
+
+  test('a plan of an export is empty for objects from before the switch', async () => {
+    await agent.put(
+      '/v1/config',
+      JSON.stringify({
+        ...intentions('*', {}),
+        Namespace: '*',
+        Sources: [{ Name: '*', Namespace: '*', Action: 'deny' }],
+      }),
+    );
+    const root = await expectEmptyPlanOfExport('after-switch');
+    expect(readFileSync(join(root, 'intentions/all-2.json'), 'utf8')).toContain('"Namespace": "*"');
+  });
+});
