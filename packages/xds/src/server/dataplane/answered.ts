@@ -1,7 +1,7 @@
 import { status, type handleUnaryCall, type ServerWritableStream } from '@grpc/grpc-js';
 import { ANONYMOUS_ACCESSOR, type Grant, type LocalAccessControl } from '@tribune/acl';
 import { messageOf } from '@tribune/platform';
-import { RpcError, tokenOf, unary } from '@tribune/protocol';
+import { RpcError, senderOf, tokenOf, unary, type CallSender } from '@tribune/protocol';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
 import { FollowedState, type StateCollaborators } from '../followed-state';
@@ -13,11 +13,11 @@ const failure = (thrown: unknown): RpcError =>
 
 /** A call with one answer. */
 export const answered = <Request, Response>(
-  handle: (request: Request, token: string) => Response | Promise<Response>,
+  handle: (request: Request, token: string, sender: CallSender) => Response | Promise<Response>,
 ): handleUnaryCall<Request, Response> =>
   unary(async (request, call) => {
     try {
-      return await handle(request, tokenOf(call));
+      return await handle(request, tokenOf(call), senderOf(call));
     } catch (thrown) {
       throw failure(thrown);
     }

@@ -1,7 +1,8 @@
 import type { Agent } from 'node:http';
 import { status } from '@grpc/grpc-js';
-import { sendRequest } from '@tribune/platform/http';
-import { RpcError, type AclProto, type Implementation } from '@tribune/protocol';
+import { senderHeaders } from '@tribune/forwarding';
+import { headerValue, sendRequest } from '@tribune/platform/http';
+import { RpcError, type AclProto, type CallSender, type Implementation } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { answered } from './answered';
 
@@ -22,20 +23,20 @@ const UNREACHABLE = /^(?:No cluster leader|No path to datacenter|rpc error)/;
 
 /** Logins by the HTTP API of the servers, which checks the identity. */
 export const loginService = (servers: Agent): Implementation<AclProto['ACLService']> => ({
-  login: answered(async ({ authMethod, bearerToken, meta, namespace, partition, datacenter }) => {
+  login: answered(async ({ authMethod, bearerToken, meta, namespace, partition, datacenter }, _token, sender) => {
     const body = JSON.stringify({ AuthMethod: authMethod, BearerToken: bearerToken, Meta: meta });
     const answer = await post(
       servers,
       '/v1/acl/login',
       { dc: datacenter, ns: unlessDefault(namespace), partition: unlessDefault(partition) },
-      { body },
+      { body, sender },
     );
     if (answer.code !== 200) throw refusal(answer, status.UNAUTHENTICATED);
     const { AccessorID, SecretID } = JSON.parse(answer.text) as Created;
     return { token: { accessorId: AccessorID, secretId: SecretID } };
   }),
-  logout: answered(async ({ token, datacenter }) => {
-    const answer = await post(servers, '/v1/acl/logout', { dc: datacenter }, { token });
+  logout: answered(async ({ token, datacenter }, _token, sender) => {
+    const answer = await post(servers, '/v1/acl/logout', { dc: datacenter }, { token, sender });
     if (token === '' && answer.text !== DISABLED) throw new RpcError(status.INVALID_ARGUMENT, 'token is required');
     // Who repeats a logout has what it wants.
     if (answer.code !== 200 && !UNKNOWN.test(answer.text)) throw refusal(answer, status.INTERNAL);
@@ -61,13 +62,15 @@ function post(
   agent: Agent,
   path: string,
   parameters: Readonly<Record<string, string>>,
-  { body = '', token = '' }: { readonly body?: string; readonly token?: string },
+  { body = '', token = '', sender }: { readonly body?: string; readonly token?: string; readonly sender: CallSender },
 ): Promise<Answer> {
   const given = Object.entries(parameters).filter(([, value]) => value !== '');
   const query =
     given.length === 0 ? '' : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
   return new Promise((resolve, reject) => {
-    const headers = { 'x-consul-token': token };
+    // Without a client's address, the login would be the server's own write, which no quota or rate limit refuses.
+    const { node = '', address } = sender.relayed ?? { address: sender.address };
+    const headers = { 'x-consul-token': token, ...senderHeaders({ node: headerValue(node), address }) };
     const asked = { agent, path: path + query, method: 'POST', headers, timeout: TIMEOUT_MS };
     const sent = sendRequest(asked, body, (response) => {
       let text = '';
