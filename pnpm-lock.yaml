@@ -103,6 +103,9 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
       '@tribune/consul-data':
         specifier: workspace:*
         version: link:../consul-data
@@ -1285,6 +1288,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/forwarding':
+        specifier: workspace:*
+        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api

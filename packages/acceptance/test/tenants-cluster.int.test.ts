@@ -117,8 +117,10 @@ describe('a cluster with tenants', () => {
       expect((await tribune(`${line} echo held`, agent, token)).stdout).toBe('held\n');
   });
 
-  it('exec reaches the agents of the partition', async () => {
-    const { stdout } = await tribune('exec -wait=3s -node=^c$ echo here', client);
+  it('exec reaches the agents of the partition, also with the token of a namespace whose defaults allow it', async () => {
+    await ok(server, 'PUT namespace/ops', { ACLs: { PolicyDefaults: [{ Name: 'global-management' }] } });
+    const { SecretID: team } = await ok(server, 'PUT acl/token?ns=ops', {});
+    const { stdout } = await tribune('exec -wait=3s -node=^c$ echo here', client, team);
     expect(stdout).toContain('c: here');
   });
 

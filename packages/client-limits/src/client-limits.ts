@@ -33,7 +33,7 @@ export const LIMITED_METRIC = 'tribune_client_limited_total';
 type AccessorOf = (token: string) => string | Promise<string>;
 
 /** After a pause, this many seconds' worth of requests may come at once. */
-const BURST_S = 10;
+export const BURST_S = 10;
 /** The budget that was not used for the longest time is forgotten, and begins anew. */
 const BUDGETS_MAX = 20_000;
 /** The log names each client that is above a limit this often. */

@@ -1,7 +1,9 @@
 import { blockingAt, checkBlockedPaths } from './checks/blocked-paths';
 import { checkCanaries, OWN_ADDRESS } from './checks/canaries';
 import { checkIndexes } from './checks/indexes';
+import { checkQuota } from './checks/quotas';
 import { checkRequestRate } from './checks/request-rate';
+import { checkUnknownOutcome } from './checks/unknown-outcome';
 import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
 import { gapsIn } from './checks/coverage';
 import { checkDns } from './checks/dns';
@@ -72,6 +74,7 @@ describe('with tenancy', () => {
   describe('in default/shop', () => {
     test('the request rate applies on all paths', () => reporting((report) => checkRequestRate(world, report, SHOP)));
     testSettings(SHOP);
+    test('the byte quota applies to every write', () => reporting((report) => checkQuota(world, report, SHOP)));
   });
   test('servers check the external nodes of every tenant', () => checkExternalNodes(world, tenants));
   // Writes come last, because the objects that they leave make every list longer.
@@ -82,4 +85,7 @@ describe('without tenancy again', () => {
   beforeAll(() => world.restore(withoutTenants));
   testSettings(DEFAULT);
   testWrites(DEFAULT);
+
+  test('a write whose servers are lost never looks refused if it was executed', () =>
+    reporting((report) => checkUnknownOutcome(world, report, DEFAULT)));
 });

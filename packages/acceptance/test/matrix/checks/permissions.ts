@@ -21,7 +21,7 @@ export const who = ({ caller, subject }: Pick<Cell, 'caller' | 'subject'>): stri
 
 /** Lists omit such objects without an error. */
 const FILTERED = /^(key|node|service|session|intention|query|event):/;
-const EMPTY_LIST = /^(\[\]|\{\}|null)\n?$/;
+export const isEmpty = ({ body }: Response): boolean => /^(\[\]|\{\}|null)\n?$/.test(body);
 
 export function checkNoLeak(
   report: Report,
@@ -49,9 +49,8 @@ export function checkPermissions(
   const { operation, needs, caller, subject } = cell;
   const found = checkNoLeak(report, secrets, cell, response);
   if (!isEntitled(cell)) {
-    const isFiltered =
-      EMPTY_LIST.test(response.body) || needs.every((need) => allows(caller, need, subject) || FILTERED.test(need));
-    const showsLess = response.body !== whole.body || secrets.foundIn(whole).size === 0 || EMPTY_LIST.test(whole.body);
+    const isFiltered = isEmpty(response) || needs.every((need) => allows(caller, need, subject) || FILTERED.test(need));
+    const showsLess = response.body !== whole.body || secrets.foundIn(whole).size === 0 || isEmpty(whole);
     const isDenied =
       response.status === 403 || (!caller.isDeleted && isFiltered && showsLess && response.status !== 500);
     if (!isDenied) report.add(operation, 'a caller without the permission is not denied', who(cell), response);

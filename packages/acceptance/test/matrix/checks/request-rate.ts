@@ -1,4 +1,5 @@
-import { create } from '../fixture/objects';
+import { BURST_S } from '@tribune/client-limits';
+import { create, registration } from '../fixture/objects';
 import type { Tenant } from '../fixture/tenants';
 import type { World } from '../fixture/world';
 import { HTTP_READS, type HttpRead } from '../operations/http-reads';
@@ -10,8 +11,6 @@ import { sendRead } from './reads';
 import { isSelected, type Report } from './report';
 
 const SERVERS = 3;
-/** After a pause, a server accepts ten seconds' worth of requests at once. */
-const BURST = 10;
 const PATHS: readonly HttpPath[] = [{}, { framing: 'HTTP/2' }, { query: 'stale' }];
 
 /** The reads of a namespace's data, which a server counts. Streams count only when they begin. */
@@ -32,7 +31,7 @@ async function escapeOf(send: () => Promise<Response>): Promise<Response | undef
   for (let passed = 1; ; passed++) {
     const response = await send();
     if (response.status === 429) return undefined;
-    if (passed > SERVERS * (BURST + (performance.now() - startMs) / 1_000)) return response;
+    if (passed > SERVERS * (BURST_S + (performance.now() - startMs) / 1_000)) return response;
   }
 }
 
@@ -69,5 +68,13 @@ export async function checkRequestRate(world: World, report: Report, tenant: Ten
         await check(read.name, () => read.send({ world, agent, caller, subject, naming: {} }));
     },
   );
+  // Neither adds an object, but each costs the servers a write or a signature.
+  let turn = 0;
+  const send = (line: string, body?: object): Promise<Response> =>
+    cluster.send(line, body, cluster.client, caller.token);
+  await check('a changed registration', () =>
+    send('PUT /v1/catalog/register', registration(alone.name, { Service: alone.name, Port: ++turn })),
+  );
+  await check('a certificate', () => send(`GET /v1/agent/connect/ca/leaf/${alone.name}-${++turn}`));
   await setRate(0);
 }

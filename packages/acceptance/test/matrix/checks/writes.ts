@@ -111,17 +111,23 @@ class WriteComparison {
     return create(this.world.newSubject(tenant, agent), this.sample.given ?? []);
   }
 
-  /** Reads what the write changes, at the agent that got it. */
-  private async state(subject: Subject, agent: Agent): Promise<Response | undefined> {
-    const { shownBy } = this.sample;
-    if (shownBy === undefined) return undefined;
-    const path = `/v1/${filled(shownBy, subject)}`;
-    const target = withQuery(
-      path,
-      asParameters(this.route.name === 'PUT /v1/txn' ? subject.naming : acceptedBy(this.route, subject.naming)),
-    );
-    return this.http.send(agent, { method: 'GET', target, headers: headersOf(management) });
+  private state(subject: Subject, agent: Agent): Promise<Response | undefined> {
+    return stateOf(this.http, this.route, this.sample, subject, agent);
   }
+}
+
+/** Reads what a write changes. */
+export async function stateOf(
+  http: HttpConnections,
+  route: Route,
+  { shownBy }: WriteSample,
+  subject: Subject,
+  agent: Agent,
+): Promise<Response | undefined> {
+  if (shownBy === undefined) return undefined;
+  const naming = route.name === 'PUT /v1/txn' ? subject.naming : acceptedBy(route, subject.naming);
+  const target = withQuery(`/v1/${filled(shownBy, subject)}`, asParameters(naming));
+  return http.send(agent, { method: 'GET', target, headers: headersOf(management) });
 }
 
 export async function checkWrites(world: World, report: Report, tenant: Tenant): Promise<void> {

@@ -16,10 +16,17 @@ const CURL_OPTIONS = { 'HTTP/1.1': '', chunked: " -H 'Transfer-Encoding: chunked
 const encoded = (body: unknown): string | Buffer | undefined =>
   body === undefined || typeof body === 'string' || Buffer.isBuffer(body) ? body : JSON.stringify(body);
 
+/** Clients with the same address share HTTP/2 sessions, because TLS handshakes would cost more than their requests. */
+const sessions = new Map<string, ClientHttp2Session>();
+
+export function closeSessions(): void {
+  for (const session of sessions.values()) session.destroy();
+  sessions.clear();
+}
+
 /** The connections of one client. Requests that follow one another share a connection. */
 export class HttpConnections {
   private readonly pool: Pool;
-  private readonly sessions = new Map<number, ClientHttp2Session>();
 
   /** `source` is the address of this machine from which the client connects. */
   constructor(private readonly source = '127.0.0.1') {
@@ -45,7 +52,6 @@ export class HttpConnections {
 
   close(): void {
     this.pool.destroy();
-    for (const session of this.sessions.values()) session.destroy();
   }
 
   private overHttp1({ ports }: Agent, request: Request, framing: Framing): Promise<[Head, Readable]> {
@@ -74,12 +80,13 @@ export class HttpConnections {
   }
 
   private sessionWith({ ports, tls }: Agent): ClientHttp2Session {
-    const known = this.sessions.get(ports.https);
+    const name = `${this.source} ${ports.https}`;
+    const known = sessions.get(name);
     if (known && !known.closed && !known.destroyed) return known;
     const session = connect(`https://127.0.0.1:${ports.https}`, { ca: tls.ca, localAddress: this.source } as object);
     // The streams of a failed session report its error.
-    this.sessions.set(
-      ports.https,
+    sessions.set(
+      name,
       session.on('error', () => undefined),
     );
     return session;
