@@ -38,7 +38,6 @@ export {
   canReadNamespace,
   canReadPartition,
   enforceAll,
-  enforceNamespace,
 } from './enforcement/tenant-access';
 export { canReadTopicName } from './enforcement/topic-access';
 export { may, requirementOf, toList, toRead, toWrite } from './enforcement/requirement';

@@ -38,7 +38,7 @@ export { fitsConstraints } from './extensions/version-constraint';
 export { exportsOf, importedServices, isExported, isUsableIn, resolvedExports, type ResolvedExport } from './exports';
 export { groupNamed, type Group, type GroupMember } from './sameness';
 export { tenantProblem } from './tenancy/qualified-entry';
-export { listedScope, scopeProblem, storedEntryName } from './tenancy/scope';
+export { listedScope, scopeProblem } from './tenancy/scope';
 export {
   gatewayServiceRecord,
   gatewayServices,

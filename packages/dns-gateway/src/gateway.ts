@@ -7,8 +7,8 @@ import {
   type Readiness,
   type Startable,
 } from '@tribune/platform';
-import { invalidArgument, type CallSender, type CatalogApi, type DnsApi, type DnsTransport } from '@tribune/protocol';
-import { isSameTenant, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
+import { checkTenantName, type CallSender, type CatalogApi, type DnsApi, type DnsTransport } from '@tribune/protocol';
+import { isSameTenant, tenant, type Tenant } from '@tribune/tenancy';
 import { Answers, type FollowedTenancy } from './answers';
 import { dnsMetrics, type DnsMetrics } from './metrics';
 import { OptionsInvalid, validateDnsOptions, validateDnsSettings } from './options-validation';
@@ -126,10 +126,7 @@ class Gateway implements DnsGateway {
   /** The metadata of a call gives the tenant of names that say none. While tenants are off it is ignored, as in Consul. */
   private tenantOf(sender: CallSender | undefined): Tenant {
     const named = this.collaborators.tenancy?.hasTenants ? sender?.tenant : undefined;
-    for (const [part, name] of Object.entries(named ?? {})) {
-      const problem = name && tenantNameProblem(name);
-      if (problem) throw invalidArgument(part, problem);
-    }
+    for (const [part, name] of Object.entries(named ?? {})) if (name) checkTenantName(part, name);
     return tenant(named?.partition || this.options.partition, named?.namespace);
   }
 

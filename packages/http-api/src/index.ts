@@ -167,4 +167,4 @@ export {
 } from './type';
 export { asksForPeer } from './description/reach';
 export { asksForPast, asksForRestore, PAST_PARAMETERS } from './description/journal-parameters';
-export { localText, namespaceField, partitionField, tenantFields, withTenantsOnly } from './tenancy/fields';
+export { localText, tenantFields } from './tenancy/fields';

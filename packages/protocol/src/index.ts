@@ -79,7 +79,14 @@ export {
   type ServiceSelector,
 } from './api/agent';
 export { proxyOf } from '@tribune/http-api';
-export { ApiError, invalidArgument, unknownOutcome, type ApiErrorDetail } from './api/api-error';
+export {
+  ApiError,
+  checkTenantName,
+  invalidArgument,
+  unmarked,
+  unknownOutcome,
+  type ApiErrorDetail,
+} from './api/api-error';
 export {
   type CatalogApi,
   type LocalCalls,

@@ -75,12 +75,11 @@ export { SETTING, subjectsOf } from './journal/subjects';
 export { tagsByService } from './tables/service-tags';
 export { kvGet, kvKeys, kvList, prefixWatch } from './queries/kv';
 export { coversKey, plainPrefixes, spansNamespaces } from './tables/key-prefix';
-export { isRowIn, isWithin, tenantOfRow, type TableRow } from './tenancy/row-tenant';
+export { isRowIn, tenantOfRow, type TableRow } from './tenancy/row-tenant';
 export { resumptionStart, tenantHistory, type TenantHistory } from './tenancy/history-start';
 export { isNameIn } from './tenancy/stored-names';
 export { allTenants, inTenant } from './tenancy/tenant-tables';
 export {
-  findNode,
   listInstances,
   listNodes,
   metaTest,

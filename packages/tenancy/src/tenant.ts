@@ -63,6 +63,11 @@ export function tenantNameProblem(name: string): string | undefined {
   return DNS_LABEL.test(name) ? undefined : 'must consist of letters, digits and inner hyphens';
 }
 
+export const isStoredLabel = (name: string): boolean => !tenantNameProblem(name) && name === name.toLowerCase();
+
+/** Objects of a whole partition, such as nodes, are stored in its namespace `default`. */
+export const partitionScope = ({ partition }: Tenant): Tenant => ({ partition, namespace: DEFAULT_NAME });
+
 export const isSameTenant = (a: Tenant, b: Tenant): boolean =>
   a.partition === b.partition && a.namespace === b.namespace;
 
@@ -122,11 +127,11 @@ export function tenantOf(name: StoredName): Tenant {
   return { partition: name.slice(1, middle), namespace: name.slice(middle + 1, end - 1) };
 }
 
-/** Whether a stored name belongs to `scope`, whose namespace can be {@link ANY_NAMESPACE}. */
-export function isInTenant(scope: Tenant, name: StoredName): boolean {
-  const { partition, namespace } = tenantOf(name);
-  return partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
-}
+/** Whether a tenant is `scope`, whose namespace can be {@link ANY_NAMESPACE}. */
+export const isWithin = (scope: Tenant, { partition, namespace }: Tenant): boolean =>
+  partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
+
+export const isInTenant = (scope: Tenant, name: StoredName): boolean => isWithin(scope, tenantOf(name));
 
 /** Whether a stored key begins with a stored prefix. The empty prefix covers only the default tenant. */
 export const isUnder = (prefix: StoredName, key: StoredName): boolean =>

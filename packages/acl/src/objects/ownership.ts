@@ -1,6 +1,6 @@
 import { ACL_KINDS } from '@tribune/model';
-import { isWithin, type EntryRow } from '@tribune/state-store';
-import { DEFAULT_TENANT, isDefaultTenant, tenant, tenantOf, type Tenant } from '@tribune/tenancy';
+import { type EntryRow } from '@tribune/state-store';
+import { DEFAULT_TENANT, isDefaultTenant, isWithin, tenant, tenantOf, type Tenant } from '@tribune/tenancy';
 import { parsed, type Owned } from './objects';
 
 /** These entries are found by an id, so their tenant is in their JSON. */

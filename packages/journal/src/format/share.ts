@@ -3,8 +3,8 @@
  * of changes have their own, because every team can cause them although they are in the default tenant.
  */
 import type { JournalKind, JournalQuery } from '@tribune/protocol';
-import { isWithin, kindOf, kindOfEntry, spansNamespaces, tenantOfRow, type Change } from '@tribune/state-store';
-import { decodedName, DEFAULT_NAME, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { kindOf, kindOfEntry, spansNamespaces, tenantOfRow, type Change } from '@tribune/state-store';
+import { decodedName, DEFAULT_NAME, isWithin, qualify, qualifyLike, tenantOf } from '@tribune/tenancy';
 import type { Line } from './block';
 
 export type Share = string;

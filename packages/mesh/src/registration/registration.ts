@@ -38,7 +38,6 @@ const upstream = record('Upstream', {
 export type RegisteredUpstream = ValueOf<typeof upstream>;
 
 const localPort = record('ServicePort', { Name: text, Port: int, Default: bool });
-export type RegisteredPort = ValueOf<typeof localPort>;
 
 const type = record('ConnectProxyConfig', {
   DestinationServiceName: text,

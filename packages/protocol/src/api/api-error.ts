@@ -1,4 +1,5 @@
 import { CodedError } from '@tribune/platform';
+import { isQualified, tenantNameProblem } from '@tribune/tenancy';
 
 /** Why a call to {@link CatalogApi} or {@link KvApi} failed; the same for the object in the process and over gRPC. */
 export type ApiErrorDetail =
@@ -22,6 +23,17 @@ export class ApiError extends CodedError<ApiErrorDetail> {}
 
 export const invalidArgument = (field: string, rule: string): ApiError =>
   new ApiError({ code: 'INVALID_ARGUMENT', field }, `${field}: ${rule}`);
+
+export function checkTenantName(part: string, name: string): void {
+  const problem = tenantNameProblem(name);
+  if (problem !== undefined) throw invalidArgument(part, problem);
+}
+
+/** Throws for a name that would pose as a name of another tenant. */
+export function unmarked(field: string, name = ''): string {
+  if (isQualified(name)) throw invalidArgument(field, 'must not begin with the control character U+001F');
+  return name;
+}
 
 const UNKNOWN_OUTCOME = 'the write may or may not have been executed: ';
 

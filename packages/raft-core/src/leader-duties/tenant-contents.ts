@@ -2,14 +2,13 @@
 import { entryKind, HISTORY_PURGE, isOfPeer, NAMESPACE } from '@tribune/model';
 import {
   inTenant,
-  isWithin,
   tenantOfRow,
   type Command,
   type EntryRow,
   type ReadTables,
   type TxnOperation,
 } from '@tribune/state-store';
-import { ANY_NAMESPACE, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isWithin, type Tenant } from '@tribune/tenancy';
 
 /** The servers apply a command in one turn of the event loop. */
 const ROWS_PER_STEP = 256;

@@ -2,8 +2,8 @@ import type { KvEntry, Session } from '@tribune/model';
 import {
   DEFAULT_TENANT,
   isDefaultTenant,
+  isStoredLabel,
   qualify,
-  tenantNameProblem,
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
@@ -51,8 +51,7 @@ function tenantProblem({ read }: Transaction, { tenant, node }: Unindexed<Sessio
 }
 
 const isStorable = (tenant: Tenant): boolean =>
-  !isDefaultTenant(tenant) &&
-  [tenant.partition, tenant.namespace].every((name) => !tenantNameProblem(name) && name === name.toLowerCase());
+  !isDefaultTenant(tenant) && [tenant.partition, tenant.namespace].every(isStoredLabel);
 
 function invalidSession(txn: Transaction, session: Unindexed<Session>): string | undefined {
   if (session.id === '') return 'Missing session ID';

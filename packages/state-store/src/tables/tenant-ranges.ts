@@ -26,6 +26,3 @@ export function tenantRanges(scope: Tenant, start = ''): readonly KeyRange[] {
   const partition = under(partitionPrefix(scope.partition));
   return scope.partition === DEFAULT_NAME ? around(partition) : [partition];
 }
-
-/** Objects of a whole partition, such as nodes, are stored in its namespace `default`. */
-export const partitionScope = ({ partition }: Tenant): Tenant => ({ partition, namespace: DEFAULT_NAME });

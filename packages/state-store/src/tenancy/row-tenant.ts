@@ -1,9 +1,9 @@
 import { ACL_KINDS } from '@tribune/model';
 import {
-  ANY_NAMESPACE,
   decodedName,
   DEFAULT_TENANT,
   isQualified,
+  isWithin,
   QUALIFIED_RANGE,
   tenant,
   tenantOf,
@@ -41,10 +41,6 @@ export function tenantOfRow({ table, row }: TableRow): Tenant {
       return DEFAULT_TENANT;
   }
 }
-
-/** Whether a tenant is `scope`, whose namespace can be `*`. */
-export const isWithin = (scope: Tenant, { partition, namespace }: Tenant): boolean =>
-  partition === scope.partition && (namespace === scope.namespace || scope.namespace === ANY_NAMESPACE);
 
 /** Whether a row belongs to `scope`. Nodes and their own checks belong to every namespace of their partition. */
 export function isRowIn(scope: Tenant, of: TableRow): boolean {

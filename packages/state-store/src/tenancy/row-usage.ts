@@ -1,9 +1,16 @@
 /** Says whose quota a row counts for, and with how much. Every table and every kind of entry is measured in the same way. */
 import { entryKind, isOfPeer, PROXY_REJECTION, type KvEntry } from '@tribune/model';
-import { ANY_NAMESPACE, decodedName, DEFAULT_TENANT, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import {
+  ANY_NAMESPACE,
+  decodedName,
+  DEFAULT_TENANT,
+  localName,
+  partitionScope,
+  tenantOf,
+  type Tenant,
+} from '@tribune/tenancy';
 import { connectTarget } from '../tables/services';
 import type { ReadTables } from '../tables/tables';
-import { partitionScope } from '../tables/tenant-ranges';
 import type { EntryRow, TableName } from '../view/delta';
 import { tenantOfRow, type TableRow } from './row-tenant';
 

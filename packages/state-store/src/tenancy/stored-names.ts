@@ -3,10 +3,17 @@
  * and the switch cannot be turned on while one exists. Commands, topics and lists ask here, and need not know the switch.
  */
 import { hasTenants } from '@tribune/model';
-import { DEFAULT_TENANT, isQualified, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
+import {
+  DEFAULT_TENANT,
+  isQualified,
+  isWithin,
+  localName,
+  tenantOf,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 import { spansNamespaces } from '../tables/key-prefix';
 import type { ReadTables } from '../tables/tables';
-import { isWithin } from './row-tenant';
 
 type State = Pick<ReadTables, 'entries'>;
 

@@ -5,16 +5,17 @@ import {
   DEFAULT_TENANT,
   isDefaultTenant,
   isInTenant,
+  isWithin,
   localName,
+  partitionScope,
   type Tenant,
 } from '@tribune/tenancy';
 import { hasTenants } from '../queries/tenancy';
 import { coversKey, spansNamespaces } from '../tables/key-prefix';
 import { compareKeys, nameKey, SEPARATOR } from '../tables/order';
 import type { ReadTables, Tables } from '../tables/tables';
-import { partitionScope } from '../tables/tenant-ranges';
 import { WrappedTables } from '../tables/wrapped-tables';
-import { isRowIn, isWithin } from './row-tenant';
+import { isRowIn } from './row-tenant';
 
 /**
  * Returns the state as a tenant sees it, or the tables themselves while tenants are off. The namespace can be `*`.

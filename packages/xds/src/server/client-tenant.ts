@@ -1,12 +1,11 @@
 import { type Grant } from '@tribune/acl';
 import { tenantProblem } from '@tribune/config-entry';
-import { invalidArgument } from '@tribune/protocol';
+import { invalidArgument, unmarked } from '@tribune/protocol';
 import { hasTenants, type View } from '@tribune/state-store';
 import {
   DEFAULT_TENANT,
   inDefaultTenant,
   inPartition,
-  isQualified,
   qualify,
   tenant,
   type StoredName,
@@ -31,12 +30,7 @@ export function clientTenant(named: Tenant, { tenant: own = DEFAULT_TENANT }: Gr
   if (problem !== undefined) throw invalidArgument('tenant', problem);
   const chosen = tenant(named.partition || own.partition, named.namespace || own.namespace);
   return {
-    name: (given) => qualify(chosen, local(given)),
-    node: (given) => inPartition(chosen.partition, local(given)),
+    name: (given) => qualify(chosen, unmarked('name', given)),
+    node: (given) => inPartition(chosen.partition, unmarked('name', given)),
   };
-}
-
-function local(name: string): string {
-  if (isQualified(name)) throw invalidArgument('name', 'must not begin with the control character U+001F');
-  return name;
 }

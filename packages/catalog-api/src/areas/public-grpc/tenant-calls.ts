@@ -1,12 +1,18 @@
 import { leaseRegistrationIn, markedNameOf, type LeaseKey } from '@tribune/model';
-import type { CatalogApi, KvApi, KvTxnOp, LeaseApi, LeasedInstance, LocalCalls } from '@tribune/protocol';
-import { DEFAULT_NAME, localName, qualify, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
+import {
+  unmarked,
+  type CatalogApi,
+  type KvApi,
+  type KvTxnOp,
+  type LeaseApi,
+  type LeasedInstance,
+  type LocalCalls,
+} from '@tribune/protocol';
+import { localName, partitionScope, qualify, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import { registrationIn } from '../catalog/registration-tenant';
-import { storedName, unmarked, type CallTenant } from './call-tenant';
+import { storedName, type CallTenant } from './call-tenant';
 
 /* These qualify the names in the requests of an application. The wire formats make the names in responses local again. */
-
-const wholePartition = ({ partition }: Tenant): Tenant => ({ partition, namespace: DEFAULT_NAME });
 
 export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): LocalCalls<CatalogApi> {
   return {
@@ -20,13 +26,13 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
       const tenant = tenantOfCall();
       return catalog.deregister({
         ...rest,
-        node: storedName(wholePartition(tenant), 'node', node),
+        node: storedName(partitionScope(tenant), 'node', node),
         serviceId: serviceId && storedName(tenant, 'service_id', serviceId),
         checkId: checkId && storedName(tenant, 'check_id', checkId),
       });
     },
     listServices: (options) => catalog.listServices({ ...options, tenant: tenantOfCall() }),
-    listNodes: (options) => catalog.listNodes({ ...options, tenant: wholePartition(tenantOfCall(true)) }),
+    listNodes: (options) => catalog.listNodes({ ...options, tenant: partitionScope(tenantOfCall(true)) }),
     instances(query) {
       const tenant = tenantOfCall(query.service === '');
       return catalog.instances({ ...query, tenant, service: storedName(tenant, 'service', query.service) });
@@ -45,7 +51,7 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
       return catalog.watchServices({ ...options, tenant: tenantOfCall() }, signal);
     },
     watchNodes({ node, ...options }, signal) {
-      const tenant = wholePartition(tenantOfCall(true));
+      const tenant = partitionScope(tenantOfCall(true));
       return catalog.watchNodes({ ...options, tenant, node: node && storedName(tenant, 'node', node) }, signal);
     },
   };

@@ -8,10 +8,10 @@ import {
   DEFAULT_TENANT,
   isQualified,
   isSameTenant,
+  isStoredLabel,
   localName,
   qualify,
   readable,
-  tenantNameProblem,
   tenantOf,
   type StoredName,
   type Tenant,
@@ -144,8 +144,6 @@ export function isWellFormed(name: StoredName): boolean {
     qualify(owner, local) === name
   );
 }
-
-export const isStoredLabel = (name: string): boolean => !tenantNameProblem(name) && name === name.toLowerCase();
 
 function markedText(value: unknown): string | undefined {
   if (typeof value === 'string') return isQualified(value) ? value : undefined;

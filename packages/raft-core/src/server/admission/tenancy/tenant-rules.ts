@@ -15,8 +15,8 @@ import {
   type EntrySetCommand,
   type ReadTables,
 } from '@tribune/state-store';
-import { DEFAULT_NAME, tenantOf, type Tenant } from '@tribune/tenancy';
-import { isStoredLabel, isWellFormed } from './command-names';
+import { DEFAULT_NAME, isStoredLabel, tenantOf, type Tenant } from '@tribune/tenancy';
+import { isWellFormed } from './command-names';
 
 const VALUE_LENGTH_MAX = 65_536;
 
