@@ -155,7 +155,7 @@ describe('a cluster with tenants', () => {
     expect(await ok(server, 'GET catalog/services')).not.toHaveProperty('web');
     await tribune('snapshot restore tenants.snap', server);
     await eventually('tenants are on', async () => (await send(server, 'GET namespaces')).status === 200);
-    expect(await ok(server, 'GET namespace-usage')).toMatchObject([{ Name: 'big', Usage: { Keys: KEYS } }, {}]);
+    expect(await ok(server, 'GET namespace-usage')).toMatchObject([{ Name: 'big', Usage: { Keys: KEYS } }, {}, {}]);
   });
 
   it('an agent that restarts without a leader still knows that there are tenants', async () => {
