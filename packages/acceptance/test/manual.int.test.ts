@@ -13,7 +13,6 @@ const NOT_RUN = [
   ['install', '', 'installs as root; `npm run test:guides` runs them, except for the RPM'],
   ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
   ['production', '', 'needs four machines; `npm run test:guides` runs them'],
-  ['tls', 'install -d', 'installs as root'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts starts the same layout'],
   ['containers', '', 'needs a container engine'],
   ['kubernetes', '', 'needs Kubernetes'],

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -44,6 +45,10 @@ test.each([
   ['latency', '/reference/figures.html'],
   ['rate limit', '/guides/rate-limiting.html'],
   ['sizing', '/guides/sizing.html'],
+  ['which ports firewall', '/get-started/cluster.html#ports-and-firewall'],
+  ['how much memory', '/guides/sizing.html#how-much-memory'],
+  ['systemd-resolved', '/guides/dns-forwarding.html#systemd-resolved'],
+  ['lost management token', '/guides/access-control.html#recover-a-lost'],
 ])('the first result for "%s" is %s', async (words, expected) => {
   await page.goto(site, { waitUntil: 'networkidle' });
   await page.getByRole('button', { name: 'Search' }).click();
@@ -61,6 +66,21 @@ test('the navigation has the four kinds of pages, and a link leads to its sectio
   await page.getByRole('link', { name: 'necessary ports' }).click();
   expect(await page.locator('#ports-and-firewall').innerText()).toContain('Ports and firewall');
 });
+
+test('a page shows the files of deploy/ that it links to', async () => {
+  await page.goto(`${site}/get-started/cluster.html`);
+  const file = readFileSync(join(__dirname, '../../../deploy/server/agent.hcl'), 'utf8');
+  expect(await page.locator('pre').allTextContents()).toContain(file.trimEnd());
+});
+
+test.each(['get-started/production', 'guides/applications', 'guides/kubernetes', 'concepts/architecture'])(
+  'no code block of %s scrolls sideways',
+  async (path) => {
+    await page.goto(`${site}/${path}.html`);
+    const overflows = await page.$$eval('pre', (blocks) => blocks.map((one) => one.scrollWidth - one.clientWidth));
+    expect(Math.max(...overflows)).toBe(0);
+  },
+);
 
 test('templates and placeholders appear as they are written', async () => {
   await page.goto(`${site}/reference/configuration.html`);

@@ -26,6 +26,15 @@ export default {
       options: {
         detailedView: true,
         miniSearch: {
+          options: {
+            // Every word must match, so the words of a question are left out. This function is sent to the browser as text, too.
+            processTerm: (term) =>
+              /^(a|an|the|i|my|do|does|is|are|can|to|of|for|in|how|what|which|where|when|why|much|many|need)$/i.test(
+                term,
+              )
+                ? null
+                : term.toLowerCase(),
+          },
           searchOptions: {
             combineWith: 'AND',
             fuzzy: 0.15,
