@@ -33,6 +33,7 @@ beforeAll(async () => {
     await as('management', 'POST /v1/query', { Name: name, Service: { Service: name } });
     await as('management', 'PUT /v1/session/create', { Node: `${name}-node`, NodeChecks: [] });
   }
+  await as('management', 'POST /v1/query', { Name: 'selects-none', Service: { Service: 'hidden', Tags: ['none'] } });
 });
 afterAll(() => harness.stop());
 
@@ -65,6 +66,7 @@ test('no route shows anything to a token without permissions', async () => {
 test.each([
   ['web', 'hidden', true],
   ['web', 'web', false],
+  ['web', 'selects-none', false],
   ['management', 'hidden', false],
 ])('the token %s executes the prepared query %s: filtered is %s', async (token, query, isFiltered) => {
   const answer = await as(token, `GET /v1/query/${query}/execute`);

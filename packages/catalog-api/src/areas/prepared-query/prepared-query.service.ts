@@ -241,8 +241,9 @@ export class PreparedQueryService {
       const own = inTenant(all, tenant);
       const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
       const near = this.nodeOf(tables, wanted, execution, tenant.partition);
-      const visible = executeQuery(tables, service, random, { connect, service: name });
-      const isFiltered = tables instanceof VisibleTables && tables.hasHidden;
+      const selectIn = (rows: ReadTables) => executeQuery(rows, service, random, { connect, service: name });
+      const visible = selectIn(tables);
+      const isFiltered = tables instanceof VisibleTables && tables.hasHidden && selectIn(own).length > visible.length;
       return { near, isFiltered, instances: await this.sorted(tables, visible, near) };
     });
     const { near, instances, isFiltered } = await value;
