@@ -17,6 +17,7 @@ export {
 } from './archive/snapshot-archive';
 export { CONSUL_STATE_START, consulRecords } from './archive/consul-records';
 export { framed } from './archive/state-frames';
+export { differingFields } from './compare/differing-fields';
 export { entryRowOf } from './state/consul-config-entry';
 export { replicatedRow } from './state/replicated-rows';
 export { ConsulRows, listOfCounts } from './state/consul-rows';

@@ -1,4 +1,4 @@
-import type { ReadTables } from '@tribune/state-store';
+import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
 import { comparedRecords, type ComparedRecord } from './compared-records';
 import { differingFields } from './differing-fields';
@@ -11,6 +11,8 @@ export interface Difference {
   readonly fields: readonly string[];
   /** The index at which the second state has last written the record, or deleted the key; 0 if that is not known. */
   readonly writtenAt: number;
+  /** The entry that stores the record in the first state, if one does. */
+  readonly entry?: EntryRow | undefined;
 }
 
 export interface Comparison {
@@ -43,25 +45,26 @@ function deletionsOfKeys(first: ReadTables, { kv, tombstones }: ReadTables): Rea
 
 /** The same in steps of one record, for a process that has other work to do. */
 export function* comparing(
-  first: Iterable<ComparedRecord>,
-  second: Iterable<ComparedRecord>,
+  first: Iterable<ComparedRecord | undefined>,
+  second: Iterable<ComparedRecord | undefined>,
   withIndexes: boolean,
 ): Generator<void, Comparison> {
   const unmatched = new Map<string, ComparedRecord>();
-  for (const record of second) yield void unmatched.set(idOf(record), record);
+  for (const record of second) yield void (record && unmatched.set(idOf(record), record));
   const fieldsOf = ({ fields, createIndex, modifyIndex }: ComparedRecord): object =>
     withIndexes ? { ...fields, createIndex, modifyIndex } : fields;
   const differences: Difference[] = [];
   let records = 0;
   for (const record of first) {
     yield;
-    const { kind, name } = record;
+    if (!record) continue;
+    const { kind, name, entry } = record;
     const other = unmatched.get(idOf(record));
     unmatched.delete(idOf(record));
     records++;
     const fields = other ? differingFields(fieldsOf(record), fieldsOf(other)) : [];
-    if (!other) differences.push({ kind, name, onlyIn: 'first', fields, writtenAt: 0 });
-    else if (fields.length > 0) differences.push({ kind, name, fields, writtenAt: other.modifyIndex });
+    if (!other) differences.push({ kind, name, onlyIn: 'first', fields, writtenAt: 0, entry });
+    else if (fields.length > 0) differences.push({ kind, name, fields, writtenAt: other.modifyIndex, entry });
   }
   for (const { kind, name, modifyIndex } of unmatched.values())
     differences.push({ kind, name, onlyIn: 'second', fields: [], writtenAt: modifyIndex });

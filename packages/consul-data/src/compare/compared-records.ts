@@ -24,6 +24,7 @@ import {
   VIRTUAL_ADDRESS,
   VIRTUAL_ADDRESS_POOL,
   type CertificateRoot,
+  type KvEntry,
   type Node,
 } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
@@ -37,6 +38,8 @@ export interface ComparedRecord {
   readonly fields: object;
   readonly createIndex: number;
   readonly modifyIndex: number;
+  /** The entry that stores it, if one does. */
+  readonly entry: EntryRow | undefined;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -52,6 +55,7 @@ function compared(kind: string, name: string, row: Indexed, fields: object, ...i
     fields: Object.fromEntries(kept),
     createIndex: row.createIndex,
     modifyIndex: row.modifyIndex,
+    entry: 'kind' in row && 'value' in row ? (row as EntryRow) : undefined,
   };
 }
 
@@ -146,6 +150,10 @@ function* authorityRecords({ entries }: ReadTables): Generator<ComparedRecord> {
 /** Coordinates, tombstones, imported services and the bookkeeping of either program are not compared. */
 export function* comparedRecords(tables: ReadTables): Generator<ComparedRecord> {
   for (const row of tables.kv.rows()) yield compared('key', row.key, row, row);
+  yield* recordsBesideKeys(tables);
+}
+
+function* recordsBesideKeys(tables: ReadTables): Generator<ComparedRecord> {
   for (const row of tables.sessions.rows()) yield compared('session', row.id, row, row);
   yield* catalogRecords(tables);
   yield* aclRecords(tables);
@@ -153,11 +161,23 @@ export function* comparedRecords(tables: ReadTables): Generator<ComparedRecord> 
   yield* otherRecords(tables);
 }
 
-/** Two conversions of the same state of Consul must also agree in what Tribune's servers write differently later. */
-export function* convertedRecords(tables: ReadTables): Generator<ComparedRecord> {
+function isSameKey(row: KvEntry, other: KvEntry | undefined): boolean {
+  if (!other || Buffer.compare(row.value, other.value) !== 0) return false;
+  for (const field in row)
+    if (field !== 'value' && row[field as keyof KvEntry] !== other[field as keyof KvEntry]) return false;
+  return true;
+}
+
+/**
+ * Two conversions of the same state of Consul must also agree in what Tribune's servers write differently later. Writes wait for this
+ * at the cutover, so a key that `other` has in the same form is only a step without a record.
+ */
+export function* convertedRecords(tables: ReadTables, other: ReadTables): Generator<ComparedRecord | undefined> {
   const { checks, entries, nodes, services, settings } = tables;
+  for (const row of tables.kv.rows())
+    yield isSameKey(row, other.kv.get(row.key)) ? undefined : compared('key', row.key, row, row);
   // The controllers of Consul's leader change the status of gateways and routes in its memory, without the log.
-  for (const record of comparedRecords(tables))
+  for (const record of recordsBesideKeys(tables))
     yield 'Status' in record.fields ? { ...record, fields: { ...record.fields, Status: null } } : record;
   for (const row of services.named(CONSUL_SERVICE_NAME)) yield onNode(nodes, 'service', row.id, row);
   for (const row of checks.rows()) yield onNode(nodes, 'check with its output', row.checkId, row);

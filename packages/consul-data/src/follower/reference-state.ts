@@ -25,9 +25,10 @@ export async function compareWithSnapshot(
 ): Promise<Reference> {
   const machine = new StateMachine();
   const state = new ConvertedState(machine, store);
-  await state.load(base, chunks);
+  await state.load(base, until(signal, chunks));
   await state.advance(replayed.revision);
-  const steps = comparing(convertedRecords(replayed.tables), convertedRecords(machine.view.tables), true);
+  const [first, second] = [replayed.tables, machine.view.tables];
+  const steps = comparing(convertedRecords(first, second), convertedRecords(second, first), true);
   for (let untilMs = 0; ;) {
     const step = steps.next();
     if (step.done) return { state, differences: step.value.differences };
@@ -35,5 +36,12 @@ export async function compareWithSnapshot(
     await new Promise(setImmediate);
     signal?.throwIfAborted();
     untilMs = performance.now() + SLICE_MS;
+  }
+}
+
+function* until<Item>(signal: AbortSignal | undefined, items: Iterable<Item>): Generator<Item> {
+  for (const item of items) {
+    signal?.throwIfAborted();
+    yield item;
   }
 }

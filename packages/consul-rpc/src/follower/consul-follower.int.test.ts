@@ -49,9 +49,9 @@ class Listener {
   }
 }
 
-/** On a busy machine, the last comparison must not reach its limit of 2 s. */
+/** On a busy machine, the last comparison must not reach its time limit. */
 const patientClock = Object.assign(Object.create(systemClock), {
-  setTimer: (ms, ...rest) => systemClock.setTimer(ms === 2_000 ? 100_000 : ms, ...rest),
+  setTimer: (ms, ...rest) => systemClock.setTimer(ms === 750 ? 100_000 : ms, ...rest),
 });
 
 class Tribune extends Listener {

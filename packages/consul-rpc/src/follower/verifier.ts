@@ -12,12 +12,13 @@ const RETRY_MS = 1_000;
 /** Consul takes no snapshot between a change of its servers and its next write, which an idle leader makes once a minute. */
 const FAILING_MS_MAX = 90_000;
 const COMPARISON_MS_MAX = 600_000;
-/** Writes wait for the last comparison, and Consul's agents hold them for 7 s at most. */
-const LAST_COMPARISON_MS_MAX = 2_000;
+/** Writes and blocking queries wait for the last comparison, and the whole cutover is to take less than 2 s. */
+const LAST_COMPARISON_MS_MAX = 750;
 /** Consul's leader takes no snapshot until it has learned that it is deposed. */
 const NOT_YET_DEPOSED = /leadership transfer in progress/;
 const DEPOSED_POLL_MS = 10;
 const LOGGED_DIFFERENCES_MAX = 20;
+const SUPERSEDED = new Error('the cutover has begun');
 
 export interface VerifierCollaborators {
   readonly store: FollowerStore;
@@ -69,11 +70,13 @@ export class Verifier {
   /** Compares with Consul's deposed leader, whose state is final. The cutover goes on if that fails or takes too long. */
   async beforeHandover(address: string): Promise<void> {
     const { applier, logger } = this.collaborators;
-    await applier.catchUp();
-    if (!this.isDue || (this.durationMs ?? 0) > LAST_COMPARISON_MS_MAX) return;
     this.isBeforeHandover = true;
+    // A comparison that is running would take time from the cutover.
+    this.attempt.abort(SUPERSEDED);
     try {
-      await this.compare(address, LAST_COMPARISON_MS_MAX);
+      await applier.catchUp();
+      if (this.isDue && (this.durationMs ?? 0) <= LAST_COMPARISON_MS_MAX)
+        await this.compare(address, LAST_COMPARISON_MS_MAX);
     } catch (error) {
       logger.warn('the last comparison with Consul has failed', { reason: messageOf(error) });
     } finally {
@@ -108,7 +111,7 @@ export class Verifier {
         await voter.inTurn(await store.stageSnapshot({ ...base, peers: store.peersAt(base.index) }, chunks));
       return pauseMs(PAUSE_MS);
     } catch (error) {
-      if (this.isBeforeHandover || this.closing.signal.aborted) return RETRY_MS;
+      if (error === SUPERSEDED || this.closing.signal.aborted) return RETRY_MS;
       const reason = messageOf(error);
       if (reason !== this.failure?.reason)
         logger.warn('the comparison with Consul has failed, and is repeated', { reason });
@@ -117,11 +120,9 @@ export class Verifier {
     }
   }
 
-  /** Ends the comparison that is running, if any. */
   private async compare(address: string, limitMs: number): Promise<PlacedSnapshot> {
     const { applier, store, clock } = this.collaborators;
     this.closing.signal.throwIfAborted();
-    this.attempt.abort();
     const attempt = (this.attempt = new AbortController());
     const timer = clock.setTimer(limitMs, () => attempt.abort(new Error(`it took more than ${limitMs} ms`)));
     try {
