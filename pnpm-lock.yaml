@@ -336,6 +336,9 @@ importers:
       '@modelcontextprotocol/server':
         specifier: 2.6.0
         version: 2.6.0
+      '@tribune/acl':
+        specifier: workspace:*
+        version: link:../acl
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
@@ -366,12 +369,18 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
       age-encryption:
         specifier: 0.3.1
         version: 0.3.1
       diff:
         specifier: 9.0.0
         version: 9.0.0
+      dns-packet:
+        specifier: 5.6.1
+        version: 5.6.1
       tar:
         specifier: 7.5.24
         version: 7.5.24
@@ -385,6 +394,9 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
+      '@types/dns-packet':
+        specifier: 5.6.5
+        version: 5.6.5
 
   packages/client:
     devDependencies:

@@ -6,7 +6,7 @@ export const LAYERS = {
     ['agent'],
     ['processes'],
     ['pieces'],
-    ['access', 'enrolment', 'remote-exec', 'snapshots', 'telemetry', 'watches', 'xds'],
+    ['access', 'enrolment', 'rehearsal', 'remote-exec', 'snapshots', 'telemetry', 'watches', 'xds'],
     ['composition'],
     ['channel'],
     ['options'],

@@ -84,10 +84,27 @@ test('verify tells new writes from differences', async () => {
   };
   expect(await verify()).toEqual([0, ...written]);
   await agent.run('config', 'delete', '-kind=service-defaults', '-name=lost');
-  expect(await verify()).toEqual([
+  expect(await verify()).toEqual([0, ...written.toSpliced(2, 0, '  service-defaults lost'), '  virtual address lost']);
+});
+
+test('verify knows deletions from the history, and reports what is missing without one', async () => {
+  const Check = { CheckID: 'alive', Name: 'alive', ServiceID: 'db-1' };
+  const Service = { ID: 'db-1', Service: 'db', Port: 5432, Connect: { Native: true } };
+  await agent.put('/v1/catalog/register', JSON.stringify({ Node: 'old', Address: '192.0.2.1', Service, Check }));
+  const { ID } = JSON.parse(await agent.put('/v1/session/create'));
+  const file = agent.path('deleted.snap');
+  await agent.run('snapshot', 'save', file);
+  await agent.put('/v1/catalog/deregister', '{"Node":"old"}');
+  await agent.put(`/v1/session/destroy/${ID}`);
+  const { code, stdout } = await agent.run('migrate', 'verify', file);
+  const deleted = [`session ${ID}`, 'node old', 'service old/db-1', 'check old/alive', 'virtual address db'];
+  expect([code, ...stdout.split('\n').slice(1, -2)]).toEqual([0, ...deleted.map((line) => `  ${line}`)]);
+  const foreign = agent.path('foreign.snap');
+  writeFileSync(foreign, await consulArchiveOf([[22, { Kind: 'service-defaults', Name: 'never' }]]));
+  const missing = await agent.run('migrate', 'verify', foreign);
+  expect([missing.code, missing.stdout]).toEqual([
     2,
-    ...written,
-    ...['service-defaults', 'virtual address'].map((kind) => `${kind} lost: only in ${file}`),
+    expect.stringContaining(`service-defaults never: only in ${foreign}`),
   ]);
 });
 

@@ -26,14 +26,14 @@ export class TestAgent {
     private readonly silence: jest.SpyInstance,
   ) {}
 
-  /** Without a port for gRPC, there is no such listener. */
-  static async start(hcl = '', token = '', grpc = 0): Promise<TestAgent> {
+  /** Without a port for gRPC or DNS, there is no such listener. */
+  static async start(hcl = '', token = '', grpc = 0, dns = 0): Promise<TestAgent> {
     const folder = mkdtempSync(join(tmpdir(), 'cli-'));
     const [port, server, serf] = [await freePort(), await freePort(), await freePort()];
     const config = join(folder, 'agent.hcl');
     writeFileSync(
       config,
-      `ports { http = ${port} dns = 0 grpc = ${grpc} server = ${server} serf_lan = ${serf} serf_wan = 0 }\nnode_name = "here"\n${hcl}`,
+      `ports { http = ${port} dns = ${dns} grpc = ${grpc} server = ${server} serf_lan = ${serf} serf_wan = 0 }\nnode_name = "here"\n${hcl}`,
     );
     const silence = jest.spyOn(process.stdout, 'write').mockReturnValue(true);
     const ended = runAgent(['-dev', '-log-level=err', `-config-file=${config}`]);

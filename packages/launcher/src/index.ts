@@ -4,6 +4,7 @@
  */
 import type * as RaftModule from '@tribune/raft-core';
 import type * as XdsModule from '@tribune/xds';
+import type * as RehearsalModule from './rehearsal/rehearsal-server';
 
 export { runAgent } from './agent/agent-main';
 export { inspectConfig, type ConfigInspection } from './agent/inspect-config';
@@ -25,3 +26,8 @@ export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last) =>
 /** Returns a thread that compares values with schemas, as the leader's does. */
 export const schemaThread = (): RaftModule.SchemaThread =>
   new (require('@tribune/raft-core') as typeof RaftModule).SchemaThread();
+export type { RehearsalOptions, RehearsalServer } from './rehearsal/rehearsal-server';
+
+/** Serves a fixed state without joining or dialling anything, for `tribune migrate rehearse`. */
+export const withRehearsalServer: typeof RehearsalModule.withRehearsalServer = (options, use) =>
+  (require('./rehearsal/rehearsal-server') as typeof RehearsalModule).withRehearsalServer(options, use);

@@ -10,6 +10,8 @@ import { CONSUL, type Machine } from './machine';
 
 const WRITES_PER_SECOND = 50;
 const READ_PAUSE_MS = 50;
+const TICK = '/v1/kv/load/tick';
+const TICK_POLL_MS = 10;
 /** Resolvers wait for five seconds by default. */
 const DNS_MS = 2_000;
 
@@ -22,6 +24,8 @@ export interface Observations {
   readonly reads: number;
   readonly failedReads: readonly string[];
   readonly longestReadMs: number;
+  /** From the acknowledgement of a write until all blocking queries have returned it. */
+  readonly longestWatchMs: number;
 }
 
 /** Writes, DNS queries, stale reads, blocking queries, `consul lock` and Vault, all through Consul's client agents. */
@@ -29,6 +33,8 @@ export class Applications {
   readonly writer: SteadyWriter;
   private readonly failedReads: string[] = [];
   private readonly readMs: number[] = [];
+  private readonly watchMs: number[] = [];
+  private ticks = 0;
   private readonly loops: Promise<void>[] = [];
   private readonly watching: HttpClient[] = [];
   private marks = { writes: 0, failedWrites: 0 };
@@ -52,7 +58,8 @@ export class Applications {
     if (withVault && isInstalled('vault')) await this.startVault(first!);
     this.writer.start(WRITES_PER_SECOND);
     for (const client of this.clients) this.loops.push(this.askDns(client), this.readStale(client), this.watch(client));
-    await this.haveWritten();
+    this.loops.push(this.tick());
+    await Promise.all([this.haveWritten(), this.haveWatched()]);
     this.observations();
   }
 
@@ -74,29 +81,39 @@ export class Applications {
       reads: readMs.length,
       failedReads: this.failedReads.splice(0),
       longestReadMs: Math.round(Math.max(0, ...readMs)),
+      longestWatchMs: Math.round(Math.max(0, ...this.watchMs.splice(0))),
     };
   }
 
-  /** Starts a default and a stale blocking query at each agent. The result changes their key, and returns the longest wait for that. */
-  async watchKey(key: string): Promise<() => Promise<number>> {
-    const write = (value: string): Promise<unknown> => this.clients[0]!.agent.http.put(`/v1/kv/${key}`, value);
-    await write('old');
-    const watches = this.clients.flatMap((client) => ['', '&stale'].map((mode) => this.awaitNew(client, key, mode)));
-    const allSeen = Promise.all(watches);
-    return async () => {
-      await eventually('the write', () => write('new'));
+  /** Resolves when the blocking queries at all agents have seen a write that began after this call. */
+  async haveWatched(): Promise<void> {
+    const { ticks } = this;
+    await eventually('the blocking queries', async () => this.ticks > ticks + 1);
+  }
+
+  /** Writes a key again and again, and measures how long the slowest default or stale blocking query needs to see it. */
+  private async tick(): Promise<void> {
+    const seen: number[] = [];
+    const watches = this.clients
+      .flatMap((client) => ['', '&stale'].map((mode) => ({ client, mode })))
+      .map(({ client, mode }, at) => this.watchTicks(client, mode, (value) => (seen[at] = value)));
+    for (let value = 1; this.isRunning; value++, await sleep(READ_PAUSE_MS)) {
+      if (!(await this.clients[0]!.agent.http.put(TICK, String(value)).catch(() => undefined))) continue;
       const writtenMs = performance.now();
-      await allSeen;
-      return Math.round(performance.now() - writtenMs);
-    };
+      while (this.isRunning && watches.some((_, at) => (seen[at] ?? 0) < value)) await sleep(TICK_POLL_MS);
+      this.watchMs.push(performance.now() - writtenMs);
+      this.ticks++;
+    }
+    await Promise.all(watches);
   }
 
-  private async awaitNew({ agent }: Machine, key: string, mode: string): Promise<void> {
+  private async watchTicks({ agent }: Machine, mode: string, onValue: (value: number) => void): Promise<void> {
     const http = new HttpClient(agent.ports.http, undefined, agent.host);
     this.watching.push(http);
-    for (let index = 0; this.isRunning; await sleep(READ_PAUSE_MS)) {
-      const response = await http.send('GET', `/v1/kv/${key}?raw&index=${index}${mode}`).catch(() => undefined);
-      if (response?.text === 'new') return;
+    for (let index = 0; this.isRunning;) {
+      const response = await http.send('GET', `${TICK}?raw&index=${index}${mode}`).catch(() => undefined);
+      if (response?.status === 200) onValue(Number(response.text));
+      else await sleep(READ_PAUSE_MS);
       index = Number(response?.headers['x-consul-index'] ?? index);
     }
   }

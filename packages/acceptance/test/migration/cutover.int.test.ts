@@ -28,7 +28,7 @@ afterEach(async () => {
 
 /** Prints the figures of a step, and expects that applications have not noticed it. */
 async function expectUnnoticed(step) {
-  await applications.haveWritten();
+  await Promise.all([applications.haveWritten(), applications.haveWatched()]);
   const seen = applications.observations();
   process.stderr.write(`${step}: ${JSON.stringify(seen)}\n`);
   expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text))).toEqual([]);
@@ -64,6 +64,7 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   const [client] = cluster.clients;
   const [before, after, rollback] = ['before.snap', 'after.snap', 'rollback'].map((name) => join(cluster.folder, name));
   expect(await last.tribuneCommand('migrate', 'check', join(last.agent.folder, 'agent.json'))).toContain('cutover');
+  expect(await last.tribuneCommand('migrate', 'rehearse', '-values')).toContain('no unexplained differences');
   await last.consulCommand('snapshot', 'save', before);
 
   for (const server of [first, second]) {
@@ -73,10 +74,9 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   }
   await expectUnnoticed('two servers are replaced');
   await eventually('the readiness', () => last.tribuneCommand('migrate', 'cutover', '-dry-run'));
-  const changeKey = await applications.watchKey('load/watched');
   const cutover = last.tribuneCommand('migrate', 'cutover');
   await eventually('the new leader', async () => `${first.output}${second.output}`.includes('cutover is complete'));
-  process.stderr.write(`blocking queries see a change after ${await changeKey()} ms\n`);
+  await applications.haveWatched();
   expect(last.output).not.toContain('shutting down');
   expect(await cutover).toContain('The cutover is complete');
   await last.stop('SIGTERM');

@@ -12,13 +12,21 @@ import { Dice, Writer } from '../../src/migration/writes/write';
 const SEEDS = (process.env.TRIBUNE_SEEDS ?? '1,2').split(',').map(Number);
 const WRITES = Number(process.env.TRIBUNE_WRITES ?? 4_000);
 const WRITES_PER_SNAPSHOT = 50;
+const WRITES_PER_REHEARSAL = 500;
 
 /** The differences that the compatibility page lists. Such writes are not sent to Tribune, so that the states stay alike. */
-const ONLY_CONSUL_REJECTS = [/peer exported service/, /listener protocol "tcp"/, /marked for deletion/];
+const ONLY_CONSUL_REJECTS = [
+  /peer exported service/,
+  /listener protocol "tcp"/,
+  /marked for deletion/,
+  /does not match existing service name/,
+  /unknown service ID .* for check ID/,
+];
 
 async function server(name) {
   const [ports, [grpc_tls]] = [await AgentProcess.choosePorts(), await freePorts(1)];
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT } };
+  const tokens = { initial_management: MANAGEMENT, agent: MANAGEMENT, default: MANAGEMENT };
+  const acl = { enabled: true, default_policy: 'deny', tokens };
   const settings = { server: true, bootstrap: true, acl, connect: { enabled: true }, raft_trailing_logs: 1_000_000 };
   const quick = { performance: { raft_multiplier: 1 }, log_level: 'warn' };
   return new Machine(await AgentProcess.create(name, { ...settings, ...quick, ports: { ...ports, grpc_tls } }, ports));
@@ -36,12 +44,20 @@ describe.each(SEEDS)('the random writes of seed %d', (seed) => {
   let store;
   const snapshots = [];
   const disagreements = [];
+  const rehearsals = [];
   let rejected = 0;
 
   async function saveSnapshot() {
     const path = join(consul.agent.folder, `${snapshots.length}.snap`);
     await consul.saveSnapshot(path);
     snapshots.push(path);
+  }
+
+  async function rehearse() {
+    const tokens = (await consul.api('GET', '/v1/acl/tokens')).map(({ AccessorID }) => AccessorID);
+    const named = tokens.filter((id) => id.startsWith('00000000-1111')).map((id) => `-as=${id}`);
+    const report = consul.tribuneCommand('migrate', 'rehearse', '-values', '-rate=5000', ...named);
+    rehearsals.push(await report.catch(({ cause }) => cause.stdout + cause.stderr));
   }
 
   beforeAll(async () => {
@@ -62,6 +78,7 @@ describe.each(SEEDS)('the random writes of seed %d', (seed) => {
       if (count % WRITES_PER_SNAPSHOT !== 0) continue;
       for (const batch of races(count)) await Promise.all(batch.map((one) => toConsul.send(one)));
       await saveSnapshot();
+      if (count % WRITES_PER_REHEARSAL === 0) await rehearse();
     }
     await consul.stop();
     // Without its snapshots, the directory has the whole log.
@@ -105,6 +122,10 @@ describe.each(SEEDS)('the random writes of seed %d', (seed) => {
     expect(Math.min(rejected, WRITES - rejected)).toBeGreaterThan(WRITES / 10);
   });
 
+  test('a rehearsal finds only differences that the compatibility page explains', () => {
+    expect(rehearsals.filter((report) => !/^Asked \d{3,} questions .*: no unexplained/m.test(report))).toEqual([]);
+  });
+
   test.each(["Consul's state", "Tribune's state"])('Consul restores the export of %s', async (which) => {
     const [source, exported] = [`${which[0]}.snap`, `${which[0]}-export.snap`].map((name) =>
       join(tribune.agent.folder, name),
@@ -122,8 +143,10 @@ describe.each(SEEDS)('the random writes of seed %d', (seed) => {
       const isOwn = (line) => new RegExp(`^(node|check) ${restored.name}\\b`).test(line);
       const isNamed = (line) =>
         omissions.includes(`(generate a new one): ${/^peering (.*): differs in secret$/.exec(line)?.[1]}`);
+      // Consul's controllers decide the status of gateways and routes anew.
+      const isStatus = (line) => /: differs in (Status\.[\w.]+(, |$))+$/.test(line);
       const differences = report.split('\n').filter((line) => /: (only in|differs in|\d+ in)/.test(line));
-      expect(differences.filter((line) => !isOwn(line) && !isNamed(line))).toEqual([]);
+      expect(differences.filter((line) => !isOwn(line) && !isNamed(line) && !isStatus(line))).toEqual([]);
       expect(report).toMatch(/Compared \d\d+ records/);
     } finally {
       await restored.stop();

@@ -5,6 +5,7 @@ import { Machine, MANAGEMENT } from '../../src/migration/machine';
 
 let primary;
 let secondary;
+let rehearsal;
 
 beforeAll(async () => {
   const ports = await AgentProcess.choosePorts();
@@ -20,6 +21,9 @@ beforeAll(async () => {
   const joined = { retry_join_wan: [`127.0.0.31:${ports.serf_wan}`], retry_interval_wan: '1s' };
   secondary = await create('dc2', '127.0.0.32', acl, joined);
   await eventually('the secondary', () => secondary.api('GET', '/v1/agent/connect/ca/leaf/web'));
+  await primary.api('PUT', '/v1/catalog/register', { Node: 'far', Address: '192.0.2.1', Service: { Service: 'far' } });
+  await secondary.api('POST', '/v1/query', { Name: 'far', Service: { Service: 'far', Failover: { NearestN: 1 } } });
+  rehearsal = await secondary.tribuneCommand('migrate', 'rehearse', '-values').catch(({ message }) => message);
   await secondary.stop('SIGTERM');
   await secondary.startTribune().isReady();
   await eventually('the primary is known', () => secondary.api('GET', '/v1/catalog/nodes?dc=dc1'));
@@ -41,6 +45,10 @@ const sameInBoth = (path) =>
   });
 
 describe('a secondary datacenter of a primary that Consul runs', () => {
+  test('was rehearsed without the primary', () => {
+    expect(rehearsal).toMatch(/results from other datacenters or peers: .*far.*no unexplained differences/s);
+  });
+
   test('follows its tokens, roles and policies', async () => {
     const policy = await primary.api('PUT', '/v1/acl/policy', {
       Name: 'app',

@@ -5,7 +5,7 @@ import type { Terminal } from './terminal';
 export interface Work {
   /** Such as `Importing`. */
   readonly title: string;
-  readonly unit: 'keys' | 'bytes';
+  readonly unit: 'keys' | 'questions' | 'bytes';
   readonly total?: number;
 }
 
@@ -37,7 +37,7 @@ export async function withProgress<T>(
 /** For example `Importing: 2,500 of 10,000 keys (25%), 9s left`. */
 export function progressText({ title, unit, total }: Work, done: number, elapsedMs: number): string {
   const amount = (value: number): string => (unit === 'bytes' ? readableBytes(value) : value.toLocaleString('en'));
-  const noun = unit === 'keys' ? ' keys' : '';
+  const noun = unit === 'bytes' ? '' : ` ${unit}`;
   if (!total) return `${title}: ${amount(done)}${noun} after ${Math.floor(elapsedMs / 1000)}s`;
   const share = `${title}: ${amount(done)} of ${amount(total)}${noun} (${Math.floor((100 * done) / total)}%)`;
   if (done === 0) return share;

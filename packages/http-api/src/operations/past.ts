@@ -42,6 +42,7 @@ export const eventSchema = schema.titled(
     Node: string,
     ServiceID: string,
     CheckID: string,
+    SessionID: string,
     Name: string,
     Status: string,
     Output: string,

@@ -164,6 +164,7 @@ function services({ log, ...config }: AgentConfig): Shown {
     CheckOutputMaxSize: config.keys.check_output_max_size,
     CheckUpdateInterval: duration(config.keys.check_update_interval),
     DataDir: config.keys.data_dir,
+    DefaultIntentionPolicy: config.defaultIntentionPolicy ?? '',
     DisableHTTPUnprintableCharFilter: config.keys.disable_http_unprintable_char_filter,
     DisableRemoteExec: config.keys.disable_remote_exec,
     DiscardCheckOutput: config.keys.discard_check_output,

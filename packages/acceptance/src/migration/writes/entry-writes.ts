@@ -1,4 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { idOf, put, remove, type Dice, type Write } from './write';
+
+const pem = (name: string): string => readFileSync(join(__dirname, '../../../../cli/test/tls', name), 'utf8');
 
 const protocol = (dice: Dice): string => dice.pick('http', 'http', 'http', 'tcp', 'grpc');
 const gateway = (dice: Dice): string => dice.name('gateway-', 2);
@@ -69,6 +73,11 @@ const KINDS: Readonly<Record<string, (dice: Dice) => object>> = {
   'http-route': (dice) => ({ ...parents(dice), Rules: [{ Services: [{ Name: dice.service() }] }] }),
   'tcp-route': (dice) => ({ ...parents(dice), Services: [{ Name: dice.service() }] }),
   'file-system-certificate': (dice) => ({ Name: 'files', Certificate: dice.name('cert-', 2), PrivateKey: 'key' }),
+  'inline-certificate': (dice) => ({
+    Name: 'inline',
+    Certificate: dice.pick(pem('leaf.pem'), pem('leaf.pem'), pem('ca.pem'), 'no certificate'),
+    PrivateKey: pem('leaf-key.pem'),
+  }),
 };
 
 /** Controllers write their status at any time, so the outcome of a check-and-set would be random. */

@@ -39,7 +39,8 @@ const privileges = (dice: Dice): object => ({
   Description: dice.name('', 2),
   Policies: dice.rarely(2, [link(dice, 'policy-')]),
   ServiceIdentities: dice.rarely(3, [{ ServiceName: dice.service() }]),
-  NodeIdentities: dice.rarely(4, [{ NodeName: 'node-0', Datacenter: dice.pick('dc1', 'dc1', '') }]),
+  // The catalog's writes spell their nodes in both letter cases, which rules for nodes would tell apart.
+  NodeIdentities: dice.rarely(4, [{ NodeName: 'consul', Datacenter: dice.pick('dc1', 'dc1', '') }]),
   TemplatedPolicies: dice.rarely(4, [{ TemplateName: dice.pick('builtin/dns', 'builtin/dns', 'builtin/service') }]),
 });
 

@@ -49,7 +49,7 @@ function detailsOf({ table, row }: Change): Record<string, unknown> {
     case 'checks':
       return { Node: localName(row.node), ServiceID: localName(row.serviceId) || undefined, ...checkDetails(row) };
     case 'sessions':
-      return { Node: localName(row.node), Name: row.name || undefined };
+      return { Node: localName(row.node), SessionID: row.id, Name: row.name || undefined };
     case 'entries':
       return { Name: nameIn(row.value) };
     default:

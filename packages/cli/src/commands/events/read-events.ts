@@ -6,7 +6,7 @@ export type EventPage = AnswerOf<HttpApi['GET /v1/events']>;
 export type EventQuery = ParametersOf<'GET /v1/events'>;
 
 /** Of one request. */
-const PAGE_MAX = 1_000;
+export const PAGE_MAX = 1_000;
 
 /** The newest `limit` events from the oldest to the newest. */
 export async function newestEvents(client: HttpClient, query: EventQuery, limit: number): Promise<readonly Event[]> {

@@ -5,6 +5,7 @@ import { command } from '../command';
 import { stateOfCluster, stateOfFile } from './datacenter-state';
 import { blockersOf, locksOf, warningsOf, type Inspected } from './findings';
 import { inspectCluster } from './running-cluster';
+import { section } from './section';
 import { datacenterOrder, stepsFor } from './steps';
 
 const BLOCKED = 2;
@@ -54,8 +55,5 @@ function reportOf(inspected: Inspected, blockers: readonly string[]): readonly s
     ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),
   ];
 }
-
-const section = (title: string, lines: readonly string[]): readonly string[] =>
-  lines.length === 0 ? [] : [`${title}:`, ...lines.map((line) => `  ${line}`), ''];
 
 const numbered = (lines: readonly string[]): readonly string[] => lines.map((line, at) => `${at + 1}. ${line}`);

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { StateMachine, type ReadTables } from '@tribune/state-store';
+import { StateMachine, type ReadTables, type View } from '@tribune/state-store';
 import type { HttpClient } from '../../http/http-client';
 import { download, type SnapshotSummary } from '../snapshot';
 import { readSnapshot } from '../snapshots/snapshot-file';
@@ -9,6 +9,7 @@ import { readSnapshot } from '../snapshots/snapshot-file';
 /** The whole state of a datacenter of Tribune or Consul, in memory. */
 export interface DatacenterState {
   readonly index: number;
+  readonly view: View;
   readonly tables: ReadTables;
   readonly configuration: SnapshotSummary['Configuration'];
   /** The numbers of Consul's objects that Tribune has no place for, by name. */
@@ -20,7 +21,9 @@ export async function stateOfFile(path: string, name = path): Promise<Datacenter
   const builder = machine.restore(0);
   const { meta, unsupported } = await readSnapshot(`Error reading ${name}`, { path }, (chunk) => builder.push(chunk));
   builder.finish();
-  return { index: meta.Index, tables: machine.view.tables, configuration: meta.Configuration, unsupported };
+  machine.skipTo(meta.Index);
+  const { view } = machine;
+  return { index: meta.Index, view, tables: view.tables, configuration: meta.Configuration, unsupported };
 }
 
 /** The snapshot has all secrets, so it is kept in a private directory, and only while it is read. */

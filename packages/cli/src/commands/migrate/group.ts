@@ -10,6 +10,10 @@ export const migrate: Group = {
 
       $ tribune migrate check /etc/consul.d
 
+  See how Tribune would respond with its data, without risk:
+
+      $ tribune migrate rehearse
+
   Hand over from the last server of Consul to those of Tribune:
 
       $ tribune migrate cutover
@@ -34,6 +38,10 @@ export const migrate: Group = {
     export: leaf(
       'Saves the state as a snapshot that Consul restores',
       () => (require('./export') as typeof import('./export')).migrateExport,
+    ),
+    rehearse: leaf(
+      "Compares Consul's responses with Tribune's for the same data",
+      () => (require('./rehearse') as typeof import('./rehearse')).migrateRehearse,
     ),
     verify: leaf(
       'Compares two clusters or snapshots, record by record',

@@ -12,9 +12,10 @@ export const datacenterOrder = ({ primary, datacenters }: RunningCluster): reado
 /** The steps that migrate this datacenter. */
 export function stepsFor({ servers, followers, clientAgents }: RunningCluster): readonly string[] {
   return [
+    'Try it without risk: tribune migrate rehearse',
     'Save the state: consul snapshot save before.snap',
     ...serverSteps(servers.slice(0, -1), servers.at(-1) ?? '', followers),
-    'Compare: tribune migrate verify before.snap',
+    `Compare: tribune migrate verify ${servers.length > 2 ? 'last.snap' : 'before.snap'}`,
     ...(clientAgents === 0
       ? []
       : [
@@ -33,6 +34,6 @@ function serverSteps(others: readonly string[], leader: string, followers: reado
     ...others
       .filter((name) => !followers.includes(name))
       .map((name) => `On ${name}: run consul leave, ${REPLACE}. Wait ${UNTIL_FOLLOWING}.`),
-    `On ${leader}: run tribune migrate cutover. Then ${REPLACE}.`,
+    `On ${leader}: run tribune migrate cutover, directly after consul snapshot save last.snap. Then ${REPLACE}.`,
   ];
 }

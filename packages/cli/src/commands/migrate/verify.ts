@@ -6,6 +6,7 @@ import { readSettings } from '../../http/settings';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { stateOfCluster, stateOfFile, type DatacenterState } from './datacenter-state';
+import { laterWrites } from './later-writes';
 
 const DIFFERENT = 2;
 const ADDRESS = /^(https?|unix):\/\//;
@@ -21,8 +22,9 @@ export const migrateVerify = command({
     $ tribune migrate verify https://consul:8501 https://tribune:8501
 
   Without SECOND, FIRST is taken for an earlier state of the cluster. What the
-  cluster has written since is listed apart, and is no difference. It knows of
-  a deleted key for 15 minutes; other deletions count as differences.
+  cluster has written since is listed apart, and is no difference. Deletions
+  are known from the history, which begins at the cutover, so save FIRST just
+  before that.
 
   It does not compare the output of checks, coordinates, built-in policies, the
   servers' own service and services that were imported from peers.
@@ -50,8 +52,9 @@ export const migrateVerify = command({
     const { records, differences } = compareStates(first.tables, second.tables, flags.indexes);
     const isIgnored = ({ kind, name }: Difference): boolean =>
       kind === 'key' && flags['ignore-prefix'].some((prefix) => name.startsWith(prefix));
-    const isNew = ({ writtenAt }: Difference): boolean => args.length === 1 && !flags.strict && writtenAt > first.index;
     const compared = differences.filter((one) => !isIgnored(one));
+    const later = args.length === 1 && !flags.strict ? await laterWrites(compared, first, client()) : undefined;
+    const isNew = (one: Difference): boolean => later?.has(one) === true;
     const written = compared.filter(isNew);
     if (written.length > 0) terminal.print(linesOf([`Written since index ${first.index}:`, ...writtenLines(written)]));
     const lines = [

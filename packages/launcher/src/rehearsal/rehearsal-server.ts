@@ -1,0 +1,95 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
+import { createCatalogApi, createPublicApi, publicApiDefaults } from '@tribune/catalog-api';
+import type { AgentConfig } from '@tribune/config';
+import { createDnsGateway } from '@tribune/dns-gateway';
+import { Datacenters, noRemoteCatalogs, Peers } from '@tribune/federation';
+import { inSequence, Metrics, silentLogger, systemClock, systemRandom, type LogSource } from '@tribune/platform';
+import { unavailable, type MembershipApi } from '@tribune/protocol';
+import { TenancySwitch } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
+import { dnsOptionsOf } from '../options/dns-options';
+import { httpOptionsOf } from '../options/http-options';
+import { absent, frozenState } from './frozen-state';
+import { configLike, type ShownConfig } from './shown-config';
+
+export interface RehearsalOptions {
+  readonly view: View;
+  /** The agent whose responses this server is to give. */
+  readonly agent: ShownConfig;
+  /** This token has all permissions if the state lacks it, as a secondary datacenter can lack global tokens. */
+  readonly managementToken: string;
+  readonly dnsToken: string;
+}
+
+export interface RehearsalServer {
+  /** The Unix socket of the HTTP API, in a directory that only this user can enter. */
+  readonly socketPath: string;
+  readonly answerDns: (message: Uint8Array) => Promise<Uint8Array | undefined>;
+}
+
+/**
+ * Serves a fixed state with the HTTP API and the DNS of a server while `use` runs. There is no Raft, gossip, health check or leader
+ * duty, and no port, so nothing changes the state, and nothing is dialled.
+ */
+export async function withRehearsalServer<Result>(
+  options: RehearsalOptions,
+  use: (server: RehearsalServer) => Promise<Result>,
+): Promise<Result> {
+  const directory = await mkdtemp(join(tmpdir(), 'tribune-'));
+  try {
+    const socketPath = join(directory, 'http');
+    const { parts, dns } = compose(configLike(options.agent, directory), socketPath, options);
+    await parts.start();
+    return await use({ socketPath, answerDns: async (message) => dns.answer(message, 'tcp', '') }).finally(() =>
+      parts.stop(),
+    );
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+class UnreachablePeers extends Peers {
+  override ask(): Promise<never> {
+    return Promise.reject(unavailable('a rehearsal dials no peer'));
+  }
+}
+
+function compose(config: AgentConfig, socketPath: string, { view, managementToken, dnsToken }: RehearsalOptions) {
+  const { datacenter, primaryDatacenter, nodeName, accessControl } = config;
+  const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
+  const isSecondary = primaryDatacenter !== datacenter;
+  const resolver = { ...accessControl, datacenter, isSecondary, serviceSecret: managementToken };
+  const state = frozenState(view);
+  const shared = {
+    ...{ ...ports, view, state },
+    access: accessControl.isEnabled ? new TokenResolver(view, resolver, () => systemClock.wallMs()) : NO_ACCESS_CONTROL,
+    tenancy: new TenancySwitch({ ...ports, view, state }),
+    membership: absent<MembershipApi>('gossip', { members: async () => [] }),
+    journal: absent<never>('history'),
+    peers: new UnreachablePeers(view, ports),
+    remote: noRemoteCatalogs(datacenter),
+  };
+  const dnsOptions = dnsOptionsOf(config);
+  const http = createCatalogApi(
+    { ...httpOptionsOf(config, { nodeId: '', dataPath: '' }), http: [{ path: socketPath }] },
+    {
+      ...shared,
+      // It is never started, so it knows no server of another datacenter.
+      datacenters: new Datacenters({ datacenter, domain: dnsOptions.domain, security: 'plain' }, shared),
+      authority: absent('certificate authority'),
+      agent: absent('local services'),
+      control: absent('agent'),
+      logSource: absent<LogSource>('log'),
+    },
+  );
+  const api = createPublicApi({ ...publicApiDefaults, datacenter, nodeName }, { ...shared, metrics: new Metrics() });
+  const dns = createDnsGateway(
+    { ...dnsOptions, addresses: [] },
+    { ...shared, catalog: api.dnsCatalogFor(() => dnsToken) },
+  );
+  const closing = { start: async () => undefined, stop: async () => api.close() };
+  return { parts: inSequence([shared.tenancy, http, closing, dns]), dns };
+}
