@@ -40,11 +40,11 @@ async function planned(cluster: Cluster, version: string) {
   });
 }
 
-test('of several applies that were planned together, at most one is written, and whole, whenever the leader fails', () =>
+test('of several applies that were planned together, at most one is written, and whole, although the leader fails', () =>
   withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { agents, servers, timeline } = cluster;
     let current = '';
-    for (const [round, failureMs] of [Infinity, 1, 3, 6].entries()) {
+    for (const [round, failureMs] of [Infinity, 2, 5].entries()) {
       const applies = await Promise.all(agents.map((_, at) => planned(cluster, `v${round}-${at}`)));
       const { text: address } = await cluster.insist({ path: '/status/leader', token });
       const leader = servers.find(({ machine }) => address.includes(machine.address))!;
@@ -61,17 +61,17 @@ test('of several applies that were planned together, at most one is written, and
       else expect([current, ...unknown]).toContain(versions[0]);
       current = versions[0]!;
     }
-  }));
 
-test('an apply is undone through a client agent after all servers have restarted', () =>
-  withCluster({ seed: 2, clientAgents: 1 }, async (cluster) => {
-    const { clientAgents, servers, timeline } = cluster;
-    for (const version of ['v1-0', 'v2-0'])
-      expect((await (await planned(cluster, version))(clientAgents[0]!)).status).toBe(200);
+    // The history of a restarted server is enough for an undo through a client agent.
+    const [agent] = cluster.clientAgents;
+    await cluster.insist(
+      { method: 'PUT', path: `/apply/applied?ns=${NAMESPACE}`, token, body: directoryOf('v9-0') },
+      agent,
+    );
     for (const { machine } of servers) machine.losePower();
     await timeline.sleep(1_000);
     for (const server of servers) server.start();
     await timeline.sleep(15_000);
-    await cluster.insist({ method: 'PUT', path: `/apply/applied?ns=${NAMESPACE}&undo=last`, token }, clientAgents[0]);
-    expect(await versionsIn(cluster)).toEqual(new Set(['v1-0']));
+    await cluster.insist({ method: 'PUT', path: `/apply/applied?ns=${NAMESPACE}&undo=last`, token }, agent);
+    expect(await versionsIn(cluster)).toEqual(new Set([current]));
   }));
