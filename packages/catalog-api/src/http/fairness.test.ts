@@ -1,5 +1,7 @@
 import { fairnessOf } from '@tribune/client-limits';
 import { Metrics, silentLogger } from '@tribune/platform';
+import { ABOVE_SHARE } from '@tribune/protocol';
+import { StateError } from '@tribune/replica';
 import { SimClock } from '@tribune/testkit';
 import { httpCall, testPipeline } from '../../test/http-call';
 import { httpErrorOf } from './http-error';
@@ -47,4 +49,9 @@ test('it gets 429 after five seconds, but only if another client has come', asyn
   expect(exposed).toContain(`tribune_client_shed_total ${seen.errors.length}`);
   expect(exposed).toContain('tribune_client_cost_ratio{token="",client="10.0.0.1",route="PUT /v1/kv/"}');
   expect(exposed).not.toContain('careless');
+});
+
+test("the leader's refusal of a write reaches the client of another agent as 429", () => {
+  const refusal = new StateError({ code: 'OVERLOADED' }, ABOVE_SHARE);
+  expect(httpErrorOf(refusal)).toMatchObject({ status: 429, detail: { retryAfterS: 1 } });
 });

@@ -5,6 +5,8 @@ const ACCOUNTS_MAX = 4_096;
 /** Recent cost is an exponential average with this time constant. */
 export const RECENT_MS = 10_000;
 const FADE_STEP_MS = 250;
+/** A longer text is no token, and is not kept. */
+const TOKEN_LENGTH_MAX = 256;
 
 /** Clients on the machine of an agent all have the same address, whichever machine it is. */
 export const machineOf = ({ node, address }: Origin): string =>
@@ -52,9 +54,14 @@ export class Accounts {
 
   /** No token has a line feed, so none can be taken for a machine. */
   private clientOf(token: string, origin: Origin): Client {
-    const key = token === '' ? `\n${machineOf(origin)}` : token;
-    let client = this.clients.get(key);
-    if (!client) this.clients.set(key, (client = new Client(key, token)));
+    const hasToken = token !== '' && token.length <= TOKEN_LENGTH_MAX;
+    const given = hasToken ? token : `\n${machineOf(origin)}`;
+    const known = this.clients.get(given);
+    if (known) return known;
+    // A part of a string keeps the whole in memory, which can be a long URL.
+    const key = Buffer.from(given, 'utf16le').toString('utf16le');
+    const client = new Client(key, hasToken ? key : '');
+    this.clients.set(key, client);
     return client;
   }
 

@@ -126,6 +126,23 @@ test('a client that is spread over many cheap accounts is ranked first', () => {
   expect(ranking(queue.accounts.values(), () => 0)).toEqual([]);
 });
 
+test('in an outage, the reads of a costly route soon stop waiting for each other', () => {
+  const queue = new FairQueue();
+  const account = queue.accounts.of('reader', from(1), 'GET', '/');
+  account.expected = WEIGHT_MAX;
+  const waiter = { bytes: 0, heldBytes: 0, isAbandoned: () => false, settle: () => undefined };
+  for (let i = 0; i < 500; i++) queue.wait(account, waiter, 0);
+  for (let nowMs = 0; nowMs < WAIT_MS_MAX / 2; nowMs += PERIOD_MS) queue.turn(nowMs);
+  expect(queue.hasWaiters).toBe(false);
+});
+
+test('a machine without a token, or with a text that is none, is one client', () => {
+  const { accounts } = new FairQueue();
+  const clients = ['', 'x'.repeat(1_000), 'token'].map((token) => accounts.of(token, from(1), 'GET', '/').client);
+  expect(clients.map((client) => client === clients[0])).toEqual([true, true, false]);
+  expect(accounts.of('', from(2), 'GET', '/').client).not.toBe(clients[0]);
+});
+
 describe('a full queue', () => {
   function full() {
     const queue = new FairQueue();

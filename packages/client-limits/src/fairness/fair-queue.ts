@@ -166,6 +166,8 @@ export class FairQueue {
     const { client } = account;
     const weight = account.ended + (isNewPeriod ? account.old : 0);
     account.ended = 0;
+    // Requests that hang without computing, as in an outage, are cheaper than expected.
+    if (isNewPeriod && account.old > 0 && account.unsettled === 0) account.expected *= LEARNING_RATE;
     if (isNewPeriod) [account.old, account.young] = [account.young, 0];
     client.load -= weight;
     this.load -= weight;
