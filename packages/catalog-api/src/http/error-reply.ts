@@ -2,9 +2,9 @@ import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
-import { readError } from './answers/read-replies';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
+import { readError } from './index-headers';
 import { text, type Reply } from './reply';
 
 /** Clients repeat a write after these errors. */

@@ -17,6 +17,7 @@ import type { Indexed, ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Call } from '../call';
 import { tooManyQueries } from '../http-error';
+import { indexHeaders } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import type { Reply } from '../reply';
@@ -24,7 +25,7 @@ import type { CachedResponse } from './cached-response';
 import { encodeContent, type Evaluated } from './content';
 import type { Parking } from './parking';
 import type { Evaluate } from './read-access';
-import { indexHeaders, replyOf, type Family } from './read-replies';
+import { replyOf, type Family } from './read-replies';
 import type { SharedQuery } from './response-cache';
 
 /** How a handler describes a read whose response is cached. */

@@ -1,7 +1,5 @@
-import type { KnownReach } from '@tribune/http-api';
 import type { Freshness, GrantedRead } from '@tribune/pipeline';
-import { HttpError } from '@tribune/platform/http-error';
-import { httpErrorOf } from '../http-error';
+import { indexHeaders } from '../index-headers';
 import type { Reply } from '../reply';
 import type { CachedResponse } from './cached-response';
 import { HIDDEN_ROWS, isToldOfHidden } from './read-access';
@@ -48,19 +46,6 @@ export function replyOf(
 const isSame = (one: Freshness, other: Freshness): boolean =>
   one.knownLeader === other.knownLeader && one.lastContactMs === other.lastContactMs;
 
-export function indexHeaders(index: number, freshness: Freshness): string[] {
-  return [
-    'X-Consul-Index',
-    String(index),
-    'X-Consul-Knownleader',
-    String(freshness.knownLeader),
-    'X-Consul-Lastcontact',
-    String(freshness.lastContactMs),
-    'X-Consul-Query-Backend',
-    'blocking-query',
-  ];
-}
-
 /** Fields that Consul adds to some bodies. */
 export const queryMetaJson = (index: number, freshness: Freshness, consistency: string): Record<string, unknown> => ({
   Index: index,
@@ -71,12 +56,3 @@ export const queryMetaJson = (index: number, freshness: Freshness, consistency: 
   Backend: 0,
   ResultsFilteredByACLs: false,
 });
-
-const NOTHING_KNOWN = indexHeaders(1, { knownLeader: false, lastContactMs: 0 });
-
-/** Returns the error of a read with the index headers. */
-export function readError(thrown: unknown, { refusesWithoutIndex }: KnownReach): unknown {
-  const error = httpErrorOf(thrown);
-  if (!error || (error.status !== 404 && refusesWithoutIndex)) return thrown;
-  return new HttpError(error.status, error.message, { ...error.detail, cause: error.cause, headers: NOTHING_KNOWN });
-}

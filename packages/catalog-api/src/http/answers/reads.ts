@@ -6,6 +6,7 @@ import { BoundedMap, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { View } from '@tribune/state-store';
 import type { Call } from '../call';
+import { indexHeaders, readError } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import type { QueryResources } from '../queries/query-run';
 import { json, type Answering, type Reply } from '../reply';
@@ -15,7 +16,7 @@ import { specOfPeer } from './imported-answers';
 import { Parking } from './parking';
 import { HIDDEN_ROWS, PUBLIC } from './read-access';
 import { readOptions } from './read-options';
-import { indexHeaders, queryMetaJson, readError, type Family } from './read-replies';
+import { queryMetaJson, type Family } from './read-replies';
 
 export { FRESH, indexHeaders, queryMetaJson, type ReadSpec };
 
