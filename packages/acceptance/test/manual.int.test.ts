@@ -1,3 +1,4 @@
+import { Resolver } from 'node:dns/promises';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
@@ -77,6 +78,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     ['change history', blocks.claim('troubleshoot'), /service\/web|web-3/],
     ['a watch', blocks.claim('watches'), /"Value": "Ymx1ZQ=="/],
     ['prepared queries', blocks.claim('prepared-queries'), /"Port": 5432.*"Name": "geo-".*"Service": "db"/s],
+    ['many services', blocks.claim('applications', '/v1/health/services'), /"Name": "web".*\]\n\[/s],
     ['a lease', blocks.claim('applications', 'lease register'), /web-1/],
     ['a new gossip key', blocks.claim('tls', 'keyring -install'), KEY],
     ['the first gossip key', blocks.claim('tls', 'for `encrypt`'), /^\S{44}$/m],
@@ -132,6 +134,26 @@ describe('the commands of the manual, on an agent without ACLs', () => {
       'the passing instance',
       async () => (await server.http.json<unknown[]>('/v1/health/service/billing-db?passing')).length === 1,
     );
+  });
+
+  test('DNS orders addresses by weight', async () => {
+    const guide = readFileSync(join(ROOT, 'docs/guides/maintenance.md'), 'utf8');
+    const agent = await start('weights', {}, '-hcl', /```hcl\n(dns_config.*?)```/s.exec(guide)![1]!);
+    const register = (Address: string, Passing: number) =>
+      agent.http.put('/v1/catalog/register', {
+        Node: Address,
+        Address,
+        Service: { Service: 'db', Weights: { Passing } },
+      });
+    await Promise.all([register('10.0.0.1', 1), register('10.0.0.2', 65_535)]);
+    const resolver = new Resolver();
+    resolver.setServers([`127.0.0.1:${agent.ports.dns}`]);
+    // Without weights, 30 in a row would take a billion attempts.
+    let inRow = 0;
+    await eventually('the heavy address keeps coming first', async () => {
+      while (inRow < 30 && (await resolver.resolve4('db.service.consul')).join() === '10.0.0.2,10.0.0.1') inRow++;
+      return inRow === 30 || void (inRow = 0);
+    });
   });
 
   const stream = blocks.claim('applications', '/v1/watch');

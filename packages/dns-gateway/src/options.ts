@@ -23,6 +23,8 @@ export interface DnsSettings {
   readonly udpAnswerLimit: number;
   /** A, AAAA and ANY records of a service over UDP and TCP; 0: no limit. */
   readonly aRecordLimit: number;
+  /** An address comes first in proportion to the weight of its instances, instead of as often as any other. */
+  readonly orderByWeight: boolean;
   readonly disableCompression: boolean;
   /** Nodes and instances of other datacenters are answered with their WAN addresses. */
   readonly translateWanAddrs: boolean;
@@ -104,6 +106,7 @@ export const dnsSettingsDefaults: DnsSettings = {
   enableTruncate: false,
   udpAnswerLimit: 3,
   aRecordLimit: 0,
+  orderByWeight: false,
   disableCompression: false,
   translateWanAddrs: false,
   enableAdditionalNodeMetaTxt: true,

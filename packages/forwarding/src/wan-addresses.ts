@@ -8,13 +8,14 @@ type Json = Readonly<Record<string, unknown>>;
 export function withWanAddresses(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withWanAddresses);
   if (!isObject(value)) return value;
-  const { Node, Nodes, Service, Services } = value;
+  const { Node, Nodes, Service, Services, Instances } = value;
   return {
     ...value,
     ...addressesOf(value),
     ...(isObject(Node) && { Node: withWanAddresses(Node) }),
     ...(isObject(Service) && { Service: withWanAddresses(Service) }),
     ...(Array.isArray(Nodes) && { Nodes: withWanAddresses(Nodes) }),
+    ...(Array.isArray(Instances) && { Instances: withWanAddresses(Instances) }),
     // A list, or instances by their ids.
     ...(Array.isArray(Services) && { Services: withWanAddresses(Services) }),
     ...(isObject(Services) && { Services: eachOf(Services) }),

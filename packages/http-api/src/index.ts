@@ -63,6 +63,7 @@ export {
 } from './records/acl';
 export { aggregatedCheckRecord, checkDefinitionSchema, checkRecord, checkWithTagsOrNull } from './records/check';
 export { nodeInfoRecord, serviceHealthRecord } from './records/health';
+export { serviceInstancesRecord, serviceSummaryRecord } from './records/services-health';
 export { agentServiceRecord, instanceRecord, instanceWithTagsOrNull, serviceNodeRecord } from './records/instance';
 export { declaredKey } from './requests/apply';
 export { keyFields, keyRecord } from './records/key';

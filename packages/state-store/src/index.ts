@@ -112,6 +112,7 @@ export {
 } from './queries/health';
 export { hasExpiredLease } from './commands/expired-lease';
 export { maxIndex, serviceIndex } from './queries/indexed';
+export { instanceTest, serviceWatch } from './queries/catalog';
 export { protectedServices } from './protection/incident';
 export { overrideFrom, overrideOf, overrideRows, overridesOn, registeredCheck } from './queries/overrides';
 export { coordinates, entries, latestEntryIndex, nodeSessions, session, sessions, setting } from './queries/records';

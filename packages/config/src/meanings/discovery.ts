@@ -62,6 +62,8 @@ export const discoveryTopics: readonly Topic[] = [
       'dns_config.node_ttl': "How long resolvers may cache a node's records.",
       'dns_config.service_ttl':
         'The same for services, by name. A name can end with `*`, and `*` alone is the default.',
+      'dns_config.order_by_weight':
+        'An A or AAAA record comes first [in proportion to its weight](../guides/maintenance.md#weights-for-clients-without-srv).',
       'dns_config.only_passing': 'Also omits instances with a warning, not only critical ones.',
       'dns_config.prefer_locality': "Lists instances in the agent's zone first, then those in its region.",
       'dns_config.prefer_namespace':

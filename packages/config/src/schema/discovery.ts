@@ -43,6 +43,7 @@ export const discoveryFields = {
     service_ttl: textMap(),
     only_passing: bool(false),
     prefer_locality: bool(false),
+    order_by_weight: bool(false),
     enable_truncate: bool(false),
     udp_answer_limit: int(3, { min: 0 }),
     a_record_limit: int(0, { min: 0 }),

@@ -33,6 +33,8 @@ export interface AnswerSet {
   readonly fixedCount: number;
   /** For each place in the order, where its rank ends. Undefined: all have the same. */
   readonly rankEnds?: readonly number[] | undefined;
+  /** Those of `groups`. Undefined: all have the same. */
+  readonly weights?: readonly number[] | undefined;
   readonly answersMax: number;
   readonly authority: EncodedRecords;
   /** Position of the SOA's serial (the current second) in `authority`, or -1. */
@@ -90,6 +92,7 @@ export function encodeAnswer(question: Name, answer: Answer, compress: boolean):
     order: positions(groups.length),
     fixedCount: answer.fixedCount,
     rankEnds: rankEndsOf(answer.groups),
+    weights: weightsOf(answer.groups),
     answersMax: answer.answersMax,
     authority,
     serialAt: soaIsLast ? authority.bytes.length - SOA_NUMBERS_BYTES : -1,
@@ -105,6 +108,9 @@ function rankEndsOf(groups: readonly RecordGroup[]): readonly number[] | undefin
   const ends = new Map(groups.map(({ rank = 0 }, place) => [rank, place + 1]));
   return groups.map(({ rank = 0 }) => ends.get(rank)!);
 }
+
+const weightsOf = (groups: readonly RecordGroup[]): readonly number[] | undefined =>
+  groups.some(({ weight }) => weight !== groups[0]!.weight) ? groups.map(({ weight = 1 }) => weight) : undefined;
 
 function totalsOf(groups: readonly GroupBlocks[]): GroupTotals {
   const sum = (valueOf: (group: GroupBlocks) => number): number =>

@@ -113,9 +113,9 @@ const keepsAuthority = (set: AnswerSet, layout: Layout, end: number): boolean =>
   layout.isWhole || (set.groups.length === 0 && layout.answersEnd + set.authority.bytes.length <= end);
 
 function takeAll(set: AnswerSet, start: number, random: Random): Layout {
-  const { order, fixedCount, rankEnds, totals } = set;
+  const { order, fixedCount, totals } = set;
   const groups = order.length;
-  for (let i = fixedCount; i < groups; i++) swap(order, i, i + random.integer((rankEnds?.[i] ?? groups) - i));
+  for (let i = fixedCount; i < groups; i++) swap(order, i, draw(set, i, random));
   const { answerBytes, additionalBytes, additionalCount } = totals;
   return { groups, isWhole: true, isCut: false, answersEnd: start + answerBytes, additionalBytes, additionalCount };
 }
@@ -130,7 +130,7 @@ interface Bounds {
 
 /** Draws groups without replacement until the next does not fit: a partial Fisher–Yates over the set's own order. */
 function choose(set: AnswerSet, start: number, bounds: Bounds, isWhole: boolean, random: Random): Layout {
-  const { groups, order, fixedCount, rankEnds } = set;
+  const { groups, order, fixedCount } = set;
   const seen = targetsSeen(set, isWhole);
   let answersEnd = start;
   let additionalBytes = 0;
@@ -138,7 +138,7 @@ function choose(set: AnswerSet, start: number, bounds: Bounds, isWhole: boolean,
   let uncompressed = start;
   let i = 0;
   for (; i < bounds.groups; i++) {
-    if (i >= fixedCount) swap(order, i, i + random.integer((rankEnds?.[i] ?? groups.length) - i));
+    if (i >= fixedCount) swap(order, i, draw(set, i, random));
     const group = groups[order[i]!]!;
     const blocks = blocksAt(group, answersEnd);
     const { answer, extra } = blocks;
@@ -163,6 +163,23 @@ function isFirstUse(seen: Set<number> | undefined, { target }: EncodedGroup): bo
   if (seen.has(target)) return false;
   seen.add(target);
   return true;
+}
+
+/** A draw by weight looks at all remaining groups, so only this many places get one. Clients rarely use later ones. */
+const WEIGHTED_PLACES = 8;
+
+/** Chooses the place, from `from` to the end of its rank, whose group comes next. */
+function draw({ order, rankEnds, weights }: AnswerSet, from: number, random: Random): number {
+  const end = rankEnds?.[from] ?? order.length;
+  if (!weights || from >= WEIGHTED_PLACES) return from + random.integer(end - from);
+  let total = 0;
+  for (let at = from; at < end; at++) total += weights[order[at]!]!;
+  let left = random.next() * total;
+  for (let at = from; at < end - 1; at++) {
+    left -= weights[order[at]!]!;
+    if (left < 0) return at;
+  }
+  return end - 1;
 }
 
 function swap(order: AnswerSet['order'], i: number, j: number): void {

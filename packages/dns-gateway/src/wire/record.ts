@@ -38,4 +38,6 @@ export interface RecordGroup {
   readonly additional: readonly ResourceRecord[];
   /** Groups of a lower rank come before the others. @default 0 */
   readonly rank?: number;
+  /** Within its rank, a group comes first in proportion to this positive number. @default 1 */
+  readonly weight?: number;
 }

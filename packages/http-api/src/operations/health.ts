@@ -2,7 +2,8 @@ import { schema } from '../description/json-schema';
 import { ANSWERS, REASON_KINDS, type AnswerName } from '../description/choices';
 import { checkRecord } from '../records/check';
 import { serviceHealthRecord } from '../records/health';
-import { json, jsonByParameter, operations } from '../description/operation';
+import { serviceInstancesRecord } from '../records/services-health';
+import { json, jsonByParameter, operations, text } from '../description/operation';
 import { flag, ofServers, parameter, READ } from '../description/parameters';
 
 const SAMENESS_GROUP = [
@@ -63,6 +64,18 @@ const explanation = schema.titled(
   }),
 );
 
+/** Servers answer these, so that a client agent need not copy the whole catalog. */
+const MANY = {
+  answeredBy: 'servers',
+  hasAnyNamespace: true,
+  needs: ['node:read', 'service:read'],
+  query: [
+    ...READ,
+    parameter('service', 'Only the service with this name. Can be repeated', list(string)),
+    ...(['passing', 'tag', 'node-meta', 'filter'] as const),
+  ],
+} as const;
+
 const COMMON = { limitedAs: 'Health', isDiscovery: true } as const;
 
 export const health = operations(COMMON, {
@@ -73,6 +86,30 @@ export const health = operations(COMMON, {
     needs: ['node:read', 'service:read'],
     query: [...INSTANCES.query, ...SAMENESS_GROUP, EXPLAIN],
     answer: jsonByParameter(schema.list(serviceHealthRecord.printedSchema()), { explain: explanation }),
+  },
+  'GET /v1/health/services': {
+    ...MANY,
+    hasAddresses: true,
+    summary: 'Many services with their instances and checks',
+    query: [
+      ...MANY.query,
+      parameter(
+        'since',
+        'The `X-Tribune-Cursor` of an earlier response. Unless the response has `X-Tribune-Complete: true`, it then lists only the services that have changed, and removed ones without instances',
+      ),
+    ],
+    answer: json(list(serviceInstancesRecord.printedSchema())),
+  },
+  'GET /v1/health/prometheus/targets': {
+    ...MANY,
+    summary: "The instances of many services, for Prometheus' HTTP service discovery",
+    answer: json(list(object({ targets: list(string), labels: schema.map(string) }))),
+  },
+  'GET /v1/health/prometheus/metrics': {
+    ...MANY,
+    summary: 'The health of many services, as metrics for Prometheus',
+    query: [...MANY.query, parameter('limit', 'At most this many services, up to 20,000; 5,000 by default', integer)],
+    answer: text,
   },
   'GET /v1/health/connect/{service}': {
     isForPeers: true,

@@ -42,6 +42,7 @@ export function dnsSettingsOf(config: AgentConfig): DnsSettings {
     enableTruncate: dnsConfig.enable_truncate,
     udpAnswerLimit: dnsConfig.udp_answer_limit,
     aRecordLimit: dnsConfig.a_record_limit,
+    orderByWeight: dnsConfig.order_by_weight,
     disableCompression: dnsConfig.disable_compression,
     translateWanAddrs: config.keys.translate_wan_addrs,
     enableAdditionalNodeMetaTxt: dnsConfig.enable_additional_node_meta_txt,

@@ -15,7 +15,7 @@ describe('the command line', () => {
     const { gateway } = read(
       ...['--dns-address=10.0.0.1, 10.0.0.2:53', '--domain', 'corp', '--alt-domain=alt.corp', '--datacenter', 'east'],
       ...['--node-ttl=10s', '--service-ttl=web=1m,*=5s', '--only-passing=true', '--enable-truncate=true'],
-      ...['--udp-answer-limit=5', '--a-record-limit=7', '--disable-compression=true'],
+      ...['--udp-answer-limit=5', '--a-record-limit=7', '--disable-compression=true', '--order-by-weight=true'],
       ...['--enable-additional-node-meta-txt=false', '--recursors=10.0.0.9,[fd00::1]:53', '--recursor-strategy=random'],
       ...['--recursor-timeout=500ms', '--soa-min-ttl=30', '--translate-wan-addrs=true', '--locality=eu/a'],
     );
@@ -30,6 +30,7 @@ describe('the command line', () => {
       ...{ nodeTtl: 10, serviceTtl: { web: 60, '*': 5 }, onlyPassing: true, enableTruncate: true, udpAnswerLimit: 5 },
       ...{ aRecordLimit: 7, disableCompression: true, enableAdditionalNodeMetaTxt: false, recursorStrategy: 'random' },
       ...{ recursors: ['10.0.0.9', '[fd00::1]:53'], recursorTimeoutMs: 500, translateWanAddrs: true },
+      orderByWeight: true,
       soa: { ...dnsGatewayDefaults.settings.soa, minTtl: 30 },
       locality: { region: 'eu', zone: 'a' },
     });

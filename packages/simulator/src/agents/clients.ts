@@ -33,6 +33,7 @@ export interface Response {
   readonly index?: number;
   /** `X-Consul-KnownLeader`. */
   readonly knowsLeader?: boolean;
+  readonly headers?: Http.IncomingHttpHeaders;
 }
 
 export interface Call {
@@ -185,6 +186,8 @@ function responseOf(response: Http.IncomingMessage, { received, encoding = 'utf8
     .on('data', (part: string) => (received && statusCode === 200 ? received(part) : (text += part)));
   return new Promise((resolve) => {
     response.on('error', () => undefined);
-    response.on('close', () => resolve({ status: response.complete ? statusCode : 0, text, index, knowsLeader }));
+    response.on('close', () =>
+      resolve({ status: response.complete ? statusCode : 0, text, index, knowsLeader, headers }),
+    );
   });
 }

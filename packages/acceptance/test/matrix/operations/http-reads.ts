@@ -39,6 +39,7 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/key-rules/{key}': [{ parts: { key: '$/ruled' } }],
   'PUT /v1/txn': [{ body: (subject) => keyOperation(subject, 'get-tree'), needs: KEY }],
   'GET /v1/health/service/{service}': queries('', 'explain'),
+  'GET /v1/health/services': queries('', 'service=$&since=1-0'),
   'GET /v1/health/state/{state}': [{ parts: { state: 'any' } }],
   'GET /v1/catalog/gateway-services/{gateway}': [{ parts: { gateway: '$-in' } }],
   'GET /v1/config/{kind}': entries,

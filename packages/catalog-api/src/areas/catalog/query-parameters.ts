@@ -2,6 +2,7 @@ import { VisibleTables } from '@tribune/acl';
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
 import type { PrintedType } from '@tribune/http-api';
 import { parseLocality, type Locality } from '@tribune/model';
+import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import type { Meta } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
@@ -78,4 +79,13 @@ export function onNodesWith(nodeMeta: Meta | undefined, evaluate: Evaluate): Eva
     if (tables instanceof VisibleTables) tables.narrowTo(nodeMeta);
     return evaluate(tables, grant);
   };
+}
+
+/** `?passing` without a value means true; otherwise the value is a Go boolean. */
+export function passingOnly(call: Call): boolean {
+  if (!call.query.has('passing')) return false;
+  const value = call.query.get('passing');
+  if (/^(|1|t|T|true|TRUE|True)$/.test(value)) return true;
+  if (/^(0|f|F|false|FALSE|False)$/.test(value)) return false;
+  throw badRequest('Invalid value for ?passing');
 }

@@ -6,7 +6,14 @@ import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { SingleReads } from '../../http/answers/single-reads';
-import { nodeMetaOf, onNodesWith, tagsOf, topicsOfService, rowSelectionOf } from '../catalog/query-parameters';
+import {
+  nodeMetaOf,
+  onNodesWith,
+  passingOnly,
+  tagsOf,
+  topicsOfService,
+  rowSelectionOf,
+} from '../catalog/query-parameters';
 import { GATEWAY_TOPICS } from '../config-entry/gateways';
 import type { Call } from '../../http/call';
 import type { Answering, Reply } from '../../http/reply';
@@ -128,13 +135,4 @@ function groupOf({ hasTenants, query }: Call): string {
   const group = hasTenants ? query.get('sg') || query.get('sameness-group') : '';
   if (group !== '' && query.get('peer') !== '') throw badRequest('peer-name and sameness-group are mutually exclusive');
   return group;
-}
-
-/** `?passing` without a value means true; otherwise the value is a Go boolean. */
-function passingOnly(call: Call): boolean {
-  if (!call.query.has('passing')) return false;
-  const value = call.query.get('passing');
-  if (/^(|1|t|T|true|TRUE|True)$/.test(value)) return true;
-  if (/^(0|f|F|false|FALSE|False)$/.test(value)) return false;
-  throw badRequest('Invalid value for ?passing');
 }

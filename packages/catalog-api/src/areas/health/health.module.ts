@@ -2,8 +2,9 @@ import type { ModuleMetadata } from '@nestjs/common';
 import { Explanation } from './explanation';
 import { HealthController } from './health.controller';
 import { HealthService } from './health.service';
+import { ManyServicesController } from './many/many-services.controller';
 
 export const healthArea: ModuleMetadata = {
-  controllers: [HealthController],
+  controllers: [HealthController, ManyServicesController],
   providers: [HealthService, Explanation],
 };

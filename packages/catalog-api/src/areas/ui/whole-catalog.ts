@@ -2,16 +2,15 @@ import { entriesIndex, ENTRY_WATCHES } from '@tribune/config-entry/stored-entrie
 import { frozenTables, type ReadTables } from '@tribune/state-store';
 import type { Content, Evaluated } from '../../http/answers/content';
 import type { QueryRun } from '../../http/queries/query-run';
-
-const TABLES = ['nodes', 'services', 'checks'] as const;
+import { CATALOG_TABLES, catalogIndex } from '../../watch/service-changes';
 
 /** Answers from the tables as they are now, in as many time slices as it needs. */
 export type CatalogQuery = (tables: ReadTables, run: QueryRun) => Promise<Content>;
 
 /** Changes with every node, service and check. */
 export const catalogVersion = (tables: ReadTables): Pick<Evaluated, 'index' | 'watch'> => ({
-  index: Math.max(1, ...TABLES.map((name) => tables.indexes.get(name))),
-  watch: TABLES,
+  index: catalogIndex(tables),
+  watch: CATALOG_TABLES,
 });
 
 /** A question about all nodes, services and checks. */

@@ -71,6 +71,7 @@ export function answerOf(
 /** A, AAAA, ANY (and TXT): one record per address, however many instances share it; without any, one of the host names. */
 function addressRecords(instances: readonly CheckServiceNode[], asked: InstanceQuestion): InstanceRecords {
   const { question, ttl } = asked;
+  const { orderByWeight } = asked.context.settings;
   const groups = new Map<string, RecordGroup>();
   const hosts = new Map<string, Name>();
   let hostsRank: number | undefined;
@@ -80,8 +81,11 @@ function addressRecords(instances: readonly CheckServiceNode[], asked: InstanceQ
     if (place.kind === 'host' && (hostsRank ??= rank) === rank) hosts.set(nameKey(place.host), place.host);
     if (place.kind !== 'address') continue;
     const label = addressLabel(place.address);
-    const answer = groups.has(label) ? undefined : addressRecord(question.name, place.address, ttl, question.type);
-    if (answer) groups.set(label, { answer, additional: [], rank });
+    const known = groups.get(label);
+    const weight = orderByWeight ? (known?.weight ?? 0) + weightOf(instance) : undefined;
+    const answer = known ? undefined : addressRecord(question.name, place.address, ttl, question.type);
+    if (answer) groups.set(label, { answer, additional: [], rank, weight });
+    else if (known && orderByWeight) groups.set(label, { ...known, weight });
   }
   if (groups.size > 0 || hosts.size === 0)
     return { kind: 'known', groups: [...groups.values()], fixedCount: 0, sources: [], isFixed: true };

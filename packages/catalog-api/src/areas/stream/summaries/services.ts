@@ -1,9 +1,10 @@
 import { toRead, may } from '@tribune/acl';
 import { encodeJson } from '@tribune/http-api';
 import type { ServiceInstance } from '@tribune/model';
-import { connectTarget, instanceHealth, type Delta, type ReadTables } from '@tribune/state-store';
+import { connectTarget, instanceHealth } from '@tribune/state-store';
 import { isInTenant, type StoredName } from '@tribune/tenancy';
 import { additionsJson, ServiceSummary, summaryJson } from '../../ui/service-summary';
+import { instancesConcerned } from '../../../watch/service-changes';
 import type { Summary } from './summary';
 
 /** One row for each service with its health, as in `/v1/internal/ui/services`, without what gateways add. */
@@ -14,7 +15,7 @@ export const serviceSummaries: Summary = {
     for (const instance of tables.services.rows()) yield* namesOf(instance);
   },
   *touched(tables, delta) {
-    for (const instance of concerned(tables, delta)) yield* namesOf(instance);
+    for (const instance of instancesConcerned(tables, delta)) yield* namesOf(instance);
   },
   row(tables, name, hasTenants) {
     const summary = new ServiceSummary(name);
@@ -42,17 +43,4 @@ export const serviceSummaries: Summary = {
 function namesOf(instance: ServiceInstance): readonly StoredName[] {
   const destination = instance.kind === 'connect-proxy' && connectTarget(instance);
   return destination ? [instance.service, destination] : [instance.service];
-}
-
-function concerned({ services }: ReadTables, delta: Delta): readonly ServiceInstance[] {
-  if (delta.table === 'nodes') return services.onNode(delta.row.node);
-  if (delta.table === 'services') {
-    const before = delta.op === 'put' ? delta.before : undefined;
-    return before ? [delta.row, before] : [delta.row];
-  }
-  if (delta.table !== 'checks') return [];
-  const before = delta.op === 'put' ? delta.before : undefined;
-  return [delta.row, ...(before && before.serviceId !== delta.row.serviceId ? [before] : [])].flatMap(
-    ({ node, serviceId }) => (serviceId === '' ? services.onNode(node) : (services.get(node, serviceId) ?? [])),
-  );
 }

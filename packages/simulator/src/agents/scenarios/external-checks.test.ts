@@ -1,6 +1,6 @@
 import type * as Http from 'node:http';
-import type { Cluster } from './cluster';
-import { NAMESPACE, TOKENS, withCluster } from './outside-jest';
+import type { Cluster } from '../cluster';
+import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
 
 const NODES = Array.from({ length: 12 }, (_, at) => `db-${at}`);
 const PORT = 5432;
