@@ -14,7 +14,7 @@ import type {
   TransportSecurity,
 } from '@tribune/platform';
 import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi } from '@tribune/protocol';
-import type { Permits, TenancySwitch } from '@tribune/replica';
+import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { AuditSink } from './http/audit-log';
 import type { AgentControl, DnsRules, HttpAddress } from './http/options';
@@ -74,6 +74,8 @@ export interface CatalogApiCollaborators {
   readonly asksServers?: () => boolean;
   /** What an agent with `servers` may answer from `view` after all. @default nothing */
   readonly permits?: Permits | undefined;
+  /** What a client agent answers while no server responds. @default nothing */
+  readonly stored?: StoredAnswers | undefined;
   /** The same as `servers`, only for requests to other datacenters: a client agent does not know their servers. */
   readonly gateway?: Agent;
 }

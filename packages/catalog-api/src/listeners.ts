@@ -120,7 +120,7 @@ function sharedBy(
 function forClients(
   { router, tokens, agentFor, ...shared }: Shared,
   options: CatalogApiOptions,
-  { servers, gateway, asksServers = () => true, permits, audit, view, clock, random }: CatalogApiCollaborators,
+  { servers, gateway, asksServers = () => true, permits, stored, audit, view, clock, random }: CatalogApiCollaborators,
   budget: RequestBudget | undefined,
 ): Dispatcher {
   const { blockEndpoints, allowWriteFrom, ui, nodeName } = options;
@@ -134,10 +134,11 @@ function forClients(
       blockEndpoints,
       allowWriteFrom,
       permits,
+      stored,
       isBesideServers: gateway !== undefined,
       asksServers: servers && asksServers,
     }),
-    forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, outageCache }),
+    forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, outageCache, stored }),
     senderOf: ({ socket }) => ({ node: nodeName, address: clientAddress(socket) }),
     site: ui.enabled
       ? new Site(

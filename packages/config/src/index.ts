@@ -33,3 +33,4 @@ export { expandAddress } from './sockaddr/expand-address';
 export { systemInterfaces } from './sockaddr/interfaces';
 export { telemetryOptionsOf } from './telemetry-settings';
 export { readWatchPlan, type WatchHandler, type WatchPlan } from './watch-plan';
+export { storedServiceOf } from './schema/discovery';

@@ -19,6 +19,7 @@ export class Caller implements Requester {
   hasWritten = false;
   /** The cost of the request is charged to this. The stage `fairness` sets it. */
   account: Account | undefined;
+  private isTenantAssumed = false;
   private granted: Grant | Promise<Grant> | undefined;
   private found: Pick<Grant, 'tenant'> | { readonly error: unknown } | undefined;
 
@@ -58,6 +59,7 @@ export class Caller implements Requester {
 
   /** Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token. */
   findTenant(fence?: Promise<void>): void | Promise<void> {
+    if (this.isTenantAssumed) return;
     const found = (grant: Grant): void => void (this.found = grant);
     const failed = (error: unknown): void => void (this.found = { error });
     if (fence) return fence.then(() => this.findTenant(), failed);
@@ -67,6 +69,12 @@ export class Caller implements Requester {
     } catch (error) {
       return failed(error);
     }
+  }
+
+  /** The token's tenant is known in another way, unless it is undefined. */
+  assumeTenant(tenant: Tenant | undefined): void {
+    this.isTenantAssumed = tenant !== undefined;
+    if (tenant) this.found = { tenant };
   }
 
   /** The tenant of the token, after {@link findTenant}. Throws if the token could not be resolved. */

@@ -15,6 +15,7 @@ import { keyBatch } from './stages/key-batch';
 import { permission } from './stages/permission';
 import { lateRateLimits, rateLimits } from './stages/rate-limits';
 import { replica } from './stages/replica';
+import { storedRows, storedToken } from './stages/stored-answers';
 import { foreignToken, tokenTenant } from './stages/token';
 
 /** Every request passes these stages in this order, until one of them responds. docs/concepts/requests.md explains them. */
@@ -26,6 +27,7 @@ const STAGES = Stages.of<Operation>()
   .add(fairness)
   .add(foreignToken)
   .add(forwarding)
+  .add(storedToken)
   .add(tokenTenant)
   .add(rateLimits)
   // A write goes from its handler to the leader's admission. A read continues with its query.
@@ -33,6 +35,7 @@ const STAGES = Stages.of<Operation>()
   .add(lateRateLimits)
   // These choose where the rows come from, and wait until they are current.
   .add(keyBatch)
+  .add(storedRows)
   .add(replica)
   .add(deferredFence)
   .add(consistency)

@@ -62,6 +62,13 @@ export interface CachedQuery<Response, Result extends CachedResult = CachedResul
    */
   wait(key: string, read: GrantedRead, result: Result, end: (last: Result) => void): (() => void) | undefined;
   respond(result: Result, read: GrantedRead): Response;
+  /** The caller accepts stored rows up to this age. */
+  readonly storedAgeMsMax: number;
+  /** Evaluates the query on stored rows, for this caller alone. */
+  evaluateStored(
+    tables: ReadTables,
+    read: GrantedRead,
+  ): Promise<{ readonly index: number; readonly response: Response }>;
 }
 
 export interface CachedResult {

@@ -2,7 +2,7 @@ import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits, Fairness } from '@tribune/client-limits';
 import type { Clock, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
-import type { Fence, KeyReads, LeaderWatch, Permits } from '@tribune/replica';
+import type { Fence, KeyReads, LeaderWatch, Permits, StoredAnswers } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { GrantedWaits } from './granted-waits';
 import type { Outcome } from './outcome';
@@ -30,6 +30,8 @@ export interface PipelineSettings {
   readonly fairness?: Fairness | undefined;
   /** Only a client agent with ACLs has them. */
   readonly permits?: Permits | undefined;
+  /** Only a client agent has them. */
+  readonly stored?: StoredAnswers | undefined;
   /** Fetches an unknown token from the primary datacenter, and never rejects. @default tokens are not looked for */
   readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
   /** Whether this agent can forward to that datacenter. @default to none */

@@ -83,6 +83,7 @@ export {
   ApiError,
   checkTenantName,
   invalidArgument,
+  isFinal,
   unmarked,
   unknownOutcome,
   type ApiErrorDetail,

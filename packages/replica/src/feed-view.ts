@@ -1,7 +1,15 @@
 import type { Clock, Logger, Metrics, Random, Readiness, Startable } from '@tribune/platform';
 import type { StateApi, Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
+import type { ServerPresence } from './stored/outage';
+import type { RecorderOptions } from './stored/recorder';
+import type { DownPolicy, StoredAnswers } from './stored/stored-answers';
+import type { EntryOptions } from './stored/stored-entries';
 import type { Permits, TokenOptions } from './tokens/token-topics';
+
+export interface StoredAnswersOptions extends EntryOptions, RecorderOptions, Pick<DownPolicy, 'allowsUnknown'> {
+  readonly servers: ServerPresence;
+}
 
 export interface ReplicaOptions {
   /** `all`: everything (servers and separate processes). `on-demand`: topics that are read (client agents). */
@@ -14,6 +22,8 @@ export interface ReplicaOptions {
   readonly requireTimeoutMs?: number;
   /** With `on-demand`: the view also follows the tokens of clients. @default it does not */
   readonly tokens?: TokenOptions | undefined;
+  /** With `on-demand`: the view stores its discovery topics for outages. @default it does not */
+  readonly stored?: StoredAnswersOptions | undefined;
 }
 
 export interface ReplicaCollaborators {
@@ -30,6 +40,8 @@ export interface ReplicaCollaborators {
 export interface FeedView extends View, Startable {
   /** Only with the option `tokens`. */
   readonly permits?: Permits | undefined;
+  /** Only with the option `stored`. */
+  readonly stored?: StoredAnswers | undefined;
   /** Subscribes to these topics; undefined when their rows are here. Only {@link View.withTopics} keeps them. */
   require(topics: readonly Topic[]): Promise<void> | undefined;
   readiness(): Readiness;

@@ -5,11 +5,13 @@
  * @packageDocumentation
  */
 export { createReplica } from './create-replica';
-export type { FeedView } from './feed-view';
+export type { FeedView, StoredAnswersOptions } from './feed-view';
 export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
-export { ReplicaError } from './topic-leases';
+export type { Recording } from './stored/recorder';
+export type { Recalled, StoredAnswers } from './stored/stored-answers';
+export { noServer, ReplicaError } from './topic-leases';
 export { jointPermit } from './tokens/joint-permit';
 export type { Permit } from './tokens/permit';
 export type { Permits, PermitUse } from './tokens/token-topics';

@@ -3,8 +3,12 @@ import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
 import { Replica, type DeferredFence, type WatchKey } from '@tribune/state-store';
 import { BaseView } from './base-view';
 import { FeedFences } from './feed-fences';
-import type { ReplicaCollaborators, ReplicaOptions } from './feed-view';
-import { TokenTopics } from './tokens/token-topics';
+import type { ReplicaCollaborators, ReplicaOptions, StoredAnswersOptions } from './feed-view';
+import { Outage } from './stored/outage';
+import { AnswerRecorder } from './stored/recorder';
+import { StoredAnswers } from './stored/stored-answers';
+import { StoredEntries } from './stored/stored-entries';
+import { TokenTopics, type TokenOptions } from './tokens/token-topics';
 import { TopicLeases, type Lease } from './topic-leases';
 
 /** Exceeded while all topics are in use: each belongs to a request, and requests are limited. */
@@ -14,6 +18,8 @@ const TOPICS_MAX = 8_192;
 export class PartialView extends BaseView {
   readonly isPartial = true;
   readonly permits: TokenTopics | undefined;
+  readonly stored: StoredAnswers | undefined;
+  private recorder: AnswerRecorder | undefined;
   private readonly leases: TopicLeases;
   private readonly fences: FeedFences;
   private readonly idleMs: number;
@@ -37,7 +43,9 @@ export class PartialView extends BaseView {
         send: (request) => this.reader.send(request),
         subscription: (id, topic) => this.subscription({ id, topic }),
         disconnectedMs: () => this.disconnectedMs,
+        revoked: (secret) => this.recorder?.forget(secret),
       });
+    this.stored = options.stored && this.storedAnswers(options.stored, options.tokens);
   }
 
   override require(topics: readonly Topic[]): Promise<void> | undefined {
@@ -94,6 +102,7 @@ export class PartialView extends BaseView {
   }
 
   override async start(): Promise<void> {
+    if (!this.sweep) this.recorder?.start();
     await super.start();
     this.sweep ??= this.scheduleSweep();
   }
@@ -102,6 +111,7 @@ export class PartialView extends BaseView {
     this.sweep?.cancel();
     this.fences.lost();
     await super.stop();
+    await this.recorder?.stop();
   }
 
   protected override requests(): readonly FeedRequest[] {
@@ -118,6 +128,8 @@ export class PartialView extends BaseView {
     super.receive(event);
     if (event.kind !== 'progress') return;
     this.permits?.shown();
+    this.recorder?.progressed();
+    this.stored?.outage.end();
     this.countTopics();
     this.fences.progress(event, this.revision);
   }
@@ -125,7 +137,20 @@ export class PartialView extends BaseView {
   protected override lose(): void {
     super.lose();
     this.permits?.lost();
+    this.recorder?.lost();
     this.fences.lost();
+  }
+
+  private storedAnswers(options: StoredAnswersOptions, tokens: TokenOptions | undefined): StoredAnswers {
+    const { replica, permits } = this;
+    const { clock, logger } = this.collaborators;
+    const { servers, ageMsMax, allowsUnknown } = options;
+    const entries = new StoredEntries(options, { clock, logger });
+    const use = (topic: Topic): void => void this.leases.use(topic);
+    const recorder = (this.recorder = new AnswerRecorder(entries, options, { replica, permits, use, clock, logger }));
+    const outage = new Outage(this, servers, clock, () => this.reader.send({ kind: 'await', revision: this.awaited }));
+    const downPolicy = tokens && { offlineMs: tokens.offlineMs, allowsUnknown };
+    return new StoredAnswers({ entries, recorder, outage, clock, ageMsMax, downPolicy });
   }
 
   private subscription({ id, topic }: Pick<Lease, 'id' | 'topic'>): FeedRequest & { kind: 'subscribe' } {

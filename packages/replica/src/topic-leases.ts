@@ -5,6 +5,8 @@ import { decodedName } from '@tribune/tenancy';
 
 export class ReplicaError extends CodedError<{ code: 'REPLICA_UNREACHABLE' } | { code: 'REPLICA_STOPPED' }> {}
 
+export const noServer = (): ReplicaError => new ReplicaError({ code: 'REPLICA_UNREACHABLE' }, 'no server is known');
+
 /** One topic in use. */
 export interface Lease {
   readonly id: number;

@@ -26,6 +26,7 @@ export const SUITES = {
   'ui-chromium': ui('chromium'),
   'ui-firefox': ui('firefox'),
   sim: { command: script('sim', '--seeds', '100'), needs: [] },
+  drills: { command: script('sim', 'drills', '--seeds', '10'), needs: [] },
   clients: { command: script('test:clients'), needs: [] },
   mesh: { command: script('test:mesh'), needs: [envoy] },
   upgrade: { command: script('test:upgrade'), needs: [gitHistory] },

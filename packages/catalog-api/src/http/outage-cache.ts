@@ -3,7 +3,7 @@ import { chain, keyOf } from '@tribune/pipeline';
 import { BoundedMap, ownedBuffer, type Clock } from '@tribune/platform';
 import type { Permit, Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { cacheSeconds } from './cache-control';
+import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
 
@@ -54,7 +54,6 @@ export class OutageCache {
     const entry = this.entries.get(key);
     if (!entry?.permit.isCurrent || Number(call.query.get('index')) > 0) return undefined;
     const ageS = (this.clock.monotonicMs() - entry.receivedMs) / 1000;
-    const limitS = Math.max(cacheSeconds(call, 'max-age') ?? Infinity, cacheSeconds(call, 'stale-if-error') ?? 0);
-    return ageS <= limitS ? { answer: entry.answer, ageS: Math.floor(ageS) } : undefined;
+    return ageS <= acceptedAgeS(call) ? { answer: entry.answer, ageS: Math.floor(ageS) } : undefined;
   }
 }

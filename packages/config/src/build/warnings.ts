@@ -18,6 +18,10 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
     warnings.push(
       `Datacenter : ${JSON.stringify(datacenter)} will not be PKI X.509 compatible due to invalid characters. Valid characters include lowercase alphanumeric characters with dashes in between.`,
     );
+  if (given.stored_answers.services.length > 0 && (given.server || !given.stored_answers.enabled))
+    warnings.push(
+      'stored_answers.services has no effect: only client agents with stored_answers.enabled store answers',
+    );
   return [...warnings, ...bootstrapWarnings(given)];
 }
 

@@ -78,6 +78,11 @@ export const discoveryTopics: readonly Topic[] = [
       'dns_config.soa.refresh': "The SOA record's refresh interval, in seconds.",
       'dns_config.soa.retry': 'Its retry interval, in seconds.',
       'dns_config.soa.expire': 'Its expiry time, in seconds.',
+      'stored_answers.enabled':
+        'A client agent stores the discovery answers that it has used, and [serves them while no server responds](../concepts/dns.md#during-an-outage).',
+      'stored_answers.max_age': 'How long after a server last confirmed it a stored answer is served.',
+      'stored_answers.services':
+        'Services to store even if nobody has asked for them, as `web` or `NAMESPACE/web`. The DNS token must be able to read them.',
     },
   },
   {

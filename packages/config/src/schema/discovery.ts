@@ -1,9 +1,22 @@
+import { tenantNameProblem } from '@tribune/tenancy';
 import { bool, choice, duration, int, object, objects, text, textMap, texts } from './kinds';
 import { group, ignored } from './field';
 import { networks } from './network';
 
 const LOCAL_COPY = 'DNS always responds from the local replica of the catalog';
 const UINT32_MAX = 4294967295;
+
+/** Splits an entry of `stored_answers.services`, which is `SERVICE` or `NAMESPACE/SERVICE`. */
+export function storedServiceOf(text: string): { readonly namespace: string | undefined; readonly name: string } {
+  const slash = text.indexOf('/');
+  return { namespace: slash < 0 ? undefined : text.slice(0, slash), name: text.slice(slash + 1) };
+}
+
+function storedServiceProblem(text: string): string | undefined {
+  const { namespace, name } = storedServiceOf(text);
+  const isValid = /^[^\p{Cc}*]+$/u.test(name) && (namespace === undefined || !tenantNameProblem(namespace));
+  return isValid ? undefined : `expected SERVICE or NAMESPACE/SERVICE, got ${JSON.stringify(text)}`;
+}
 
 /** What is registered, how it is checked, and how DNS answers. */
 export const discoveryFields = {
@@ -60,5 +73,10 @@ export const discoveryFields = {
     use_cache: ignored(bool(false), LOCAL_COPY),
     cache_max_age: ignored(duration('0s'), LOCAL_COPY),
     prefer_namespace: bool(false),
+  }),
+  stored_answers: group({
+    enabled: bool(true),
+    max_age: duration('24h', '1s'),
+    services: texts({}, storedServiceProblem),
   }),
 };

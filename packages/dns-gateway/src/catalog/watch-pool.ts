@@ -27,7 +27,7 @@ const EMPTY_WATCHES_MAX = 64;
 /** While so many watches wait for their first snapshot, queries for other names wait without one. */
 const OPENING_MAX = 256;
 
-/** After the token was rejected for a name, its queries fail for this time without a request to the catalog. */
+/** After the token was rejected for a name, or the agent had no answer, its queries fail for this time without a request to the catalog. */
 const DENIED_MS = 1000;
 
 const SERVICE_NAMES = 'services';
@@ -116,8 +116,8 @@ export class WatchPool {
       // Short-lived services would otherwise fill the pool, and each watch holds a subscription at a server.
       if (isShortLived(items)) this.limitEmpty(name);
     };
-    const items: WatchedItems<Item, Key> = new WatchedItems(description, received, (reason) =>
-      this.deny(items, reason),
+    const items: WatchedItems<Item, Key> = new WatchedItems(description, received, (...why) =>
+      this.deny(items, ...why),
     );
     this.watches.set(name, items as unknown as AnyItems);
     this.closeUnlessOpened(name, EMPTY_WATCH_MS);
@@ -127,8 +127,8 @@ export class WatchPool {
     return items;
   }
 
-  private deny<Item, Key>(items: WatchedItems<Item, Key>, reason: string): void {
-    this.token.rejected(reason);
+  private deny<Item, Key>(items: WatchedItems<Item, Key>, reason: string, isRejected: boolean): void {
+    if (isRejected) this.token.rejected(reason);
     this.denied.add(items);
     items.stop();
     // The queries that wait for the snapshot fail now.

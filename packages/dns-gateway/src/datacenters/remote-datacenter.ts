@@ -1,5 +1,12 @@
 import type { CheckServiceNode } from '@tribune/model';
-import { ApiError, type CatalogApi, type InstancesQuery, type Watch, type WatchCollaborators } from '@tribune/protocol';
+import {
+  ApiError,
+  isFinal,
+  type CatalogApi,
+  type InstancesQuery,
+  type Watch,
+  type WatchCollaborators,
+} from '@tribune/protocol';
 import { decodedName } from '@tribune/tenancy';
 import { outcomeOf, type QueryOutcome } from '../resolvers/query/outcome';
 import { CatalogFetch, type FetchLookup } from '../cache/catalog-fetch';
@@ -133,9 +140,9 @@ export class RemoteDatacenter implements DatacenterData {
     }
   }
 
-  /** A refusal is an answer, too. */
+  /** A refusal is an answer, too. So is that the agent has none stored, which it may have for other names. */
   private noticed(error: unknown): unknown {
-    if (error instanceof ApiError && !UNREACHED.has(error.code)) this.contact.heard();
+    if (isFinal(error) || (error instanceof ApiError && !UNREACHED.has(error.code))) this.contact.heard();
     else this.contact.expect();
     return error;
   }

@@ -18,6 +18,8 @@ export class ServerList {
   private readonly order: ServerRotation;
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
+  /** When each live server has joined, on the monotonic clock. */
+  private readonly joinedMs = new Map<string, number>();
   private readonly agents = new Set<string>();
   private readonly consulServers = new Set<string>();
   private readonly listeners = new Set<() => void>();
@@ -38,6 +40,12 @@ export class ServerList {
   /** Empty while none is known. */
   addresses(): readonly string[] {
     return this.order.addresses;
+  }
+
+  /** How long ago a live server has last joined, or undefined if none is alive. */
+  get joinedMsAgo(): number | undefined {
+    if (this.joinedMs.size === 0) return undefined;
+    return this.collaborators.clock.monotonicMs() - Math.max(...this.joinedMs.values());
   }
 
   /** The number of live agents in the datacenter, servers included. */
@@ -103,6 +111,7 @@ export class ServerList {
   private update(event: Exclude<MembershipEvent, { readonly kind: 'userEvent' }>): void {
     if (event.kind === 'snapshot') {
       this.order.clear();
+      this.joinedMs.clear();
       this.controlled.clear();
       this.agents.clear();
       this.consulServers.clear();
@@ -125,12 +134,15 @@ export class ServerList {
     }
     this.consulServers.delete(member.name);
     this.order.put(member.name, server.rpcAddress, member.status === 'alive');
+    if (member.status !== 'alive') this.joinedMs.delete(member.name);
+    else if (!this.joinedMs.has(member.name)) this.joinedMs.set(member.name, this.collaborators.clock.monotonicMs());
     if (member.tags.acls === '1') this.controlled.add(member.name);
     else this.controlled.delete(member.name);
   }
 
   private remove(name: string): void {
     this.order.delete(name);
+    this.joinedMs.delete(name);
     this.controlled.delete(name);
     this.consulServers.delete(name);
   }

@@ -18,7 +18,7 @@ import type {
   RelayOptions,
   StateApi,
 } from '@tribune/protocol';
-import type { Permits, TenancySwitch } from '@tribune/replica';
+import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
@@ -107,6 +107,8 @@ export interface ClientPlane extends DataPlane {
   readonly asksServers?: () => boolean;
   /** What this agent may answer in their place. */
   readonly permits?: Permits | undefined;
+  /** What this agent answers while none of them responds. */
+  readonly stored?: StoredAnswers | undefined;
   readonly remote?: RemoteCatalogs;
   /** The way to the servers of other datacenters. @default their addresses */
   readonly gateways?: GatewayRoutes | undefined;

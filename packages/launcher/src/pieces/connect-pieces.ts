@@ -54,6 +54,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
         catalogFor: (token) => catalog.dnsCatalogFor?.(token) ?? catalog.api().catalogFor(token),
         followAnswers,
         tenancy: state.data.tenancy,
+        stored: state.clients.stored,
       })
     : elsewhere().dnsGatewayElsewhere(input);
   const catalog: CatalogPiece = isHere('catalog-api')

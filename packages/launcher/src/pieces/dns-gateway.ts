@@ -7,8 +7,9 @@ import {
   type DnsApi,
   type PublicClient,
 } from '@tribune/protocol';
-import type { TenancySwitch } from '@tribune/replica';
+import type { StoredAnswers, TenancySwitch } from '@tribune/replica';
 import { catalogForDns } from '../access/dns-catalog';
+import { storedCatalog } from '../access/stored-catalog';
 import type { CompositionInput } from '../composition/composition';
 import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
 import { InlineComponent } from '../components/component';
@@ -22,12 +23,13 @@ export interface DnsNeeds {
   /** Calls its argument when others answer than before. */
   readonly followAnswers?: (again: () => void) => void;
   readonly tenancy?: TenancySwitch | undefined;
+  readonly stored?: StoredAnswers | undefined;
 }
 
 /** DNS. Needs the public API. Provides `DnsApi`, for queries that come by gRPC. */
 export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
-  { api, catalogFor, followAnswers, tenancy }: DnsNeeds,
+  { api, catalogFor, followAnswers, tenancy, stored }: DnsNeeds,
 ): DnsPiece {
   let current = config;
   let gateway: DnsGateway | undefined;
@@ -40,8 +42,13 @@ export function dnsGatewayPiece(
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
         tenancy: tenancy ?? probed,
-        catalog: catalogForDns(catalogFor, tokens, followAnswers),
-        catalogFor: (token) => api().catalogFor(() => token),
+        catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored), tokens, followAnswers),
+        catalogFor: (token) =>
+          storedCatalog(
+            api().catalogFor(() => token),
+            () => token,
+            stored,
+          ),
       })),
     (one) => one.readiness(),
   );

@@ -1,4 +1,4 @@
-import { ReplicaError } from '@tribune/replica';
+import { noServer } from '@tribune/replica';
 import type { DataPlane } from '../composition/composition';
 
 /**
@@ -37,5 +37,3 @@ const membersOf = (object: object | null): string[] =>
   object === null || object === Object.prototype
     ? []
     : [...Object.getOwnPropertyNames(object), ...membersOf(Object.getPrototypeOf(object) as object | null)];
-
-const noServer = (): ReplicaError => new ReplicaError({ code: 'REPLICA_UNREACHABLE' }, 'no server is known');

@@ -3,6 +3,8 @@ import { connectAuthority, connectJournal, connectState, FeedServer, type Member
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
+import { dnsTokenOf } from '../composition/agent-token-store';
+import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';
 import { withClientStats } from './client-stats';
 import { failWithoutServers } from './known-servers';
@@ -40,8 +42,18 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
   const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };
+  // Servers that leave are forgotten, but the replica keeps the rows that they have sent.
+  let hasMetAcls = false;
+  servers.followAccessControl(() => (hasMetAcls = true));
+  const storing = storedAnswersOptionsOf(config, identity);
+  const stored = storing && {
+    ...storing,
+    servers,
+    tokens: () => [dnsTokenOf(tokens), tokens.secretOf('default')] as const,
+    isUnchecked: () => !isEnabled && hasMetAcls,
+  };
   const view = createReplica(
-    { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined },
+    { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined, stored },
     { ...ports, state: feed, agentCount },
   );
   const link: Startable = {
@@ -72,7 +84,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       ),
     ],
     data,
-    clients: { ...forUsers, ...answers, permits: view.permits, discovery: proxies.relay },
+    clients: { ...forUsers, ...answers, permits: view.permits, stored: view.stored, discovery: proxies.relay },
     followAnswers: (again) => servers.followAccessControl(again),
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {

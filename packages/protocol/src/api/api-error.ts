@@ -12,14 +12,20 @@ export type ApiErrorDetail =
   | { readonly code: 'UNAUTHENTICATED' }
   /** The token does not have the permission. */
   | { readonly code: 'PERMISSION_DENIED' }
-  /** No leader, or the server cannot be reached. It was not executed and can be repeated. */
-  | { readonly code: 'UNAVAILABLE' }
+  /**
+   * No leader, or the server cannot be reached. It was not executed and can be repeated. With `isFinal`, the agent knows
+   * that waiting does not help, and that what it has sent before must no longer be used.
+   */
+  | { readonly code: 'UNAVAILABLE'; readonly isFinal?: boolean }
   /** Refused because of load. It was not executed and can be repeated later. */
   | { readonly code: 'RESOURCE_EXHAUSTED' }
   /** Unknown whether the write was executed. */
   | { readonly code: 'UNKNOWN' };
 
 export class ApiError extends CodedError<ApiErrorDetail> {}
+
+export const isFinal = (error: unknown): boolean =>
+  error instanceof ApiError && error.detail.code === 'UNAVAILABLE' && error.detail.isFinal === true;
 
 export const invalidArgument = (field: string, rule: string): ApiError =>
   new ApiError({ code: 'INVALID_ARGUMENT', field }, `${field}: ${rule}`);

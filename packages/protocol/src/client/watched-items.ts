@@ -1,5 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
-import { ApiError } from '../api/api-error';
+import { ApiError, isFinal } from '../api/api-error';
 import type { InstanceKey, Watch, WatchedInstances, WatchEvent, WatchOptions } from '../api/catalog';
 import type { CheckServiceNode } from '@tribune/model';
 import { DEFAULT_TENANT, qualify, readable } from '@tribune/tenancy';
@@ -17,8 +17,11 @@ export interface WatchHandler<Item, Key> {
   apply(event: WatchEvent<Item, Key>): void;
   /** The stream failed; the items are kept. */
   disconnected?(): void;
-  /** The token was rejected, so the items must no longer be used. The next event is a snapshot. @default as `disconnected` */
-  readonly denied?: ((reason: string) => void) | undefined;
+  /**
+   * The items must no longer be used, because the token was rejected or the agent has no answer. The next event is a snapshot.
+   * @default as `disconnected`
+   */
+  readonly denied?: ((reason: string, isRejected: boolean) => void) | undefined;
 }
 
 /** Without a reason, each abort would create an exception with a stack trace. */
@@ -51,10 +54,10 @@ export async function keepWatching<Item, Key>(
     } catch (thrown) {
       if (signal.aborted) return;
       logger.debug('catalog watch failed', { watch: readable(handler.name), ...from, error: messageOf(thrown) });
-      if (!handler.denied || !isRejection(thrown)) handler.disconnected?.();
-      else if (backoffMs >= DENIED_BACKOFF_MS) {
+      if (!handler.denied || !(isRejection(thrown) || isFinal(thrown))) handler.disconnected?.();
+      else if (isFinal(thrown) || backoffMs >= DENIED_BACKOFF_MS) {
         from = {};
-        handler.denied(messageOf(thrown));
+        handler.denied(messageOf(thrown), isRejection(thrown));
       }
     }
     if (signal.aborted) return;
@@ -122,7 +125,7 @@ export class WatchedItems<Item, Key> implements WatchHandler<Item, Key> {
   constructor(
     private readonly description: ItemsDescription<Item, Key>,
     private readonly changed: () => void,
-    readonly denied?: (reason: string) => void,
+    readonly denied?: (reason: string, isRejected: boolean) => void,
   ) {}
 
   get name(): string {

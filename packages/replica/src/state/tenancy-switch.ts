@@ -16,6 +16,8 @@ export interface TenancySwitchCollaborators {
   readonly clock: Clock;
   /** @default nothing is kept */
   readonly memory?: SwitchMemory | undefined;
+  /** Only a client agent has one. */
+  readonly outage?: { readonly isCertain: boolean } | undefined;
   /** An agent in an admin partition cannot work without tenants, so it need not ask. @default false */
   readonly isAlwaysOn?: boolean;
   /** The configuration asks for tenants, so the first leader is about to turn the switch on. @default false */
@@ -69,8 +71,10 @@ export class TenancySwitch implements Tenancy, Startable {
 
   /** Waits until {@link hasTenants} reflects every acknowledged write, or gives up if no leader answers in time. Never rejects. */
   async confirm(): Promise<void> {
-    const waiting = new AbortController();
     const { clock, isExpected } = this.collaborators;
+    // Stale reads would each wait during an outage.
+    if (this.collaborators.outage?.isCertain) return;
+    const waiting = new AbortController();
     const confirmed = isExpected ? this.enabled(waiting.signal) : this.catchUp();
     await Promise.race([confirmed, sleep(clock, CONFIRM_MS, waiting.signal)]);
     waiting.abort();

@@ -52,6 +52,8 @@ export interface TokenFeed {
   /** The request for a topic, with the position from which it can be resumed. */
   subscription(id: number, topic: Topic): FeedRequest & { kind: 'subscribe' };
   disconnectedMs(): number;
+  /** The server does not know this token, or gives it other permissions than before. */
+  revoked?(secret: string): void;
 }
 
 /** The limit for tokens and their topics together. */
@@ -67,6 +69,9 @@ const CACHED_KEEP_MS = 3_600_000;
 const REFUSED_MS = 30_000;
 /** The agent's own subscriptions have the lower ids. */
 const FIRST_ID = 2 ** 31;
+
+/** Returns whether a subscription is for a client's token, and so has all rows of its topic. */
+export const isOfToken = (id: number): boolean => id >= FIRST_ID;
 
 type Lease = TokenLease | TopicLease;
 
@@ -114,6 +119,16 @@ export class TokenTopics implements Permits {
     if (!this.areServed || this.size < LEASES_MAX / 2) return false;
     const token = this.tokens.get(secret);
     return !(topic ? token?.topics.has(topicKey(topic)) : token);
+  }
+
+  /** Returns the encoded permissions of a token that is followed. */
+  termsOf(secret: string): string | undefined {
+    return this.tokens.get(secret)?.granted?.text;
+  }
+
+  /** Lists the secrets and the encoded permissions of all such tokens. */
+  *granted(): Generator<readonly [string, string]> {
+    for (const { secret, granted } of this.tokens.values()) if (granted) yield [secret, granted.text];
   }
 
   /** Must be called before the replica gets the event. */
@@ -229,7 +244,7 @@ export class TokenTopics implements Permits {
 
   private grant(lease: TokenLease, text: string): void {
     // The token may have changed while this agent changed servers.
-    if (lease.granted) return lease.granted.text === text ? undefined : this.end(lease);
+    if (lease.granted) return lease.granted.text === text ? undefined : this.refuse(lease);
     try {
       lease.granted = { ...decodeTerms(text), text };
     } catch {
@@ -242,6 +257,7 @@ export class TokenTopics implements Permits {
   /** A token that has changed is asked for again at once. */
   private refuse(lease: Lease): void {
     const isTopic = lease instanceof TopicLease;
+    if (!isTopic) this.feed.revoked?.(lease.secret);
     if (isTopic || lease.stage === 'asked') {
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
       this.refused.set(key, this.feed.clock.monotonicMs() + REFUSED_MS);

@@ -74,10 +74,10 @@ export class SimAgent implements Agent {
     return this.process.lastLines.some((line) => pattern.test(line));
   }
 
-  /** Sends SIGTERM, and waits for the end. */
-  async stop(): Promise<void> {
+  /** Sends a signal, and waits for the end. */
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     this.isStopping = true;
-    this.process.signal('SIGTERM');
+    this.process.signal(signal);
     if (this.process.isAlive) await new Promise((resolve) => this.exited.addEventListener('abort', resolve));
   }
 

@@ -15,6 +15,8 @@ export interface Request {
   readonly method?: string;
   /** What follows `/v1`. */
   readonly path: string;
+  /** The path is the whole one, such as `/readyz`. @default false */
+  readonly isOutsideApi?: boolean;
   readonly token: string;
   /** An object is sent as JSON, unless it is a `Buffer`. */
   readonly body?: string | object;
@@ -61,7 +63,12 @@ export class Clients {
 
   http(agent: Agent, request: Request): Promise<Response> {
     const { method = 'GET', path, token, body, received, signal } = request;
-    const target = { host: agent.address, port: agent.ports.http, method, path: `/v1${path}` };
+    const target = {
+      host: agent.address,
+      port: agent.ports.http,
+      method,
+      path: request.isOutsideApi ? path : `/v1${path}`,
+    };
     const sent = this.own
       .require<typeof Http>('node:http')
       .request({ ...target, headers: { 'X-Consul-Token': token } });

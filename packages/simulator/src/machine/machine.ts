@@ -10,6 +10,8 @@ const EPOCH_MS = Date.UTC(2030, 0, 1);
 export class Machine {
   disk: Disk;
   isOn = true;
+  /** When it last got power, on the timeline. */
+  bootedMs = 0;
   private wallOffsetMs = 0;
   private suspendedMs = 0;
   private readonly processes = new Set<SimProcess>();
@@ -34,6 +36,7 @@ export class Machine {
   }
 
   spawn(): SimProcess {
+    if (!this.isOn) this.bootedMs = this.timeline.nowMs;
     this.isOn = true;
     const spawned = new SimProcess(this);
     this.processes.add(spawned);

@@ -88,11 +88,12 @@ function osOf({ machine }: SimProcess): object {
   const eth0 = [{ address, family: 'IPv4', internal: false, netmask: '255.0.0.0', cidr: `${address}/8`, mac: '' }];
   const facts = {
     ...{ hostname: name, platform: 'linux', arch: 'x64', release: '6.0.0', tmpdir: '/tmp', homedir: '/tmp' },
-    ...{ totalmem: MEMORY_BYTES, freemem: MEMORY_BYTES / 2, availableParallelism: 1, cpus: [], uptime: 0 },
+    ...{ totalmem: MEMORY_BYTES, freemem: MEMORY_BYTES / 2, availableParallelism: 1, cpus: [] },
     networkInterfaces: { eth0 },
   };
   return only('os', {
     constants,
+    uptime: () => (machine.timeline.nowMs - machine.bootedMs) / 1000,
     ...Object.fromEntries(Object.entries(facts).map(([key, fact]) => [key, () => fact])),
   });
 }

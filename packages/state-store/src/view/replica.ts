@@ -6,6 +6,7 @@ import { Tables } from '../tables/tables';
 import { Coverage, erase, store } from './coverage';
 import type { Delta } from './delta';
 import { LiveView } from './live-view';
+import { topicKey } from './topics';
 
 type SnapshotEvent = Extract<FeedEvent, { readonly kind: 'snapshot' }>;
 
@@ -16,6 +17,8 @@ interface Subscription {
   stage: 'waiting' | 'filling' | 'filled' | 'live';
   /** Its rows are in the tables, at least at the view's revision: also while a new stream sends them again. */
   isShown: boolean;
+  /** It rises whenever its visible rows change (partial replicas). */
+  version: number;
   /** Changes since the last progress event; the rows of a snapshot come first. */
   pending: Delta[];
   /** The snapshot of a full replica, collected beside the current tables. */
@@ -41,6 +44,8 @@ export class Replica {
   private readonly received = new Set<Subscription>();
   /** The visible subscriptions that wait for their rows from a new stream. */
   private readonly incomplete = new Set<Subscription>();
+  /** The number of visible subscriptions of each topic (partial replicas). */
+  private readonly shownCounts = new Map<string, number>();
   /** The server sent a snapshot of a revision below the view's. */
   private goesBack = false;
 
@@ -64,6 +69,7 @@ export class Replica {
       topic,
       stage: 'waiting',
       isShown: false,
+      version: 0,
       pending: [],
       staging: this.tables,
       held: new Set(),
@@ -74,6 +80,7 @@ export class Replica {
   unsubscribe(id: number): void {
     const subscription = this.subscriptions.get(id);
     if (!subscription || !this.subscriptions.delete(id)) return;
+    if (subscription.isShown) this.countShown(subscription, -1);
     this.received.delete(subscription);
     this.incomplete.delete(subscription);
     const changes: Delta[] = [];
@@ -84,6 +91,16 @@ export class Replica {
   /** The topic's rows are in the tables at `revision`. */
   isReady(id: number): boolean {
     return this.subscriptions.get(id)?.isShown === true;
+  }
+
+  /** Lists the subscriptions whose rows are in the tables. */
+  *shownTopics(): Generator<{ readonly id: number; readonly topic: Topic; readonly version: number }> {
+    for (const [id, { topic, isShown, version }] of this.subscriptions) if (isShown) yield { id, topic, version };
+  }
+
+  /** Returns whether some subscription has brought the rows of this topic. */
+  shows(topic: Topic): boolean {
+    return this.shownCounts.has(topicKey(topic));
   }
 
   /** No visible topic waits for its rows from a new stream. */
@@ -170,9 +187,18 @@ export class Replica {
       this.coverage.apply(subscription.held, pending, changes);
       this.coverage.release(dropped, changes);
       subscription.stage = 'live';
+      if (!subscription.isShown) this.countShown(subscription, 1);
       subscription.isShown = true;
     } else return;
     subscription.pending = [];
+    subscription.version++;
+  }
+
+  private countShown({ topic }: Subscription, step: 1 | -1): void {
+    const key = topicKey(topic);
+    const count = (this.shownCounts.get(key) ?? 0) + step;
+    if (count > 0) this.shownCounts.set(key, count);
+    else this.shownCounts.delete(key);
   }
 
   private showFull(revision: number): void {

@@ -15,6 +15,7 @@ import type { Random } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import type { Indexed, ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import { acceptedAgeS } from '../cache-control';
 import type { Call } from '../call';
 import { tooManyQueries } from '../http-error';
 import { indexHeaders } from '../index-headers';
@@ -26,7 +27,7 @@ import { encodeContent, type Evaluated } from './content';
 import type { Parking } from './parking';
 import type { Evaluate } from './read-access';
 import { replyOf, type Family } from './read-replies';
-import type { SharedQuery } from './response-cache';
+import { responseOf, type SharedQuery } from './response-cache';
 
 /** How a handler describes a read whose response is cached. */
 export interface ReadSpec extends Omit<DirectQuery<never>, 'evaluate' | 'fromKey' | 'tenant' | 'yieldsRoom'> {
@@ -84,6 +85,10 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   get waitMs(): number {
     const { defaultQueryTimeMs, maxQueryTimeMs } = this.parts.options;
     return this.options.waitMs <= 0 ? defaultQueryTimeMs : Math.min(this.options.waitMs, maxQueryTimeMs);
+  }
+
+  get storedAgeMsMax(): number {
+    return Math.min(this.options.maxStaleMs, acceptedAgeS(this.call) * 1000);
   }
 
   get isAbandoned(): boolean {
@@ -151,6 +156,19 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   respond(response: CachedResponse, read: GrantedRead): Reply {
     const ageMs = read.options.cached ? this.parts.disconnectedMs() : 0;
     return replyOf(response, read, this.call.route, this.spec, ageMs);
+  }
+
+  async evaluateStored(tables: ReadTables, read: GrantedRead): Promise<{ index: number; response: Reply }> {
+    const { call, spec, parts } = this;
+    const evaluated = evaluator(spec.evaluate, rowsFor(read), read.grant)(tables);
+    const encoded = await encodeContent(
+      evaluated.content,
+      call.layout,
+      new QueryRun(parts.resources, () => !call.isOver),
+    );
+    const asHit = { ...read, options: { ...read.options, isLocal: true } };
+    const response = replyOf(responseOf(evaluated, encoded), asHit, call.route, spec, read.freshness.lastContactMs);
+    return { index: evaluated.index, response };
   }
 
   private shared(key: string, read: GrantedRead): SharedQuery {

@@ -217,7 +217,7 @@ export class ResponseCache {
 
 const always = (): boolean => true;
 
-function responseOf(evaluated: Evaluated, encoded: Encoded): CachedResponse {
+export function responseOf(evaluated: Evaluated, encoded: Encoded): CachedResponse {
   const headers = evaluated.headers ? [...encoded.headers, ...evaluated.headers] : encoded.headers;
   return new CachedResponse(evaluated.index, encoded.status, headers, encoded.body, evaluated.isFiltered?.());
 }

@@ -1,0 +1,131 @@
+import { createHash } from 'node:crypto';
+import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
+
+/** The file that outlasts the process. */
+export interface EntryFile {
+  readonly path: string;
+  /** Resolves with undefined if there is no file. */
+  read(): Promise<string | undefined>;
+  /** Replaces the whole content in one step. */
+  write(text: string): Promise<void>;
+}
+
+export interface StoredEntry {
+  readonly text: string;
+  /** When the agent first stored this key, on the wall clock. */
+  readonly sinceMs: number;
+  /** When a server last confirmed the text, on the wall clock. */
+  readonly confirmedMs: number;
+}
+
+export interface EntryOptions {
+  readonly file: EntryFile;
+  /** It names the settings under which the entries are valid. A file that was written under others is ignored. */
+  readonly scope: string;
+  readonly ageMsMax: number;
+}
+
+const VERSION = 1;
+const ENTRIES_MAX = 16_384;
+const BYTES_MAX = 16 << 20;
+const ENTRY_BYTES_MAX = 4 << 20;
+/** Changes cost the disk at most this many bytes per millisecond on average. */
+const WRITE_RATE = 32;
+/** Without changes, the times of confirmation are written this often, unless the age limit asks for more. */
+const REFRESH_MS = 300_000;
+/** A clock that was set back by more than this makes the age of an entry unknown. */
+const SKEW_MS = 60_000;
+
+const digest = (text: string): string => createHash('sha256').update(text).digest('base64url');
+
+/** Tokens are stored under the hashes of their secrets. */
+export const tokenKey = (secret: string): string => `token/${digest(secret)}`;
+/** A response belongs to its token for as long as that has the same permissions. */
+export const responseKey = (secret: string, terms: string, request: string): string =>
+  `response/${digest(JSON.stringify([secret, terms, request]))}`;
+
+/** Texts with an age limit, in memory and in a file. The file's first line is the checksum of the rest. */
+export class StoredEntries {
+  private readonly entries = new BoundedMap<string, StoredEntry>({ sizeMax: ENTRIES_MAX, weightMax: BYTES_MAX });
+  private unwritten: 'nothing' | 'times' | 'texts' = 'nothing';
+  private writtenMs = -Infinity;
+  private hasFailed = false;
+
+  constructor(
+    private readonly options: EntryOptions,
+    private readonly ports: { readonly clock: Clock; readonly logger: Logger },
+  ) {}
+
+  /** Returns undefined for an entry above the age limit. */
+  get(key: string): StoredEntry | undefined {
+    const entry = this.entries.get(key);
+    return entry && this.isValid(entry) ? entry : undefined;
+  }
+
+  /** Without a text, or with one that is too long, the key is removed. */
+  put(key: string, text: string | undefined, confirmedMs: number): void {
+    if (text === undefined || text.length > ENTRY_BYTES_MAX) return this.delete(key);
+    const before = this.entries.get(key);
+    this.entries.set(key, { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs }, key.length + text.length);
+    if (before?.text !== text) this.unwritten = 'texts';
+    else if (this.unwritten === 'nothing' && before.confirmedMs !== confirmedMs) this.unwritten = 'times';
+  }
+
+  delete(key: string): void {
+    if (this.entries.delete(key)) this.unwritten = 'texts';
+  }
+
+  /** Never rejects. */
+  async load(): Promise<void> {
+    const { file } = this.options;
+    try {
+      const text = await file.read();
+      for (const [key, entry] of text === undefined ? [] : this.decode(text))
+        this.entries.set(key, entry, key.length + entry.text.length);
+    } catch (error) {
+      this.ports.logger.warn('the stored answers are ignored', { file: file.path, reason: messageOf(error) });
+      this.unwritten = 'texts';
+    }
+  }
+
+  /** Writes what has changed: at once if it is urgent, or else when the last write is long enough ago. Never rejects. */
+  async save(isUrgent: boolean): Promise<void> {
+    const { file, scope, ageMsMax } = this.options;
+    const { clock, logger } = this.ports;
+    for (const [key, entry] of this.entries) if (!this.isValid(entry)) this.delete(key);
+    const pauseMs = this.unwritten === 'texts' ? this.entries.weight / WRITE_RATE : Math.min(REFRESH_MS, ageMsMax / 4);
+    if (this.unwritten === 'nothing' || (!isUrgent && clock.monotonicMs() < this.writtenMs + pauseMs)) return;
+    this.unwritten = 'nothing';
+    this.writtenMs = clock.monotonicMs();
+    // The order of the file is that of eviction.
+    const entries = [...this.entries].sort(([, a], [, b]) => a.confirmedMs - b.confirmedMs);
+    const content = JSON.stringify({ version: VERSION, scope, entries });
+    try {
+      await file.write(`${digest(content)}\n${content}`);
+      this.hasFailed = false;
+    } catch (error) {
+      if (!this.hasFailed) logger.warn('cannot store answers', { file: file.path, reason: messageOf(error) });
+      this.hasFailed = true;
+      this.unwritten = 'texts';
+    }
+  }
+
+  private isValid({ confirmedMs }: StoredEntry): boolean {
+    const ageMs = this.ports.clock.wallMs() - confirmedMs;
+    return ageMs > -SKEW_MS && ageMs < this.options.ageMsMax;
+  }
+
+  private decode(text: string): readonly (readonly [string, StoredEntry])[] {
+    const end = text.indexOf('\n');
+    const content = text.slice(end + 1);
+    if (text.slice(0, end) !== digest(content)) throw new Error('the file is damaged');
+    const { version, scope, entries } = JSON.parse(content) as {
+      readonly version: number;
+      readonly scope: string;
+      readonly entries: readonly (readonly [string, StoredEntry])[];
+    };
+    if (version !== VERSION) throw new Error('another version of Tribune has written the file');
+    if (scope !== this.options.scope) throw new Error('the datacenter, the partition or the ACL settings have changed');
+    return entries;
+  }
+}

@@ -1,0 +1,46 @@
+import { deepStrictEqual, equal, match, ok } from 'node:assert';
+import type { SimAgent } from '../agent';
+import { DAY_MS, type Drill } from './drill';
+
+/** `advertise_addr_ipv6` only tags an IPv4 agent, whose node stays healthy. */
+export const taggedAddress: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true, settings: { advertise_addr_ipv6: 'fd00::7' } },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    await cluster.timeline.sleep(15_000);
+    deepStrictEqual(await cluster.json(server, 'GET /health/state/critical'), []);
+    deepStrictEqual((await cluster.clients.resolve(server, `${agent.name}.node.consul`)).addresses, [agent.address]);
+    match((await cluster.ask(server, `GET /catalog/node/${agent.name}`)).text, /"lan_ipv6": ?"fd00::7"/);
+  },
+};
+
+/** The only server starts with its data after more than a week. */
+export const loneServer: Drill = {
+  cluster: { servers: 1, clientAgents: 0, isBare: true },
+  async run(cluster) {
+    const { timeline, applications } = cluster;
+    const server = cluster.servers[0]!;
+    await cluster.json(server, 'PUT /kv/kept', 'value');
+    await server.stop();
+    await applications.machine.suspend(timeline.between(8, 100) * DAY_MS);
+    server.start();
+    equal((await cluster.insist({ path: '/kv/kept?raw', token: '' })).text, 'value');
+  },
+};
+
+/** When all servers are rebuilt, what a client agent still gossips about the former ones costs none of them its vote. */
+export const oldGossip: Drill = {
+  cluster: { isBare: true },
+  async run(cluster) {
+    const { timeline, servers } = cluster;
+    await timeline.sleep(5_000);
+    for (const { machine } of servers) machine.replaceDisk();
+    await timeline.sleep(timeline.between(10, 2_000));
+    for (const server of servers) server.start();
+    await cluster.leader();
+    for (const endMs = timeline.nowMs + 12_000; timeline.nowMs < endMs; await timeline.sleep(100)) {
+      const { status, text } = await cluster.ask(timeline.pick(servers), 'GET /operator/raft/configuration');
+      ok(status !== 200 || text.match(/"Voter": ?true/g)?.length === servers.length, `the voters are ${text}`);
+    }
+  },
+};

@@ -1,0 +1,191 @@
+import { deepStrictEqual, equal, match, ok } from 'node:assert';
+import type { SimAgent } from '../agent';
+import type { Cluster } from '../cluster';
+import { applicationToken, accessorOf } from '../provision';
+import { agentTokenOf, DATA_DIR, NAMESPACE, secretOf, TOKENS } from '../settings';
+import { filesOf, restartWith, timed, type Drill } from './drill';
+
+const FILE = `${DATA_DIR}/stored-answers`;
+const ADDRESS = '10.1.0.1';
+const AT_ONCE_MS = 100;
+const [EXPIRING, DELETED, NARROW] = [secretOf(20), secretOf(21), secretOf(22)];
+
+async function register(cluster: Cluster, names: readonly string[], Namespace?: string): Promise<void> {
+  for (const Service of names) {
+    const body = { Node: 'elsewhere', Address: ADDRESS, Service: { Service, Namespace } };
+    await cluster.json(cluster.servers[0]!, 'PUT /catalog/register', body);
+  }
+}
+
+async function expectDns(cluster: Cluster, agent: SimAgent, expected: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, wanted] of Object.entries(expected)) {
+    const [{ code, addresses }, tookMs] = await timed(cluster, cluster.clients.resolve(agent, `${name}.consul`));
+    equal(addresses.join() || code, wanted, `${name} gives ${addresses.join() || code}`);
+    ok(tookMs < AT_ONCE_MS, `${name} takes ${tookMs} ms`);
+  }
+}
+
+/** `expected` is a text that the body must have, or the status of a failure. */
+async function expectHttp(cluster: Cluster, agent: SimAgent, token: string, path: string, expected: string | number) {
+  const [{ status, text }, tookMs] = await timed(cluster, cluster.clients.http(agent, { path, token }));
+  const isRight = typeof expected === 'number' ? status === expected : status === 200 && text.includes(expected);
+  ok(isRight, `${path} with token ${token.slice(-2)} gives ${status} ${text.slice(0, 200)}`);
+  ok(tookMs < AT_ONCE_MS, `${path} takes ${tookMs} ms`);
+}
+
+/** Ends all servers, and then the agent, which starts again alone. */
+async function blackOut(cluster: Cluster, agent: SimAgent): Promise<void> {
+  await cluster.timeline.sleep(cluster.timeline.between(11_000, 15_000));
+  for (const { machine } of [...cluster.servers, agent]) machine.losePower();
+  await restartWith(cluster, agent);
+  await cluster.timeline.sleep(1_500);
+}
+
+async function createTokens(cluster: Cluster): Promise<void> {
+  const create = (body: object): Promise<void> => cluster.json(cluster.servers[0]!, 'PUT /acl/token', body);
+  const Rules = 'service "local" { policy = "read" } node_prefix "" { policy = "read" }';
+  await cluster.json(cluster.servers[0]!, 'PUT /acl/policy', { Name: 'narrow', Namespace: NAMESPACE, Rules });
+  await create({ ...applicationToken(EXPIRING), ExpirationTTL: '60s' });
+  await create(applicationToken(DELETED));
+  await create({ ...applicationToken(NARROW), Policies: [{ Name: 'narrow' }] });
+}
+
+/** After its own restart without servers, a client agent serves what it has used and what is named, to the tokens that may read it. */
+export const storedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1, hasTls: true },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const { application, stranger } = TOKENS;
+    const inShop = (name: string): string => `${name}.service.${NAMESPACE}.ns`;
+    const http = (...args: [string, string, string | number]): Promise<void> => expectHttp(cluster, agent, ...args);
+    await register(cluster, ['by-dns', 'by-http', 'named', 'unused'], NAMESPACE);
+    await createTokens(cluster);
+    await cluster.json(server, 'POST /query', {
+      Name: 'nearest',
+      Service: { Service: 'unused', Namespace: NAMESPACE },
+    });
+    await restartWith(cluster, agent, { stored_answers: { services: [`${NAMESPACE}/named`, `${NAMESPACE}/typo`] } });
+    await cluster.insist({ method: 'PUT', path: '/kv/password', token: application, body: 'swordfish' }, agent);
+    for (const token of [application, EXPIRING, DELETED, stranger])
+      for (const path of ['/health/service/by-http', '/catalog/services?stale'])
+        await cluster.insist({ path, token }, agent);
+    await http(application, '/kv/password?stale&raw', 'swordfish');
+    // This token may not read the proxies of the service, so a server responds.
+    await cluster.insist({ path: '/health/service/local?stale', token: NARROW }, agent);
+    const used = { [inShop('by-dns')]: ADDRESS, 'elsewhere.node': ADDRESS, 'nearest.query': ADDRESS };
+    for (const name of Object.keys(used)) await cluster.clients.resolve(agent, `${name}.consul`);
+    await cluster.timeline.sleep(11_000);
+    ok(agent.hasPrinted(/nothing is stored for a named service.*typo.*no instances/), 'a typo is not reported');
+    await cluster.json(server, `DELETE /acl/token/${accessorOf(DELETED)}?ns=${NAMESPACE}`);
+    await blackOut(cluster, agent);
+
+    await expectDns(cluster, agent, { ...used, [inShop('by-http')]: ADDRESS, [inShop('named')]: ADDRESS });
+    await expectDns(cluster, agent, {
+      [inShop('unused')]: 'SERVFAIL',
+      'other.node': 'SERVFAIL',
+      'other.query': 'SERVFAIL',
+    });
+    for (const name of ['by-dns', 'by-http', 'named'])
+      for (const path of [`/health/service/${name}?stale&passing`, `/catalog/service/${name}?cached`])
+        await http(application, path, ADDRESS);
+    await http(NARROW, '/health/service/local?cached', server.address);
+    await http(EXPIRING, '/health/service/named?stale', ADDRESS);
+    for (const path of ['/health/service/unused?stale', '/health/service/named?max_stale=1s'])
+      await http(application, path, 500);
+    for (const token of [NARROW, stranger]) await http(token, `/health/service/named?stale&ns=${NAMESPACE}`, 500);
+    await http(application, '/catalog/services?stale', 'unused');
+    await http(stranger, `/catalog/services?stale&ns=${NAMESPACE}`, 500);
+    for (const [token, path] of [
+      [DELETED, '/health/service/named?stale'],
+      [application, '/health/service/named'],
+      [application, '/kv/password?stale'],
+    ] as const)
+      equal((await cluster.clients.http(agent, { path, token })).status, 500, `${path} is served`);
+    expectNoSecrets(agent, ['swordfish', ...Object.values(TOKENS), EXPIRING, NARROW, agentTokenOf(1)]);
+    await cluster.timeline.sleep(40_000);
+    await http(EXPIRING, '/health/service/named?stale', 403);
+
+    const { index } = await cluster.clients.http(agent, { path: '/health/service/named?stale', token: application });
+    const waiting = timed(
+      cluster,
+      cluster.clients.http(agent, { path: `/health/service/named?stale&index=${index}`, token: application }),
+    );
+    await cluster.timeline.sleep(2_000);
+    server.start();
+    const [{ status }, waitedMs] = await waiting;
+    ok(status === 200 && waitedMs > 2_000, `a blocking query gets ${status} after ${waitedMs} ms`);
+    await cluster.insist({
+      method: 'PUT',
+      path: '/catalog/deregister',
+      token: TOKENS.operator,
+      body: { Node: 'elsewhere' },
+    });
+    await cluster.timeline.sleep(2_000);
+    await expectDns(cluster, agent, { [inShop('named')]: 'NXDOMAIN', [inShop('unused')]: 'NXDOMAIN' });
+  },
+};
+
+function expectNoSecrets(agent: SimAgent, secrets: readonly string[]): void {
+  const text = filesOf(agent).readFileSync(FILE, 'utf8');
+  const decoded = text.match(/[\w+/]{16,}/g)!.map((part) => Buffer.from(part, 'base64').toString('latin1'));
+  match(decoded.join(), /by-dns/);
+  deepStrictEqual(
+    secrets.filter((secret) => [text, ...decoded].some((part) => part.includes(secret))),
+    [],
+  );
+}
+
+/** With `down_policy = "deny"`, stored answers end with `token_ttl`. */
+export const deniedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1 },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const { acl } = agent.settings as { acl: object };
+    const [name, path] = [`local.service.${NAMESPACE}.ns`, '/health/service/local?stale'];
+    await restartWith(cluster, agent, { acl: { ...acl, down_policy: 'deny' } });
+    await cluster.timeline.sleep(11_000);
+    await cluster.insist({ path, token: TOKENS.application }, agent);
+    const { addresses } = await cluster.clients.resolve(agent, `${name}.consul`);
+    server.process.kill();
+    await cluster.timeline.sleep(500);
+    await restartWith(cluster, agent);
+    await cluster.timeline.sleep(1_500);
+    equal((await cluster.clients.resolve(agent, `${name}.consul`)).addresses.length, addresses.length);
+    await expectHttp(cluster, agent, TOKENS.application, path, server.address);
+    await cluster.timeline.sleep(30_000);
+    await expectDns(cluster, agent, { [name]: 'SERVFAIL' });
+    await expectHttp(cluster, agent, TOKENS.application, path, 403);
+    await restartWith(cluster, agent, { acl: { ...acl, down_policy: 'allow' } });
+    await cluster.timeline.sleep(1_500);
+    await expectHttp(cluster, agent, secretOf(99), `${path}&ns=${NAMESPACE}`, server.address);
+  },
+};
+
+/** Without ACLs, too, answers are stored. They end at their age limit, and a damaged file is ignored with a warning. */
+export const agedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true, settings: { stored_answers: { max_age: '40s' } } },
+  async run(cluster) {
+    const agent = cluster.clientAgents[0]!;
+    const expect = async (isServed: boolean): Promise<void> => {
+      await expectDns(cluster, agent, { 'web.service': isServed ? ADDRESS : 'SERVFAIL', 'db.service': 'SERVFAIL' });
+      await expectHttp(cluster, agent, '', '/health/service/web?cached', isServed ? ADDRESS : 500);
+    };
+    await register(cluster, ['web']);
+    await expectDns(cluster, agent, { 'web.service': ADDRESS });
+    await blackOut(cluster, agent);
+    await expect(true);
+    const whole = filesOf(agent).readFileSync(FILE, 'utf8');
+    const restartOn = async (text: string): Promise<void> => {
+      filesOf(agent).writeFileSync(FILE, text);
+      await restartWith(cluster, agent);
+      await cluster.timeline.sleep(1_000);
+    };
+    await restartOn(whole.slice(0, cluster.timeline.random.integer(whole.length)));
+    ok(agent.hasPrinted(/WARN.*the stored answers are ignored.*damaged/), 'a damaged file is not reported');
+    await expect(false);
+    await restartOn(whole);
+    await expect(true);
+    await cluster.timeline.sleep(40_000);
+    await expect(false);
+  },
+};
