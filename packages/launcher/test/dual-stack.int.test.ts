@@ -39,3 +39,23 @@ describe.each(HOSTS)('an agent at 0.0.0.0, asked at %s,', (host) => {
     await expect(bound.finally(() => socket.close())).rejects.toMatchObject({ code: 'EADDRINUSE' });
   });
 });
+
+test('connect.address_family gives the mesh of an IPv4 node the addresses of IPv6', async () => {
+  const service = 'service { name = "web" port = 80 connect { sidecar_service {} } }';
+  const agent = new TestAgent(`connect { address_family = "ipv6" } ${service}`, '-dev');
+  try {
+    await agent.agent.start();
+    const [proxy] = await until(
+      () => agent.get<{ ServiceTaggedAddresses?: Record<string, object> }[]>('/v1/catalog/service/web-sidecar-proxy'),
+      ([first]) => JSON.stringify(first?.ServiceTaggedAddresses ?? '').includes('2000::'),
+    );
+    expect(proxy).toMatchObject({
+      Address: '127.0.0.1',
+      NodeMeta: { 'consul-mesh-family': 'ipv6' },
+      ServiceProxy: { LocalServiceAddress: '::1' },
+    });
+    expect(await agent.get('/v1/agent/self')).toMatchObject({ Config: { BindAddr: '::' } });
+  } finally {
+    await agent.stop();
+  }
+});

@@ -41,7 +41,7 @@ export type Place = Pick<CommonState, 'hosts' | 'locality'>;
 
 export function placeOf(instance: ServiceInstance, { catalog }: Surroundings): Place {
   const node = catalog.node(instance.node);
-  return { hosts: ownHosts(node?.address ?? ''), locality: instance.locality ?? node?.locality ?? null };
+  return { hosts: ownHosts(node), locality: instance.locality ?? node?.locality ?? null };
 }
 
 export function sharedState(registration: Registration, place: Place, surroundings: Surroundings): SharedState {

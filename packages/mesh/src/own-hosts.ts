@@ -1,4 +1,4 @@
-import { ipVersion } from '@tribune/platform';
+import { hasIpv6Mesh, type Node } from '@tribune/model';
 
 /** Addresses that stand for the machine of a proxy. As in Consul, machines with IPv6 use it everywhere. */
 export interface OwnHosts {
@@ -10,6 +10,6 @@ export interface OwnHosts {
 const IPV4: OwnHosts = { loopback: '127.0.0.1', any: '0.0.0.0' };
 const IPV6: OwnHosts = { loopback: '::1', any: '::' };
 
-export const ownHosts = (nodeAddress: string): OwnHosts => (ipVersion(nodeAddress) === 6 ? IPV6 : IPV4);
+export const ownHosts = (node: Node | undefined): OwnHosts => (node && hasIpv6Mesh(node) ? IPV6 : IPV4);
 
 export const hasIpv6 = (hosts: OwnHosts): boolean => hosts === IPV6;

@@ -1,3 +1,4 @@
+import { isIPv6 } from 'node:net';
 import { type JsonObject } from '@tribune/http-api';
 import { localName, qualifyLike, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Lease } from './lease';
@@ -143,3 +144,10 @@ export const derivedCheckId = (prefix: string, serviceId: StoredName, suffix = '
   qualifyLike(serviceId, prefix + localName(serviceId) + suffix);
 
 export const CONSUL_SERVICE_NAME = unscoped('consul');
+
+/** A node has this metadata if `connect.address_family` chooses the family of its mesh addresses. */
+export const MESH_FAMILY_META = 'consul-mesh-family';
+
+/** Returns whether the proxies of a node use IPv6 for their loopback and wildcard addresses. */
+export const hasIpv6Mesh = ({ address, meta }: Pick<Node, 'address' | 'meta'>): boolean =>
+  meta?.[MESH_FAMILY_META] ? meta[MESH_FAMILY_META] === 'ipv6' : isIPv6(address);

@@ -5,6 +5,8 @@
 export {
   aggregatedStatus,
   CONSUL_SERVICE_NAME,
+  hasIpv6Mesh,
+  MESH_FAMILY_META,
   isMaintenance,
   NODE_MAINTENANCE_CHECK_ID,
   SERF_HEALTH_CHECK_ID,

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { nameProblem, PROFILES, type ProfileName } from '@tribune/gossip';
 import { parseGoDuration } from '@tribune/http-api';
+import { MESH_FAMILY_META } from '@tribune/model';
 import type { LogLevel, TlsSettings } from '@tribune/platform';
 import type { AgentConfig, HostPort, ListenAddress } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
@@ -112,7 +113,11 @@ function buildIdentity(given: DecodedAgent, machine: Machine, report: Report) {
     nodeName,
     nodeId: given.node_id.toLowerCase(),
     // Consul's agents name their segment here, and queries can ask for it.
-    nodeMeta: given.segment === '' ? given.node_meta : { ...given.node_meta, [SEGMENT_META]: given.segment },
+    nodeMeta: {
+      ...given.node_meta,
+      ...(given.segment !== '' && { [SEGMENT_META]: given.segment }),
+      ...(given.connect.address_family !== '' && { [MESH_FAMILY_META]: given.connect.address_family }),
+    },
     locality: given.locality.region === '' ? undefined : given.locality,
     datacenter: given.datacenter.toLowerCase(),
     primaryDatacenter: (given.primary_datacenter || given.datacenter).toLowerCase(),

@@ -23,5 +23,6 @@ export function buildVirtualNetwork(
     return '';
   };
   const [v4, v6] = [networkOf('virtual_ip_cidr_v4', 4), networkOf('virtual_ip_cidr_v6', 6)];
-  return { virtualNetwork: IpAddress.parse(advertiseHost)?.family === 6 ? v6 : v4 };
+  const family = connect.address_family || `ipv${IpAddress.parse(advertiseHost)?.family}`;
+  return { virtualNetwork: family === 'ipv6' ? v6 : v4 };
 }

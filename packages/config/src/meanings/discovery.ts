@@ -111,6 +111,8 @@ export const discoveryTopics: readonly Topic[] = [
       'connect.virtual_ip_cidr_v4':
         "The range of the services' virtual addresses; 240.0.0.0/4 by default. It must match on all servers, and changing it renumbers every service.",
       'connect.virtual_ip_cidr_v6': 'The same if the servers use IPv6; 2000::/3 by default.',
+      'connect.address_family':
+        "`ipv4` or `ipv6`: the family of the proxies' loopback addresses on this node, and on servers that of the virtual addresses. By default it is that of the advertised address.",
       'config_entries.bootstrap': 'Configuration entries that the leader creates if they do not exist.',
       enable_central_service_config:
         "Merges `proxy-defaults` and `service-defaults` into the agent's responses about its proxies.",

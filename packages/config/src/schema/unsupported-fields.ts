@@ -21,6 +21,7 @@ export const unsupportedFields = {
     test_ca_leaf_root_change_spread: inert(opaque()),
     virtual_ip_cidr_v4: text(''),
     virtual_ip_cidr_v6: text(''),
+    address_family: choice('', ['ipv4', 'ipv6', '']),
   }),
   default_intention_policy: choice('', ['', 'allow', 'deny']),
   primary_gateways: texts({

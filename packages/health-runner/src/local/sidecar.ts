@@ -1,5 +1,4 @@
-import { ipVersion } from '@tribune/platform';
-import {
+import { hasIpv6Mesh,
   EMPTY_CHECK_DEFINITION,
   type CheckDefinition,
   type JsonObject,
@@ -13,7 +12,7 @@ import type { LocalServiceRecord } from './local-records';
 
 export interface SidecarOptions {
   readonly sidecarPorts: PortRange;
-  readonly node: Pick<LocalNode, 'address'>;
+  readonly node: Pick<LocalNode, 'address' | 'meta'>;
 }
 
 const sidecarIdOf = (serviceId: StoredName): StoredName => withSuffix(serviceId, '-sidecar-proxy');
@@ -38,7 +37,7 @@ export function expandSidecar(
         : 'auto-assignment disabled in config';
     return { problem: `Invalid SidecarService: no port provided for sidecar_service and ${reason}` };
   }
-  const loopback = ipVersion(node.address) === 6 ? '::1' : '127.0.0.1';
+  const loopback = hasIpv6Mesh(node) ? '::1' : '127.0.0.1';
   const service = {
     ...given.service,
     id,

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { loadConfig, valueAt, type AgentConfig, type Flags } from '@tribune/config';
+import { ipVersion } from '@tribune/platform';
 
 /** A default that differs from Consul's. */
 interface ChangedDefault {
@@ -37,6 +38,16 @@ export function changedDefaults(flags: Flags, { keys }: AgentConfig): readonly s
   return CHANGED_DEFAULTS.filter(
     ({ key, isForServers }) => (keys.server || !isForServers) && isChanged(key.split('.')),
   ).map(({ key, consul, effect }) => `the default of ${key} ${effect}; Consul's is ${consul}`);
+}
+
+/** Since version 1.22, Consul takes the family of its mesh addresses from `bind_addr`. */
+export function changedMeshFamily({ bindHost, advertiseHost, keys }: AgentConfig): readonly string[] {
+  const [bound, advertised] = [ipVersion(bindHost), ipVersion(advertiseHost)];
+  if (bound === advertised || keys.connect.address_family !== '') return [];
+  return [
+    `proxies get IPv${advertised} loopback and virtual addresses, like the advertised address; ` +
+      `connect.address_family = "ipv${bound}" keeps those of Consul 1.22 and later`,
+  ];
 }
 
 /** Names the scripts that inherit the restrictions of `tribune.service`, which Consul's unit lacks. */

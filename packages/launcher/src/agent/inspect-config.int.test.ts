@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspectConfig } from './inspect-config';
 
-function warningsFor(hcl: string): string {
+function warningsFor(hcl: string, bind = '127.0.0.1'): string {
   const directory = mkdtempSync(join(tmpdir(), 'consul-d-'));
   try {
-    writeFileSync(join(directory, 'consul.hcl'), `data_dir = "/opt/consul" bind_addr = "127.0.0.1"\n${hcl}`);
+    writeFileSync(join(directory, 'consul.hcl'), `data_dir = "/opt/consul" bind_addr = "${bind}"\n${hcl}`);
     const { problems, warnings } = inspectConfig([directory]);
     expect(problems).toEqual([]);
     return warnings.join('\n');
@@ -29,4 +29,10 @@ test('the scripts of checks, services and watches are named', () => {
     watches = [{ type = "nodes" args = ["/usr/bin/render", "/etc/hosts"] }]`);
   for (const script of ['sudo smartctl', '/home/web/check', '/usr/bin/render /etc/hosts'])
     expect(warnings).toContain(`/usr: ${script}`);
+});
+
+test('a mesh whose family would change is named', () => {
+  const hcl = 'advertise_addr = "10.0.0.1"';
+  expect(warningsFor(hcl, '[::]')).toContain('connect.address_family = "ipv6" keeps');
+  expect(warningsFor(`${hcl} connect { address_family = "ipv6" }`, '[::]') + warningsFor(hcl)).not.toContain('proxies get');
 });

@@ -1,5 +1,5 @@
 import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine } from '@tribune/config';
-import { changedDefaults, restrictedScripts } from './changes-from-consul';
+import { changedDefaults, changedMeshFamily, restrictedScripts } from './changes-from-consul';
 
 /** What `tribune migrate check` needs to know about the configuration of one agent. */
 export interface ConfigInspection {
@@ -15,7 +15,7 @@ export function inspectConfig(paths: readonly string[]): ConfigInspection {
     const flags = { ...parseFlags([]), paths };
     const config = loadConfig(flags);
     const { keys, grpc, grpcTls } = config;
-    const warnings = [...config.warnings, ...changedDefaults(flags, config), ...restrictedScripts(config)];
+    const warnings = [...config.warnings, ...changedDefaults(flags, config), ...changedMeshFamily(config), ...restrictedScripts(config)];
     const problems = discoveryFindings(config).flatMap(({ key, message, isProblem }) =>
       isProblem ? [`${key}: ${message}`] : [],
     );

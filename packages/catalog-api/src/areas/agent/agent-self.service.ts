@@ -3,7 +3,7 @@ import { arch, cpus, platform } from 'node:os';
 import { Inject, Injectable } from '@nestjs/common';
 import { memberRecord, sortedMap } from '@tribune/http-api';
 import { BUILD } from '@tribune/platform';
-import type { Member } from '@tribune/model';
+import { MESH_FAMILY_META, type Member } from '@tribune/model';
 import type { AgentApi, MembershipApi, StateApi } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import type { CatalogApiOptions, GrpcPorts } from '../../http/options';
@@ -19,6 +19,8 @@ const INITIAL_COORDINATE = { vec: [0, 0, 0, 0, 0, 0, 0, 0], error: 1.5, adjustme
 const STATS_WAIT_MS = 1_000;
 
 /** `/v1/agent/self`, collected from the agent's services. Statistics of an unreachable service are left out. */
+const WILDCARDS: Readonly<Record<string, string>> = { ipv4: '0.0.0.0', ipv6: '::' };
+
 @Injectable()
 export class AgentSelfService {
   constructor(
@@ -34,7 +36,7 @@ export class AgentSelfService {
     const [node, member, stats] = await Promise.all([agent.node(), membership.localMember(), this.stats(hasTenants)]);
     const coordinate = (await membership.coordinate('lan', node.node)) ?? INITIAL_COORDINATE;
     return {
-      Config: this.config(member, hasTenants),
+      Config: this.config(member, node.meta[MESH_FAMILY_META], hasTenants),
       DebugConfig: debugConfigJson(this.options),
       Coord: {
         Vec: coordinate.vec,
@@ -49,7 +51,7 @@ export class AgentSelfService {
     };
   }
 
-  private config({ address }: Member, hasTenants: boolean): object {
+  private config({ address }: Member, meshFamily: string | undefined, hasTenants: boolean): object {
     const { datacenter, primaryDatacenter = datacenter, nodeName, nodeId, server, version } = this.options;
     return {
       Datacenter: datacenter,
@@ -61,7 +63,8 @@ export class AgentSelfService {
       Server: server,
       Version: hasTenants ? `${version}+ent` : version,
       BuildDate: BUILD.date,
-      BindAddr: address,
+      // Commands take the family of the mesh from this.
+      BindAddr: WILDCARDS[meshFamily ?? ''] ?? address,
     };
   }
 
