@@ -1,4 +1,5 @@
-import { hasIpv6Mesh,
+import {
+  hasIpv6Mesh,
   EMPTY_CHECK_DEFINITION,
   type CheckDefinition,
   type JsonObject,

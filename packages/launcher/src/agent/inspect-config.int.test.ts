@@ -34,5 +34,7 @@ test('the scripts of checks, services and watches are named', () => {
 test('a mesh whose family would change is named', () => {
   const hcl = 'advertise_addr = "10.0.0.1"';
   expect(warningsFor(hcl, '[::]')).toContain('connect.address_family = "ipv6" keeps');
-  expect(warningsFor(`${hcl} connect { address_family = "ipv6" }`, '[::]') + warningsFor(hcl)).not.toContain('proxies get');
+  expect(warningsFor(`${hcl} connect { address_family = "ipv6" }`, '[::]') + warningsFor(hcl)).not.toContain(
+    'proxies get',
+  );
 });

@@ -15,7 +15,12 @@ export function inspectConfig(paths: readonly string[]): ConfigInspection {
     const flags = { ...parseFlags([]), paths };
     const config = loadConfig(flags);
     const { keys, grpc, grpcTls } = config;
-    const warnings = [...config.warnings, ...changedDefaults(flags, config), ...changedMeshFamily(config), ...restrictedScripts(config)];
+    const warnings = [
+      ...config.warnings,
+      ...changedDefaults(flags, config),
+      ...changedMeshFamily(config),
+      ...restrictedScripts(config),
+    ];
     const problems = discoveryFindings(config).flatMap(({ key, message, isProblem }) =>
       isProblem ? [`${key}: ${message}`] : [],
     );

@@ -134,7 +134,7 @@ export class AgentSecurity {
     const { refused, peer, reason } = failure;
     const atMs = this.clock.monotonicMs();
     this.failure = { ...failure, atMs };
-    if (refused === 'client' || atMs - this.loggedAtMs[refused] < FAILURE_LOG_MS) return;
+    if (refused === 'client' || refused === 'served' || atMs - this.loggedAtMs[refused] < FAILURE_LOG_MS) return;
     this.loggedAtMs[refused] = atMs;
     this.logger.error('TLS handshake failed', { protocol, server: peer, reason });
   }

@@ -89,12 +89,18 @@ export class CertificateRequests {
     security: TransportSecurity,
     call: (api: EnrolmentApi) => Promise<Answer>,
   ): Promise<Answer | undefined> {
+    let handshake: string | undefined;
+    security.followFailures(({ reason }) => (handshake = reason));
     for (const address of addresses) {
+      handshake = undefined;
       const api = connectEnrolment({ address, security });
       try {
         return await call(api);
       } catch (error) {
-        this.collaborators.logger.error('no certificate from a server', { address, reason: reasonOf(error) });
+        this.collaborators.logger.error('no certificate from a server', {
+          address,
+          reason: handshake ?? reasonOf(error),
+        });
       } finally {
         api.close();
       }

@@ -62,10 +62,7 @@ async function recall(asked: Recall, parts: Parts): Promise<unknown> {
   throw noServer();
 }
 
-async function respond(asked: Recall,
-  found: Recalled<ReadTables>,
-  { clock }: Parts,
-): Promise<unknown> {
+async function respond(asked: Recall, found: Recalled<ReadTables>, { clock }: Parts): Promise<unknown> {
   const { read, query } = asked;
   const { options } = read;
   const { value: tables, grant, ageMs } = found;

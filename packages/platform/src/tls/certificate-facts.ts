@@ -10,8 +10,8 @@ export interface HeldCertificate {
 }
 
 export interface HandshakeFailure {
-  /** Whose certificate was refused: that of this side, of the server that it has dialled, or of a client. */
-  readonly refused: 'own' | 'server' | 'client';
+  /** Whose certificate was refused: that of this side as a client or as a server, of the server that it has dialled, or of a client. */
+  readonly refused: 'own' | 'served' | 'server' | 'client';
   /** The address of the other side. */
   readonly peer: string;
   /** A sentence that names the certificate. */

@@ -56,6 +56,10 @@ export class ConnectionGate {
   /** What to call at the end of each handshake that the queue has begun, by route. */
   private readonly shaking = new Map<string, () => void>();
   private readonly queue = new HandshakeQueue(systemClock, () => this.options.isStarting?.() ?? false);
+  /** It is apart from the refusals, so that it hides none of them. */
+  private readonly abandonments: RefusalLog;
+  private readonly refused = new WeakSet<Socket>();
+  private isClosed = false;
 
   constructor(
     private readonly options: GateOptions,
@@ -63,6 +67,7 @@ export class ConnectionGate {
     logger: Logger,
   ) {
     this.refusals = new RefusalLog(logger);
+    this.abandonments = new RefusalLog(logger);
     // Handshakes that have begun end with the certificates that they began with.
     this.unfollow = [
       options.security.follow(() => (this.tls = undefined)),
@@ -89,6 +94,7 @@ export class ConnectionGate {
   }
 
   close(): void {
+    this.isClosed = true;
     for (const unfollow of this.unfollow) unfollow();
     this.queue.close();
   }
@@ -133,8 +139,7 @@ export class ConnectionGate {
     const server = createServer(options, (socket) => this.identify(socket));
     server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
       if (socket.authorizationError) this.refuseCertificate(socket);
-      // Load balancers check ports in this way.
-      else if (error.code === 'ECONNRESET') socket.destroy();
+      else if (error.code === 'ECONNRESET') this.abandoned(socket, socket.remoteAddress);
       else this.refuse(socket, error.message.includes('SSL routines') ? `tls: ${tlsReason(error)}` : error.message);
     });
     return server;
@@ -150,6 +155,8 @@ export class ConnectionGate {
     const { security, peers, acceptsStrangers } = this.options;
     const { verifyIncoming } = security.settings;
     this.shaking.get(routeOf(socket))?.();
+    const { remoteAddress } = socket;
+    socket.once('close', () => socket.bytesRead === 0 && this.abandoned(socket, remoteAddress));
     socket.on('error', () => socket.destroy());
     // On the side of a server, Node's types lack the name that the client has asked for.
     const { servername } = socket as { readonly servername?: string | false };
@@ -160,6 +167,21 @@ export class ConnectionGate {
     if (!socket.getPeerX509Certificate())
       return acceptsStrangers ? this.enter(socket, 'stranger') : this.refuse(socket, 'the client has no certificate');
     this.refuseCertificate(socket);
+  }
+
+  /**
+   * A client on Node sends no alert if it distrusts this side, but closes the connection before its first request. Load balancers
+   * check public ports in the same way, so only the port for agents reports it.
+   */
+  private abandoned(socket: Socket, address = ''): void {
+    const { security } = this.options;
+    socket.destroy();
+    if (security.protocol !== 'internal_rpc' || this.isClosed || this.refused.has(socket)) return;
+    const named = certificateText(security.contextOptions().cert as string);
+    const reason = `the client has ended the handshake, and may not trust this agent's certificate (${named})`;
+    const peer = unmappedAddress(address) || 'a client';
+    security.reportFailure({ refused: 'served', peer, reason });
+    this.abandonments.report(peer, reason);
   }
 
   private refuseCertificate(socket: TLSSocket): void {
@@ -184,6 +206,7 @@ export class ConnectionGate {
   }
 
   private refuse(socket: Socket, reason: string): void {
+    this.refused.add(socket);
     this.refusals.refuse(socket, reason);
   }
 }

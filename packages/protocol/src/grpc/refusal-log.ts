@@ -13,6 +13,10 @@ export class RefusalLog {
   refuse(socket: Socket, reason: string): void {
     const client = socket.remoteAddress && unmappedAddress(socket.remoteAddress);
     socket.destroy();
+    this.report(client, reason);
+  }
+
+  report(client: string | undefined, reason: string): void {
     const nowMs = systemClock.monotonicMs();
     if (nowMs < this.nextReportMs) return;
     this.nextReportMs = nowMs + REPORT_INTERVAL_MS;

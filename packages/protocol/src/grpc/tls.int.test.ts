@@ -170,6 +170,28 @@ describe('gRPC with TLS', () => {
       expect(await failed).toMatchObject(failure('server', /certificate has expired \(CN=server.dc1.consul; serial/));
     });
 
+    test.each([
+      ['is from another CA', () => security(ca, SERVER, STRICT), () => security(otherCa, CLIENT, STRICT)],
+      ['has another name', () => security(ca, 'elsewhere', STRICT), () => security(ca, CLIENT, STRICT)],
+    ])("name a server's certificate that %s", async (_, atServer, atClient) => {
+      const [own, client] = [await atServer(), await atClient()];
+      await listen(own);
+      const failures = Promise.all([failureAt(own), failureAt(client)]);
+      await expect(ask(client)).rejects.toThrow();
+      expect(await failures).toMatchObject([failure('served', /not trust.*\(CN=/), failure('server', /\(CN=/)]);
+    });
+
+    test('a client that leaves after its request has refused nobody', async () => {
+      const own = await security(ca, SERVER, STRICT);
+      await listen(own);
+      const failed = failureAt(own);
+      await ask(await security(ca, CLIENT, STRICT));
+      await expect(
+        ask(new TransportSecurity('internal_rpc', { ...(await ca.settings(CLIENT, expired)), ...STRICT })),
+      ).rejects.toThrow();
+      expect(await failed).toMatchObject({ refused: 'client' });
+    });
+
     test('a server that stops has refused nobody', async () => {
       await listen(await security(ca, SERVER, STRICT));
       const client = await security(ca, CLIENT, STRICT);
