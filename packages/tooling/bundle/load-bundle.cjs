@@ -14,10 +14,9 @@ const WRITE_AFTER_MS = 8_000;
 const DIGEST_BYTES = 64;
 const UNLEARNED_BYTES = 33 << 20;
 
-const DEFAULT_FLAGS =
-  Number.parseInt(process.versions.node) >= 24
-    ? '--semi-space-growth-factor=2 --memory-reducer-gc-count=2'
-    : '--semi-space-growth-factor=2';
+const NODE_24_FLAGS =
+  '--memory-reducer-gc-count=2 --scavenger-max-new-space-capacity-mb=32 --no-external-memory-accounted-in-global-limit';
+const DEFAULT_FLAGS = `--semi-space-growth-factor=2 --heap-growing-percent=0 ${Number.parseInt(process.versions.node) >= 24 ? NODE_24_FLAGS : ''}`;
 
 const loaded = new Map();
 let writeTimer;
