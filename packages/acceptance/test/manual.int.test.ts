@@ -15,6 +15,7 @@ const NOT_RUN = [
   ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
   ['production', '', 'needs four machines; `npm run test:guides` runs them'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts starts the same layout'],
+  ['apply', '', 'cli/test/apply.int.test.ts runs them'],
   ['containers', '', 'needs a container engine'],
   ['kubernetes', '', 'needs Kubernetes'],
   ['migrate', 'helm upgrade', 'needs Kubernetes'],

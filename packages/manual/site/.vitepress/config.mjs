@@ -29,9 +29,7 @@ export default {
           options: {
             // Every word must match, so the words of a question are left out. This function is sent to the browser as text, too.
             processTerm: (term) =>
-              /^(a|an|the|i|my|do|does|is|are|can|to|of|for|in|how|what|which|where|when|why|much|many|need)$/i.test(
-                term,
-              )
+              /^(a|an|the|i|my|do|does|is|are|can|to|of|for|in|how|what|which|where|when|why|need)$/i.test(term)
                 ? null
                 : term.toLowerCase(),
           },
