@@ -18,8 +18,8 @@ export type Responses = readonly (readonly [asked: string, text: string])[];
 /** These never end, take long, or hold the whole cluster on purpose. They have tests of their own. */
 const NOT_WALKED = /^\/debug\/|\/(monitor|stream|snapshot|watch|openapi[.\w]*|host|keyring)$/;
 
-/** An operator sees all tenants in this one, as in Consul. */
-const OF_OPERATORS = '/v1/internal/ui/catalog-overview';
+/** An operator sees all tenants in these: in the overview as in Consul, and among the costliest clients of the cluster. */
+const OF_OPERATORS = /^\/v1\/(internal\/ui\/catalog-overview|operator\/top)/;
 
 /** Each route is asked with each of its queries. */
 const QUERIES: readonly (readonly [RegExp, ...string[]])[] = [
@@ -62,7 +62,7 @@ export function targetsOf(routes: readonly string[], { ids }: Team): readonly st
 
 /** The second request fills the caches, and the third is answered from them. */
 export function readHttp({ agent, query, headers }: Reader, targets: readonly string[], times = 1): Promise<Responses> {
-  const asked = targets.filter((target) => headers['X-Consul-Token'] !== ROOT || !target.startsWith(OF_OPERATORS));
+  const asked = targets.filter((target) => headers['X-Consul-Token'] !== ROOT || !OF_OPERATORS.test(target));
   return Promise.all(
     asked.map(async (target) => {
       let text = '';
