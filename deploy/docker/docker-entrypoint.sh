@@ -27,6 +27,11 @@ refuse_unknown_variables() {
   done
 }
 
+# The template finds no loopback address, but the `consul` image does.
+address_of() {
+  if [ "$1" = lo ]; then echo 127.0.0.1; else echo "{{ GetInterfaceIP \"$1\" }}"; fi
+}
+
 is_subcommand() {
   tribune "$1" -h 2>/dev/null | grep -q "^Usage: tribune $1"
 }
@@ -51,8 +56,8 @@ case "${1:-} ${2:-}" in
     client=$(value_of CLIENT_INTERFACE)
     config=$(value_of CONFIG_DIR)
     # BIND and CLIENT hold whole flags, such as -bind=10.0.0.1, and replace the interfaces.
-    if [ -n "$bind" ] && [ -z "$(value_of BIND)" ]; then set -- -bind="{{ GetInterfaceIP \"$bind\" }}" "$@"; fi
-    if [ -n "$client" ] && [ -z "$(value_of CLIENT)" ]; then set -- -client="{{ GetInterfaceIP \"$client\" }}" "$@"; fi
+    if [ -n "$bind" ] && [ -z "$(value_of BIND)" ]; then set -- -bind="$(address_of "$bind")" "$@"; fi
+    if [ -n "$client" ] && [ -z "$(value_of CLIENT)" ]; then set -- -client="$(address_of "$client")" "$@"; fi
     # shellcheck disable=SC2046 # They can hold several words.
     set -- $(value_of BIND) $(value_of CLIENT) "$@"
     set -- -config-dir="${config:-/consul/config}" -config-dir="${config:-/tribune/config}" \

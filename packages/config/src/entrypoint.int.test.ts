@@ -35,6 +35,11 @@ test('CONSUL_BIND and CONSUL_CLIENT are flags, and replace the interfaces', () =
   expect(command).toMatch(/ -bind=10\.0\.0\.1 -client=::\n$/);
 });
 
+test('an interface can be the loopback', () => {
+  const command = run({ CONSUL_BIND_INTERFACE: 'eth0', CONSUL_CLIENT_INTERFACE: 'lo' });
+  expect(command).toContain(' -client=127.0.0.1 -bind={{ GetInterfaceIP "eth0" }}');
+});
+
 test("as root, it runs as the owner of a volume of Consul's image, or gives all files to CONSUL_UID", () => {
   const volume = { user: '0', owner: '100' };
   expect(run({}, volume)).toMatch(/^chown 100:1000 \S+\nsetpriv --reuid=100 /);
