@@ -26,6 +26,7 @@ export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last) =>
 /** Returns a thread that compares values with schemas, as the leader's does. */
 export const schemaThread = (): RaftModule.SchemaThread =>
   new (require('@tribune/raft-core') as typeof RaftModule).SchemaThread();
+
 export type { RehearsalOptions, RehearsalServer } from './rehearsal/rehearsal-server';
 
 /** Serves a fixed state without joining or dialling anything, for `tribune migrate rehearse`. */

@@ -8,6 +8,10 @@ test('gossip lists the members of both pools', async () => {
   const page = await shop.tab('gossip', 'management');
   await page.getByText('1 member alive').waitFor();
   await page.getByText('in the last two minutes').waitFor();
+  await page
+    .locator('[data-row]', { hasText: 'server-1' })
+    .getByText(/^Tribune \d+\.\d+\.\d+/)
+    .waitFor();
   await page.getByRole('button', { name: 'All servers (WAN)' }).click();
   await page.locator('[data-row]', { hasText: 'server-1.eu-central' }).getByText('alive', { exact: true }).waitFor();
 });
