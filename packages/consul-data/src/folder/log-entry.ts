@@ -1,5 +1,5 @@
 import { unpackFirst } from '../archive/unpack';
-import type { PackedMap } from '@tribune/platform/msgpack';
+import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { ConsulFolderError } from './consul-folder-error';
 import type { RequestPart } from '../state/request-parts';
 import { VarintReader } from './varint-reader';
@@ -17,13 +17,25 @@ export interface LogEntry {
 
 const NOTHING = Buffer.alloc(0);
 
+const damaged = (): never => {
+  throw new ConsulFolderError('an entry of the log is damaged');
+};
+
+const mapOf = (value: PackedValue | undefined): PackedMap => (value instanceof Map ? value : damaged());
+
 /** In `raft.db`: a MessagePack structure. */
-export const entryFromBolt = (value: Buffer): LogEntry => entryFromMembers(unpackFirst(value, 1)[0] as PackedMap);
+export const entryFromBolt = (value: Buffer): LogEntry => entryFromMembers(mapOf(unpackFirst(value, 1)[0]));
 
 /** The leader sends its followers the same structure. */
 export function entryFromMembers(members: PackedMap): LogEntry {
-  const number = (name: string): number => Number(members.get(name) ?? 0);
-  const bytes = (name: string): Buffer => (members.get(name) as Buffer | null | undefined) ?? NOTHING;
+  const number = (name: string): number => {
+    const value = members.get(name) ?? 0;
+    return typeof value === 'number' || typeof value === 'bigint' ? Number(value) : damaged();
+  };
+  const bytes = (name: string): Buffer => {
+    const value = members.get(name) ?? NOTHING;
+    return Buffer.isBuffer(value) ? value : damaged();
+  };
   return {
     index: number('Index'),
     term: number('Term'),
@@ -68,8 +80,10 @@ export function peersIn({ kind, data }: LogEntry): readonly RaftPeer[] | undefin
 
 /** The servers of an encoded configuration. */
 export function peersFrom(data: Buffer): readonly RaftPeer[] {
-  const servers = (unpackFirst(data, 1)[0] as PackedMap).get('Servers') as readonly PackedMap[] | null;
-  return (servers ?? []).map((one) => peerOf(String(one.get('ID')), String(one.get('Address')), one.get('Suffrage')));
+  const servers = mapOf(unpackFirst(data, 1)[0]).get('Servers') ?? [];
+  return (Array.isArray(servers) ? servers : damaged())
+    .map(mapOf)
+    .map((one) => peerOf(String(one.get('ID')), String(one.get('Address')), one.get('Suffrage')));
 }
 
 /** A request: a byte with its type, then its content. */

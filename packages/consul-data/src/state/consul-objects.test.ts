@@ -1,5 +1,5 @@
 import { CHOSEN_ADDRESSES, VIRTUAL_ADDRESS } from '@tribune/model';
-import { virtualAddressesOf } from './consul-objects';
+import { offsetIn, virtualAddressesOf } from './consul-objects';
 
 test('a service keeps its virtual address and those that were chosen for it', () => {
   const packed = new Map<string, unknown>([
@@ -14,4 +14,8 @@ test('a service keeps its virtual address and those that were chosen for it', ()
     { kind: VIRTUAL_ADDRESS, value: '"240.0.0.2"', ...common },
     { kind: CHOSEN_ADDRESSES, value: '{"addresses":["10.1.0.1"],"since":7}', ...common },
   ]);
+});
+
+test('a virtual address with too few bytes is reported', () => {
+  expect(() => offsetIn(new Map([['IP', Buffer.of(2)]]))).toThrow('a virtual address is cut off');
 });

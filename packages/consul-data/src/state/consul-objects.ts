@@ -137,7 +137,11 @@ const readQuery = (json: ParsedObject): ValueOf<typeof preparedQuery> =>
   readAs(preparedQuery, json, 'PreparedQuery', namesOtherTenant(json));
 
 /** Consul stores how far a virtual address is from the start of its range. */
-export const offsetIn = (members: PackedMap): number => bytesOf(members, 'IP').subarray(-4).readUInt32BE();
+export function offsetIn(members: PackedMap): number {
+  const address = bytesOf(members, 'IP');
+  if (address.length < 4) throw new ArchiveError('a virtual address is cut off');
+  return address.readUInt32BE(address.length - 4);
+}
 
 export const addressAt = (offset: number): string =>
   [240 + (offset >>> 24), (offset >>> 16) & 255, (offset >>> 8) & 255, offset & 255].join('.');

@@ -65,8 +65,15 @@ interface OwnPeering extends Partial<Secrets> {
 
 export const storedPeerings = (): ReturnType<typeof loadService>['definition'] =>
   loadService('hashicorp.consul.internal.peering.StoredPeerings').definition;
-const read = <T>(method: 'Snapshot' | 'Write' | 'Delete', side: 'request' | 'response', content: Buffer): T =>
-  storedPeerings()[method]![`${side}Deserialize`](content) as T;
+
+function read<T>(method: 'Snapshot' | 'Write' | 'Delete', side: 'request' | 'response', content: Buffer): T {
+  const deserialize = storedPeerings()[method]![`${side}Deserialize`];
+  try {
+    return deserialize(content) as T;
+  } catch (error) {
+    throw new ArchiveError('a peering is not Protobuf', error);
+  }
+}
 
 /** Peerings in a snapshot. Their secrets stand behind them. */
 export class ConsulPeerings {

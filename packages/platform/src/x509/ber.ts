@@ -3,7 +3,15 @@ import * as asn1 from 'asn1js';
 /** A part of a parsed structure. */
 export type Element = asn1.AsnType;
 
-export const parse = (der: Uint8Array): Element => asn1.fromBER(exact(der)).result;
+/** Invalid bytes give an element without children. The library returns one for most of them, but throws for some texts and times. */
+export function parse(der: Uint8Array): Element {
+  try {
+    return asn1.fromBER(exact(der)).result;
+  } catch {
+    return new asn1.Null();
+  }
+}
+
 /** Returns the bytes from which an element was parsed. */
 export const bytesOf = (element: Element): Uint8Array => element.valueBeforeDecodeView;
 

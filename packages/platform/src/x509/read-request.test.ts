@@ -37,6 +37,11 @@ test.each([
   [OPENSSL.replaceAll('CERTIFICATE REQUEST', 'CERTIFICATE'), 'first PEM-block should be CERTIFICATE REQUEST type'],
   ['-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----', 'no public key that can be read'],
   [OPENSSL.replace(/\n.{64}\n/, '\n'), 'no public key that can be read'],
+  // A UniversalString of one byte.
+  [
+    '-----BEGIN CERTIFICATE REQUEST-----\nMAMcAUE=\n-----END CERTIFICATE REQUEST-----',
+    'no public key that can be read',
+  ],
 ])('what is no request is refused', (text, reason) => {
   expect(() => readRequest(text)).toThrow(reason);
 });
