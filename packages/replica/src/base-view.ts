@@ -26,7 +26,7 @@ export abstract class BaseView implements FeedView {
   /** When the server last heard from a leader, on the monotonic clock of this process. */
   private confirmedMs = -Infinity;
   /** The history of the visible rows, within which another server can resume them. */
-  protected shownHistory: string | undefined;
+  private shownHistory: string | undefined;
   private streamHistory: string | undefined;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
@@ -109,6 +109,17 @@ export abstract class BaseView implements FeedView {
   protected abstract requests(): readonly FeedRequest[];
 
   protected abstract isFilled(): boolean;
+
+  protected subscription({
+    id,
+    topic,
+  }: {
+    readonly id: number;
+    readonly topic: Topic;
+  }): FeedRequest & { kind: 'subscribe' } {
+    const history = this.replica.isReady(id) ? this.shownHistory : undefined;
+    return { kind: 'subscribe', id, topic, fromRevision: this.replica.resumeFrom(id), ...(history && { history }) };
+  }
 
   protected receive(event: FeedEvent): void {
     this.replica.receive(event);

@@ -25,7 +25,7 @@ class FullView extends BaseView {
   }
 
   protected override requests(): readonly FeedRequest[] {
-    return [{ kind: 'subscribe', id: ALL_ID, topic: { kind: 'all' }, fromRevision: this.replica.resumeFrom(ALL_ID) }];
+    return [this.subscription({ id: ALL_ID, topic: { kind: 'all' } })];
   }
 
   protected override isFilled(): boolean {

@@ -153,11 +153,6 @@ export class PartialView extends BaseView {
     return new StoredAnswers({ entries, recorder, outage, clock, ageMsMax, downPolicy });
   }
 
-  private subscription({ id, topic }: Pick<Lease, 'id' | 'topic'>): FeedRequest & { kind: 'subscribe' } {
-    const history = this.replica.isReady(id) ? this.shownHistory : undefined;
-    return { kind: 'subscribe', id, topic, fromRevision: this.replica.resumeFrom(id), ...(history && { history }) };
-  }
-
   private take(lease: Lease): void {
     this.replica.subscribe(lease.id, lease.topic);
     this.reader.send(this.subscription(lease));

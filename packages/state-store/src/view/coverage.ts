@@ -47,6 +47,12 @@ export class Coverage {
     });
   }
 
+  /** The state was replaced by one with lower indexes. The snapshots of all topics must follow. */
+  forgetIndexes(changes: Delta[]): void {
+    for (const row of Array.from(this.tables.indexes.rows()))
+      erase(this.tables, { table: 'indexes', op: 'delete', row }, changes);
+  }
+
   /** A subscription ends or restarts: it no longer has these rows. */
   release(held: Iterable<string>, changes: Delta[]): void {
     for (const id of held) this.drop(id, changes);

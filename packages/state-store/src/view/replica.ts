@@ -170,6 +170,7 @@ export class Replica {
     if (this.scope === 'full') return this.showFull(revision);
     if (!this.isComplete) return;
     const changes: Delta[] = [];
+    if (revision < this.revision) this.coverage.forgetIndexes(changes);
     for (const subscription of this.received) this.showPartial(subscription, changes);
     if (sharedIndexes) this.coverage.raiseShared(sharedIndexes);
     this.received.clear();

@@ -80,7 +80,10 @@ export class ResponseCache {
     const entry = this.entries.use(key);
     if (!entry) return undefined;
     entry.isUsed = true;
-    if (entry.revision !== this.view.revision) this.updateIndex(entry);
+    const { revision } = this.view;
+    // The view goes back when its cluster was replaced, and the response has an index of the former one.
+    if (entry.revision > revision) return void this.supersede(entry);
+    if (entry.revision < revision) this.updateIndex(entry);
     return entry.response;
   }
 

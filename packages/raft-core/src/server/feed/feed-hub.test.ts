@@ -17,6 +17,7 @@ class Source implements FeedSource {
   revision = 0;
   names: string[] = [];
   chunkSize = 100;
+  lineage: string | undefined;
 
   snapshot(topic: Topic): Iterable<Uint8Array> {
     const rows = this.selector(topic).select(this.names.map((name) => setting(name, 0)));
@@ -209,6 +210,18 @@ describe('the feed', () => {
     await clock.elapse(3 * HEARTBEAT_MS);
     expect(await events).toEqual(['1 snapshot@1 a firstlast', 'progress 1']);
   });
+
+  it.each([1, 5000])(
+    'sends a snapshot at once to a subscriber that has revision %i of another cluster',
+    async (fromRevision) => {
+      const world = new World();
+      world.source.lineage = 'new.0';
+      world.write('a');
+      world.write('b');
+      const reader = world.open().send({ kind: 'subscribe', id: 1, topic: ALL, fromRevision, history: 'former.0@' });
+      expect(await reader.untilProgress()).toEqual(['1 snapshot@2 a,b firstlast', 'progress 2']);
+    },
+  );
 
   it('sends progress events when nothing changes', async () => {
     const clock = new SimClock();

@@ -42,7 +42,7 @@ interface Snapshot {
 
 /**
  * A subscriber can be ahead of this server, which then catches up. If it is still ahead after this many heartbeats, its
- * rows are from a cluster that was replaced, and it gets a snapshot.
+ * rows are from a cluster that was replaced, and it gets a snapshot. One that names that cluster gets it at once.
  */
 const HEARTBEATS_AHEAD_MAX = 3;
 /** Smaller snapshots are sent without yielding to the event loop. */
@@ -172,13 +172,14 @@ export class FeedSubscriber implements FeedStream {
   private async *subscribe({
     id,
     topic,
-    fromRevision,
+    fromRevision: knownRevision,
     history: resumes,
     tokenId,
     lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
     if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
+    const fromRevision = this.isOfOtherCluster(resumes) ? 0 : knownRevision;
     // Only `all` can be continued: other topics have no history without a subscriber.
     const continues = key === ALL && fromRevision > 0 && this.hub.history.reaches(fromRevision);
     const subscription: Subscription = {
@@ -187,7 +188,7 @@ export class FeedSubscriber implements FeedStream {
       key,
       position: fromRevision,
       needsSnapshot: !continues,
-      resumes,
+      resumes: key === ALL ? undefined : resumes,
       tokenId,
       lacksTenants,
     };
@@ -229,6 +230,12 @@ export class FeedSubscriber implements FeedStream {
   private get history(): string | undefined {
     const { lineage } = this.hub;
     return lineage && `${lineage}@${this.visibility?.id ?? ''}`;
+  }
+
+  /** The revisions of a cluster that was replaced say nothing about this one. A history begins with its cluster's ID. */
+  private isOfOtherCluster(history: string | undefined): boolean {
+    const { lineage } = this.hub;
+    return history !== undefined && lineage !== undefined && history.split('.')[0] !== lineage.split('.')[0];
   }
 
   private isBehind(subscription: Subscription): boolean {

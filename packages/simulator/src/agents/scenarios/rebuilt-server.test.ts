@@ -1,0 +1,29 @@
+import { withCluster } from '../outside-jest';
+
+test('a client agent serves the state and the indexes of a rebuilt server at once, although its own revision is higher', () =>
+  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 1 }, async (cluster) => {
+    const [server, client] = cluster.agents;
+    const { timeline } = cluster;
+    for (let round = 0; round < 100; round++) await cluster.json(server, 'PUT /kv/color', 'old');
+    expect((await cluster.ask(client, 'GET /kv/color?raw')).text).toBe('old');
+    await cluster.json(server, 'PUT /kv/other', '');
+    expect((await cluster.ask(client, 'GET /kv/color?raw')).text).toBe('old');
+    for (let round = 0; round < 3; round++) await cluster.ask(client, 'GET /kv/missing');
+    server.machine.replaceDisk();
+    await timeline.sleep(1);
+    server.start();
+    await cluster.insist({ method: 'PUT', path: '/kv/color', token: '', body: 'new' }, client);
+    await timeline.sleep(2_000);
+    for (let round = 0; round < 10; round++) {
+      // The client agent does not follow this key, so it has to ask for the revision of this write.
+      await cluster.json(server, 'PUT /kv/other', '');
+      const sentMs = timeline.nowMs;
+      expect((await cluster.ask(client, 'GET /kv/color?raw')).text).toBe('new');
+      expect(timeline.nowMs - sentMs).toBeLessThan(100);
+      const [own, servers] = [
+        await cluster.ask(client, 'GET /kv/missing'),
+        await cluster.ask(server, 'GET /kv/missing'),
+      ];
+      expect(own.index).toBe(servers.index);
+    }
+  }));
