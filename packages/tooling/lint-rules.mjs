@@ -153,7 +153,7 @@ export default {
         'MemberExpression[object.name=/^(Date|performance)$/][property.name="now"]',
         'MemberExpression[object.name="AbortSignal"][property.name="timeout"]',
         'MemberExpression[object.name="Math"][property.name="random"]',
-        'ImportDeclaration[source.value=/^node:timers/]',
+        'ImportDeclaration[source.value=/^node:timers/] > ImportSpecifier[imported.name!="setImmediate"]',
       ],
       'Take the Clock or the Random port, so that tests control the time.',
     ),

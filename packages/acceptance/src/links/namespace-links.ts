@@ -11,11 +11,13 @@ const NOWHERE = '02:00:00:00:00:fe';
 export class NamespaceLinks implements Links {
   private readonly tag = `t${(process.pid % 46_656).toString(36)}`;
   private readonly network = `10.${200 + (process.pid % 50)}.${(process.pid >> 6) % 256}`;
+  /** At this address the agents reach the machine outside their namespaces. */
+  readonly outside = `${this.network}.254`;
   private readonly cuts = new Set<string>();
 
   constructor(private readonly count: number) {
     ip('link', 'add', `${this.tag}b`, 'type', 'bridge');
-    ip('addr', 'add', `${this.network}.254/24`, 'dev', `${this.tag}b`);
+    ip('addr', 'add', `${this.outside}/24`, 'dev', `${this.tag}b`);
     ip('link', 'set', `${this.tag}b`, 'up');
     for (let i = 0; i < count; i++) this.addNamespace(i);
   }

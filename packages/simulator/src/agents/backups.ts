@@ -11,8 +11,8 @@ export async function backUp(workload: Workload, undone: Rollback['undone']): Pr
   const { status, text } = await workload.clients.http(workload.anyAgent(), request);
   if (status !== 200) return undefined;
   for (const subject of SUBJECTS) {
-    const version = workload.history.writes.length + 1;
-    if (await writeNext(workload, subject)) undone.push(version);
+    const version = await writeNext(workload, subject);
+    if (version) undone.push(version);
   }
   return Buffer.from(text, 'latin1');
 }

@@ -71,7 +71,7 @@ export class Clients {
     };
     const sent = this.own
       .require<typeof Http>('node:http')
-      .request({ ...target, headers: { 'X-Consul-Token': token } });
+      .request({ ...target, agent: false, headers: { 'X-Consul-Token': token } });
     return this.guarded<Response>(
       agent,
       () => sent.destroy(),

@@ -2,15 +2,15 @@ import type { SimAgent } from './agent';
 import { backUp, restoreOf } from './backups';
 import type { Cluster } from './cluster';
 import type { Outage, Rollback } from './history';
-import { agentToken, provision, registerLocalService } from './provision';
+import { agentToken, createTenants, registerLocalService } from './provision';
 import { count } from './workloads/census';
 import { SUBJECTS, writeNext } from './workloads/subjects';
 import { holdSession } from './workloads/tenures';
 import type { Workload } from './workloads/workload';
 
 const DAY_MS = 86_400_000;
-/** After a rebuild, the client agents have found the new servers and their state within this time. */
-const RETURN_MS = 60_000;
+/** An agent that reaches rebuilt servers has reopened its feed within this time. */
+const RETURN_MS = 3_000;
 const GUEST = 'guest';
 
 /** Something that happens to a whole, healthy cluster. A run has at most one, before its other faults. */
@@ -28,6 +28,14 @@ async function without(
   for (const outage of outages) outage.toMs = workload.nowMs;
 }
 
+const restartAll = (agents: readonly SimAgent[], workload: Workload): Promise<void> =>
+  without(agents, 'down', workload, async () => {
+    for (const { process } of agents) process.kill();
+    // The other agents suspect them meanwhile.
+    await workload.timeline.sleep(4_000);
+    for (const agent of agents) agent.start();
+  });
+
 /** All machines stand still for so long that certificates expire. Then the servers restart, so every connection is new. */
 const standstill =
   (daysMin: number, daysMax: number, halt: (agent: SimAgent, spanMs: number) => Promise<void>): Disaster =>
@@ -41,11 +49,7 @@ const standstill =
       ]),
     );
     await timeline.sleep(timeline.between(1_000, 10_000));
-    await without(servers, 'down', workload, async () => {
-      for (const { process } of servers) process.kill();
-      await timeline.sleep(100);
-      for (const server of servers) server.start();
-    });
+    await restartAll(servers, workload);
   };
 
 /** The servers get new disks and keep their names, addresses and TLS files, while the client agents keep running. */
@@ -53,18 +57,41 @@ const rebuild =
   (refill: (cluster: Cluster, workload: Workload, backup: Buffer) => Promise<void>): Disaster =>
   async (cluster, workload) => {
     const { servers, timeline } = cluster;
+    // Each restart raises their incarnations in gossip, which the client agents remember.
+    for (let restarts = timeline.random.integer(3); restarts > 0; restarts--) {
+      await restartAll(servers, workload);
+      await timeline.sleep(5_000);
+    }
+    await reconnection(cluster);
     const rollback: Rollback = { fromMs: workload.nowMs, toMs: Infinity, isRebuild: true, undone: [] };
     const backup = await backUp(workload, rollback.undone);
     if (!backup) throw new Error('a healthy cluster has saved no snapshot');
     workload.history.rollbacks.push(rollback);
     await without(servers, 'lost disk', workload, async () => {
+      // It misses the loss, and the operator joins it to the new leader.
+      const absent = timeline.pick(cluster.clientAgents);
+      absent.process.pause();
       for (const { machine } of servers) machine.replaceDisk();
       await timeline.sleep(timeline.between(10, timeline.pick([2_000, 20_000])));
       for (const server of servers) server.start();
-      await Promise.all([watchVoters(cluster, workload), refill(cluster, workload, backup)]);
+      const leader = await cluster.leader();
+      const voters = watchVoters(cluster, workload);
+      await timeline.sleep(1_000);
+      absent.process.resume();
+      await cluster.ask(leader, `PUT /agent/join/${absent.address}`);
+      await refill(cluster, workload, backup);
+      rollback.toMs = workload.nowMs + RETURN_MS;
+      await Promise.all([voters, timeline.sleep(RETURN_MS)]);
     });
-    rollback.toMs = workload.nowMs + RETURN_MS;
   };
+
+async function reconnection(cluster: Cluster): Promise<void> {
+  for (const agent of cluster.agents)
+    await cluster.until(`${agent.name} reaches the servers`, async () => {
+      return (await cluster.ask(agent, 'GET /operator/raft/configuration')).status === 200;
+    });
+  await cluster.timeline.sleep(RETURN_MS);
+}
 
 /** A vote that is lost by mistake returns after ten seconds, which the usual census could miss. */
 async function watchVoters({ servers, timeline }: Cluster, workload: Workload): Promise<void> {
@@ -96,11 +123,24 @@ const DISASTERS = {
   'restored-servers': rebuild(async (cluster, _workload, backup) => {
     await cluster.insist(restoreOf(backup), cluster.servers[0]);
     for (const server of cluster.servers) await registerLocalService(cluster, server);
+    await reconnection(cluster);
   }),
   'new-servers': rebuild(async (cluster, workload) => {
-    await provision(cluster);
-    for (const subject of SUBJECTS) await cluster.until(`a new ${subject}`, () => writeNext(workload, subject));
+    await createTenants(cluster);
+    // Until an agent knows the new namespace, it takes a registration for one of the former, and removes it later.
+    await reconnection(cluster);
+    for (const agent of cluster.agents) await registerLocalService(cluster, agent);
+    for (const subject of SUBJECTS)
+      await cluster.until(`a new ${subject}`, async () => !!(await writeNext(workload, subject)));
   }),
+  /** A server loses the other servers, and a client agent all of them, while the majority goes on. */
+  async minority({ servers, clientAgents, network, timeline }) {
+    const repairs = [timeline.pick(servers), timeline.pick(clientAgents)].flatMap(({ machine }) =>
+      servers.flatMap((other) => [network.cut(machine, other.machine), network.cut(other.machine, machine)]),
+    );
+    await timeline.sleep(55_000);
+    for (const repair of repairs) repair();
+  },
   /** With four servers, the leader removes one that is dead. */
   async 'dead-server'(cluster, workload) {
     const guest = await addVoter(cluster);

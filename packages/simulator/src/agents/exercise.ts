@@ -2,12 +2,12 @@ import type { Agent, Deployment } from './deployment';
 import { History } from './history';
 import { takeCensus } from './workloads/census';
 import { fetchLeaf } from './workloads/leaves';
-import { readAny } from './workloads/reads';
+import { compareIndexes, greetRestart, readAny } from './workloads/reads';
 import { useRegisters } from './workloads/registers';
 import { SUBJECTS, writeNext } from './workloads/subjects';
 import { subscribeToAny } from './workloads/subscriptions';
 import { competeForLock, holdLease } from './workloads/tenures';
-import { revokeDnsToken, rotateTokens } from './workloads/tokens';
+import { revokeDnsToken, rotateTokens, useBriefTokens } from './workloads/tokens';
 import { Workload } from './workloads/workload';
 
 /** The first checks run and all agents get their first state within this time. */
@@ -54,10 +54,13 @@ function startApplications(workload: Workload): Promise<void>[] {
     ...[1, 2, 3].map((client) => useRegisters(workload, client)),
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
     rotateTokens(workload),
+    useBriefTokens(workload),
+    workload.repeat(1_500, () => compareIndexes(workload)),
     ...workload.cluster.agents.flatMap((agent) => [
       ...times(agent.isServer ? 1 : 3, () => workload.repeat(2_000, () => readAny(workload, agent))),
       ...times(agent.isServer ? 3 : 6, () => workload.repeat(2_500, () => subscribeToAny(workload, agent))),
       workload.repeat(12_000, () => takeCensus(workload, agent)),
+      workload.repeat(0, () => greetRestart(workload, agent)),
       workload.repeat(8_000, () => fetchLeaf(workload, agent)),
     ]),
   ];

@@ -6,6 +6,12 @@ import { registerLocalService } from './provision';
 import type { Workload } from './workloads/workload';
 
 const HOUR_MS = 3_600_000;
+/** A fault is about as long as an election, as the detection of a failure, or longer than an agent has to react to it. */
+const SPANS_MS: readonly (readonly [min: number, max: number])[] = [
+  [10, 2_000],
+  [2_000, 30_000],
+  [30_000, 70_000],
+];
 /** The checkers expect little of the time between a backup and its restore, so it is short. */
 const BACKUP_AGE_MS_MAX = 5_000;
 
@@ -135,10 +141,7 @@ export async function injectFaults(
       if (timeline.nowMs >= endMs || left.length === 0) return;
       const victim = timeline.pick([...cluster.agents, ...cluster.servers].filter((agent) => !struck.has(agent)));
       const name = timeline.pick(left);
-      const spanMs = Math.min(
-        timeline.between(10, timeline.pick([2_000, 15_000, 70_000])),
-        endMs - timeline.nowMs + 10,
-      );
+      const spanMs = Math.min(timeline.between(...timeline.pick(SPANS_MS)), endMs - timeline.nowMs + 10);
       struck.add(victim);
       timeline.log('fault', `${name} of ${victim.name} for ${Math.round(spanMs)} ms`);
       await FAULTS[name]({ cluster, victim, workload, spanMs });

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { DISASTER_NAMES } from './disasters';
 import { FAULT_NAMES } from './faults';
+import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { simulateAgents, type AgentsRun } from './simulate-agents';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
@@ -10,6 +11,7 @@ const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its
 sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
     --seconds 120                    how long faults are injected
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
+sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
 `;
 
 const text = { type: 'string' } as const;
@@ -19,6 +21,7 @@ const OPTIONS = {
   first: text,
   seconds: text,
   faults: text,
+  calibrate: text,
   log: { type: 'boolean' },
 } as const;
 
@@ -29,6 +32,8 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: OPTIONS });
+  if (values.calibrate)
+    return calibrate(values.calibrate, integer('first', values.first) ?? 1, integer('seeds', values.seeds) ?? 10);
   const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
@@ -48,6 +53,22 @@ function searchInBatches(first: number, end: number): void {
     const { status, signal } = spawnSync(process.execPath, [...process.argv.slice(1), ...batch], { stdio: 'inherit' });
     if (status !== 0) process.exitCode = 1;
     if (signal) return;
+  }
+}
+
+async function calibrate(chosen: string, first: number, count: number): Promise<void> {
+  for (const name of chosen === 'all' ? Object.keys(FORMER_FAULTS) : chosen.split(',')) {
+    const fault = FORMER_FAULTS[name];
+    if (!fault) throw new Error(`former fault ${name} must be one of ${Object.keys(FORMER_FAULTS).join(', ')}`);
+    let finding: string | undefined;
+    for (let seed = first; seed < first + count && !finding; seed++) {
+      const { problems } = await withFormerFault(fault, () => simulateAgents({ ...fault, seed }));
+      finding = problems.find((problem) => fault.shows.test(problem));
+      say(
+        `${name}, seed ${seed}: ${finding ? `found, ${finding}` : `missed${problems[0] ? ` (${problems[0]})` : ''}`}`,
+      );
+    }
+    if (!finding) process.exitCode = 1;
   }
 }
 

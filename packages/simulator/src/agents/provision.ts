@@ -27,6 +27,12 @@ export const accessorOf = (secret: string): string => `a${secret.slice(1)}`;
 
 /** Does what an operator does with a new cluster: it enables tenancy, and creates namespaces, tokens and services. */
 export async function provision(cluster: Deployment): Promise<void> {
+  await createTenants(cluster);
+  for (const agent of cluster.agents) await registerLocalService(cluster, agent);
+}
+
+/** Also creates the tokens of the agents and of DNS. */
+export async function createTenants(cluster: Deployment): Promise<void> {
   const put = (path: string, body: object) =>
     cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
   for (const [place, { name }] of cluster.agents.entries()) await put('/acl/token', agentToken(place, name));
@@ -39,7 +45,6 @@ export async function provision(cluster: Deployment): Promise<void> {
   await put('/acl/token', applicationToken(TOKENS.stranger, OTHER_NAMESPACE));
   await put('/acl/policy', { Name: 'dns', Rules: DNS_RULES });
   await put('/acl/token', { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns), Policies: [{ Name: 'dns' }] });
-  for (const agent of cluster.agents) await registerLocalService(cluster, agent);
 }
 
 export async function registerLocalService(cluster: Deployment, agent: Agent): Promise<void> {

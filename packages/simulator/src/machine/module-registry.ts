@@ -29,6 +29,17 @@ interface Source {
 }
 
 const sources = new Map<string, Source>();
+/** The code that processes run instead of the files at these paths. */
+const edited = new Map<string, string>();
+
+/** Changes a module for the processes that start from now on. Returns what undoes that. */
+export function editModule(path: string, edit: (code: string) => string): () => void {
+  edited.set(path, edit(codeOf(path)));
+  sources.delete(path);
+  return () => void (edited.delete(path) && sources.delete(path));
+}
+
+const codeOf = (path: string): string => edited.get(path) ?? readFileSync(path, 'utf8');
 
 /** Of the libraries, only grpc-js has timers and sockets. The others only compute, so one copy serves all processes. */
 const isShared = (path: string): boolean =>
@@ -66,7 +77,7 @@ function resolve({ resolved, require }: Source, name: string): string {
 function sourceOf(path: string): Source {
   if (!sources.has(path)) {
     const head = `({ ${GLOBALS.join()} }) => function (exports, require, module, __filename, __dirname) {`;
-    const bodyWith = runInThisContext(`${head}${readFileSync(path, 'utf8')}\n}`, path) as Source['bodyWith'];
+    const bodyWith = runInThisContext(`${head}${codeOf(path)}\n}`, path) as Source['bodyWith'];
     sources.set(path, { bodyWith, require: createRequire(path), resolved: new Map() });
   }
   return sources.get(path)!;

@@ -55,15 +55,19 @@ export const noMissedChanges: Checker = function* (history) {
   }
   for (const subscription of history.subscriptions) {
     if (subscription.token === TOKENS.stranger) continue;
-    const missed = history.writes.find((write) => {
-      if (write.subject !== subscription.subject) return false;
-      const deadlineMs = deadlineOf(history, subscription, write);
-      if (deadlineMs >= subscription.closedMs) return false;
-      return !subscription.readings.some(
+    const hasBy = (write: Write, deadlineMs: number): boolean =>
+      deadlineMs >= subscription.closedMs ||
+      subscription.readings.some(
         ({ outcome, receivedMs }) =>
           receivedMs <= deadlineMs && typeof outcome === 'number' && mayInclude(history, outcome, write),
       );
-    });
+    // The real deadline is never earlier than the first, and is slow to compute in a long history.
+    const missed = history.writes.find(
+      (write) =>
+        write.subject === subscription.subject &&
+        !hasBy(write, Math.max(write.acknowledgedMs, subscription.openedMs) + LAG_MS) &&
+        !hasBy(write, deadlineOf(history, subscription, write)),
+    );
     if (missed)
       yield (
         `${nameOf(subscription)}, open from ${seconds(subscription.openedMs)} to ${seconds(subscription.closedMs)}, ` +

@@ -100,7 +100,7 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['validCertificates', 'an expired one', (h) => h.leaves.push({ agent: 'a', sentMs: 100_001, state: 'expired' })],
   ['completeRestores', 'a read of what was undone', (h) => restored(h).readings.push(reading(2, 201))],
   ['linearizableReads', 'a loss before the backup', (h) => restored(h, 111).readings.push(reading(1, 201))],
-  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(63))],
+  ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(61))],
   ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],
   ['convergence', 'a lagging read after it', (h) => h.readings.push(reading(1, 100_001, stale))],
 ];

@@ -1,8 +1,13 @@
-import type { Census, History, Outage, Tenure } from '../history';
+import type { Census, History, Outage, Resources, Tenure } from '../history';
 import { seconds, type Checker } from './findings';
 
-/** An idle agent may keep this many more timers or sockets, for the connections of other agents and for cached reads. */
-const SLACK = 12;
+/** What is counted at an idle agent, and how much more of it the agent may keep than at its start. */
+const HELD = {
+  // An agent opens up to four connections to a server at their first use, and keeps them. One server can get those of all four others.
+  sockets: { count: ({ sockets }: Resources) => sockets, slack: 16 },
+  // Each connection has a timer for its keepalives. A few others belong to cached reads.
+  timers: { count: ({ timers, sockets }: Resources) => (timers === undefined ? 0 : timers - sockets), slack: 10 },
+};
 
 /** The leader replaces the node of a lost disk, with its instances, within this time. */
 const REGISTRATION_MS = 60_000;
@@ -72,10 +77,10 @@ export const validCertificates: Checker = function* ({ leaves, recoveredMs }) {
 /** After the workloads have ended, an agent's timers and sockets return to the level that its role had before. */
 export const noLeaks: Checker = function* ({ resources, servers }) {
   for (const { agent, after } of resources)
-    for (const kind of ['timers', 'sockets'] as const) {
+    for (const [kind, { count, slack }] of Object.entries(HELD)) {
       // Any server can have become the leader.
       const alike = resources.filter((one) => servers.includes(one.agent) === servers.includes(agent));
-      const level = Math.max(...alike.map(({ before }) => before[kind] ?? 0));
-      if ((after[kind] ?? 0) > level + SLACK) yield `${agent} has ${after[kind]} ${kind} instead of ${level}`;
+      const surplus = count(after) - Math.max(...alike.map(({ before }) => count(before)));
+      if (surplus > slack) yield `${agent} has ${surplus} more ${kind} than at its start`;
     }
 };

@@ -50,7 +50,7 @@ export const risingIndexes: Checker = function* ({ indexes }) {
 function isTokenValid({ tokens }: History, { token, sentMs, receivedMs, isLinearizable }: Reading): boolean {
   const life = tokens.get(token);
   if (!life) return token !== TOKENS.stranger;
-  return receivedMs < life.deletionSentMs && (life.createdMs === 0 || (isLinearizable && life.createdMs < sentMs));
+  return receivedMs < life.deletionSentMs && (life.createdMs === 0 || (isLinearizable && life.createdMs <= sentMs));
 }
 
 /** A server with a new disk knows no tokens until it has joined the others. */
@@ -79,7 +79,7 @@ export const revocation: Checker = function* (history) {
     if (token === TOKENS.stranger) yield `${describe(reading)} from another namespace`;
     const { deletedMs = Infinity } = history.tokens.get(token) ?? {};
     const limitMs = isLinearizable ? deletedMs : Math.max(deletedMs, history.recoveredMs) + REVOCATION_MS;
-    if (sentMs > limitMs || (writeOf(history, outcome)?.sentMs ?? 0) > deletedMs)
+    if (sentMs >= limitMs || (writeOf(history, outcome)?.sentMs ?? 0) > deletedMs)
       yield `${describe(reading)}, but the token was deleted at ${seconds(deletedMs)}`;
   }
 };

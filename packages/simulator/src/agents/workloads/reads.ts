@@ -51,6 +51,9 @@ const DNS_READ: Read = {
   },
 };
 
+/** It names no namespace, so that of its token applies. */
+const READ_BY_TOKEN = httpRead('key', `/kv/${KEY}`);
+
 const READS: readonly Read[] = [
   ...HTTP_PATHS.flatMap(([subject, path]) => ['', '', '&stale'].map((mode) => httpRead(subject, path + mode))),
   httpRead('service', '/health/service/web?ns=shop&cached'),
@@ -84,3 +87,26 @@ export const readAny = (workload: Workload, agent: Agent): Promise<void> =>
   perform(workload, agent, workload.timeline.pick(READS));
 
 export const readByDns = (workload: Workload, agent: Agent): Promise<void> => perform(workload, agent, DNS_READ);
+
+/** Their rows never change, but their indexes are those of whole tables. */
+const CONSTANT_PATHS = ['/kv/missing', '/health/service/missing', '/catalog/node/missing', '/health/node/external'];
+
+/** Reads the same constant rows at one agent after another, so that their indexes can be compared. */
+export async function compareIndexes(workload: Workload): Promise<void> {
+  const path = workload.timeline.pick(CONSTANT_PATHS);
+  for (let count = 0; count < 3; count++) await workload.http(workload.anyAgent(), { path });
+}
+
+/** Uses a token at every agent at once, as a fleet does with one that has just been created or deleted. */
+export const readEverywhere = (workload: Workload, token: string): Promise<unknown> =>
+  Promise.all(workload.cluster.agents.map((agent) => perform(workload, agent, { ...READ_BY_TOKEN, token })));
+
+/** Sends every read as soon as an agent listens again, as its waiting clients do. That is before it has any state. */
+export async function greetRestart(workload: Workload, agent: Agent): Promise<void> {
+  const { clients, timeline, ended } = workload;
+  const over = AbortSignal.any([agent.exited, ended]);
+  if (!over.aborted) await new Promise((resolve) => over.addEventListener('abort', resolve));
+  while (!ended.aborted && (await clients.http(agent, { path: '/agent/version', token: '' })).status === 0)
+    await timeline.sleep(100);
+  if (!ended.aborted) await Promise.all([...new Set(READS)].map((read) => perform(workload, agent, read)));
+}

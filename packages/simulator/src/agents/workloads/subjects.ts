@@ -65,13 +65,23 @@ const WRITERS: Record<Subject, readonly Writer[]> = {
 
 export const SUBJECTS = Object.keys(WRITERS) as readonly Subject[];
 
-/** Writes the next version of a subject through any agent and interface. Returns whether that was acknowledged. */
-export async function writeNext(workload: Workload, subject: Subject): Promise<boolean> {
+/**
+ * Writes the next version of a subject through any agent and interface, after the earlier ones. Returns the version if that was
+ * acknowledged.
+ */
+export function writeNext(workload: Workload, subject: Subject): Promise<number | undefined> {
+  const earlier = workload.writing.get(subject) ?? Promise.resolve();
+  const written = earlier.then(() => write(workload, subject));
+  workload.writing.set(subject, written);
+  return written;
+}
+
+async function write(workload: Workload, subject: Subject): Promise<number | undefined> {
   const { history, timeline } = workload;
   const version = history.writes.length + 1;
-  const write: Write = { subject, version, sentMs: workload.nowMs, acknowledgedMs: Infinity };
-  history.writes.push(write);
-  const isAcknowledged = await timeline.pick(WRITERS[subject])(workload, workload.anyAgent(), textOf(version));
-  if (isAcknowledged) write.acknowledgedMs = workload.nowMs;
-  return isAcknowledged;
+  const recorded: Write = { subject, version, sentMs: workload.nowMs, acknowledgedMs: Infinity };
+  history.writes.push(recorded);
+  if (!(await timeline.pick(WRITERS[subject])(workload, workload.anyAgent(), textOf(version)))) return undefined;
+  recorded.acknowledgedMs = workload.nowMs;
+  return version;
 }

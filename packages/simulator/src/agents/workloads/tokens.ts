@@ -1,10 +1,11 @@
 import type { TokenLife } from '../history';
 import { accessorOf, applicationToken } from '../provision';
 import { secretOf, TOKENS } from '../settings';
-import { readByDns } from './reads';
+import { readByDns, readEverywhere } from './reads';
 import type { Workload } from './workload';
 
 const FIRST_SECRET = 1_000;
+const FIRST_BRIEF_SECRET = 1_000_000;
 
 /** Deletes a token, and records when that was acknowledged. Only then is it certain that the token is gone. */
 async function revoke(workload: Workload, secret: string, life: TokenLife, query = ''): Promise<void> {
@@ -14,22 +15,33 @@ async function revoke(workload: Workload, secret: string, life: TokenLife, query
   if (status === 200) life.deletedMs = workload.nowMs;
 }
 
-/** Creates a token, lets the applications use it, deletes it, and lets them go on trying. */
-export function rotateTokens(workload: Workload): Promise<void> {
-  const { timeline, history, temporaryTokens } = workload;
+/** Creates a token and deletes it after `meanwhile`. Right after both, it is used at every agent. */
+function repeatTokens(workload: Workload, first: number, meanwhile: (secret: string) => Promise<void>): Promise<void> {
   let count = 0;
-  return workload.repeat(500, async () => {
-    const secret = secretOf(FIRST_SECRET + count++);
+  return workload.repeat(1_000, async () => {
+    const secret = secretOf(first + count++);
     const creationSentMs = workload.nowMs;
     const request = { method: 'PUT', path: '/acl/token', token: TOKENS.operator, body: applicationToken(secret) };
     if ((await workload.http(workload.anyAgent(), request)).status !== 200) return;
     const life = { creationSentMs, createdMs: workload.nowMs, deletionSentMs: Infinity, deletedMs: Infinity };
-    history.tokens.set(secret, life);
-    if (temporaryTokens.push(secret) > 2) temporaryTokens.shift();
-    await timeline.sleep(timeline.between(3_000, 25_000));
+    workload.history.tokens.set(secret, life);
+    await Promise.all([readEverywhere(workload, secret), meanwhile(secret)]);
     await revoke(workload, secret, life, '?ns=shop');
+    await readEverywhere(workload, secret);
   });
 }
+
+/** Lets the applications use a token for a while, and go on trying after its deletion. */
+export const rotateTokens = (workload: Workload): Promise<void> =>
+  repeatTokens(workload, FIRST_SECRET, (secret) => {
+    const { timeline, temporaryTokens } = workload;
+    if (temporaryTokens.push(secret) > 2) temporaryTokens.shift();
+    return timeline.sleep(timeline.between(3_000, 25_000));
+  });
+
+/** Uses tokens only once, as short jobs do. */
+export const useBriefTokens = (workload: Workload): Promise<void> =>
+  repeatTokens(workload, FIRST_BRIEF_SECRET, () => workload.timeline.sleep(500));
 
 /** Deletes the token of DNS, and queries every agent three seconds later. */
 export async function revokeDnsToken(workload: Workload): Promise<void> {

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { Timeline } from '../../machine/timeline';
 import type { Agent, Deployment } from '../deployment';
 import type { Clients, Request, Response } from '../clients';
-import type { History } from '../history';
+import type { History, Subject } from '../history';
 import { TOKENS } from '../settings';
 
 /** What the applications of one run share. */
@@ -11,6 +11,8 @@ export class Workload {
   readonly clients: Clients;
   /** The tokens that are deleted during the run, as long as applications still use them. */
   readonly temporaryTokens: string[] = [];
+  /** The last write of each subject. */
+  readonly writing = new Map<Subject, Promise<unknown>>();
   private restsUntilMs = 0;
   private readonly ending = new AbortController();
 

@@ -1,0 +1,118 @@
+import { resolve } from 'node:path';
+import { editModule } from '../machine/module-registry';
+import type { AgentsRun } from './simulate-agents';
+
+const PACKAGES = resolve(__dirname, '../../..');
+
+/** A fault that Tribune has had, and how to put it back. */
+export interface FormerFault extends Required<Pick<AgentsRun, 'faults' | 'seconds'>> {
+  /** Each is the path of a compiled module below `packages`, a text in it, and what replaces that. */
+  readonly edits: readonly (readonly [path: string, text: string, replacement: string])[];
+  /** Only such a finding counts. */
+  readonly shows: RegExp;
+}
+
+const RENEWAL = 'launcher/dist/enrolment/certificate-renewal.js';
+const DUTIES = 'raft-core/dist/leader-duties';
+const neverRenewsWhenRefused = [RENEWAL, 'wasRefused() {', 'wasRefused() { return;'] as const;
+
+/** The faults of a run are limited to those that matter, which saves time. The workloads and checkers are the usual ones. */
+export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
+  'denied-renewal': {
+    ...{ faults: ['pause'], seconds: 5, shows: /^noFalseAnswers: PUT .session.renew/ },
+    edits: [
+      ['raft-core/dist/server/session-renewals.js', 'toWrite.session(row)', 'toWrite.session({ node: row.node })'],
+    ],
+  },
+  'dns-after-revocation': {
+    ...{ faults: ['pause'], seconds: 5, shows: /^revocation: DNS/ },
+    edits: ['watch-pool', 'full-mirror'].map((name) => [
+      `dns-gateway/dist/catalog/${name}.js`,
+      'this.token.rejected(reason);',
+      'return;',
+    ]),
+  },
+  'falling-index': {
+    ...{ faults: ['pause'], seconds: 30, shows: /^risingIndexes/ },
+    edits: [['catalog-api/dist/http/answers/response-cache.js', 'response.reportedIndex = index;', '']],
+  },
+  'index-of-agent': {
+    ...{ faults: ['pause'], seconds: 30, shows: /^risingIndexes/ },
+    edits: [['state-store/dist/view/coverage.js', 'raiseShared(indexes) {', 'raiseShared(indexes) { return;']],
+  },
+  'empty-keyring': {
+    ...{ faults: ['power-failure'], seconds: 10, shows: /keyring/ },
+    edits: [['platform/dist/files/replace-file.js', ', flush: true', '']],
+  },
+  'watch-after-revocation': {
+    ...{ faults: ['deaf-agent', 'packet-loss'], seconds: 70, shows: /^revocation: gRPC/ },
+    edits: [['catalog-api/dist/areas/public-grpc/public-state.js', 'waits.endOutdated();', '']],
+  },
+  'nxdomain-without-state': {
+    ...{ faults: ['lost-disk'], seconds: 20, shows: /^noFalseAnswers: DNS/ },
+    edits: [['replica/dist/state/tenancy-switch.js', 'get isUndecided() {', 'get isUndecided() { return false;']],
+  },
+  'unknown-new-token': {
+    ...{ faults: ['isolation', 'packet-loss'], seconds: 50, shows: /^noFalseAnswers: .* got (denied|empty)/ },
+    edits: [['pipeline/dist/stages/token.js', 'caller.isUnknown()', 'false']],
+  },
+  'silent-watch': {
+    ...{ faults: ['minority'], seconds: 0, shows: /^noMissedChanges/ },
+    edits: [['replica/dist/state/leader-watch.js', 'this.listeners.add(lost);', '']],
+  },
+  'slow-failure': {
+    ...{ faults: ['minority'], seconds: 0, shows: /^noHangs/ },
+    edits: [['protocol/dist/client/state-client.js', "{ clock, waitMs, late: { kind: 'noLeader' } }", 'undefined']],
+  },
+  'leaderless-server': {
+    ...{ faults: ['minority'], seconds: 0, shows: /^noMissedChanges/ },
+    edits: [
+      ['protocol/dist/client/feed-server.js', 'this.followers.push(moved);', ''],
+      ['protocol/dist/client/feed-server.js', 'return address !== undefined &&', 'return false &&'],
+      ['launcher/dist/xds/leaderless-drain.js', 'this.add(stream.call);', ''],
+    ],
+  },
+  'former-cluster': {
+    ...{ faults: ['new-servers'], seconds: 0, shows: /^(linearizableReads|risingIndexes)/ },
+    edits: [['raft-core/dist/server/feed/feed-subscriber.js', 'this.isOfOtherCluster(resumes)', 'false']],
+  },
+  'former-indexes': {
+    ...{ faults: ['new-servers'], seconds: 0, shows: /^risingIndexes/ },
+    edits: [['state-store/dist/view/replica.js', 'this.coverage.forgetIndexes(changes);', ';']],
+  },
+  'expired-agent-certificate': {
+    ...{ faults: ['hibernation'], seconds: 0, shows: /^convergence/ },
+    edits: [[RENEWAL, 'CHECK_MS = 30_000', 'CHECK_MS = 2 ** 31 - 1'], neverRenewsWhenRefused],
+  },
+  'refused-agent-certificate': {
+    ...{ faults: ['new-servers'], seconds: 0, shows: /reaches the servers/ },
+    edits: [neverRenewsWhenRefused],
+  },
+  'removed-voter': {
+    ...{ faults: ['restored-servers'], seconds: 0, shows: /^noRemovals: .* voters/ },
+    edits: [[`${DUTIES}/maintain-peers.js`, '!replaced.every(', 'false && replaced.every(']],
+  },
+  'session-of-dead-server': {
+    ...{ faults: ['dead-server'], seconds: 0, shows: /^noEarlyExpiry/ },
+    edits: [[`${DUTIES}/clean-up-dead-servers.js`, 'hasSessions(node) {', 'hasSessions(node) { return false;']],
+  },
+  'former-server-instance': {
+    ...{ faults: ['demoted-server'], seconds: 0, shows: /^convergence: .* the servers/ },
+    edits: [[`${DUTIES}/reconcile-members.js`, 'this.isFormerServer(change)', 'false']],
+  },
+};
+
+/** Runs `work` while simulated agents have the fault again. No file is changed. */
+export async function withFormerFault<T>({ edits }: FormerFault, work: () => Promise<T>): Promise<T> {
+  const undos = edits.map(([path, text, replacement]) =>
+    editModule(resolve(PACKAGES, path), (code) => {
+      if (!code.includes(text)) throw new Error(`${path} no longer contains ${text}: adapt former-faults.ts`);
+      return code.replaceAll(text, replacement);
+    }),
+  );
+  try {
+    return await work();
+  } finally {
+    for (const undo of undos) undo();
+  }
+}
