@@ -133,7 +133,10 @@ export class AgentSecurity {
   private noteFailure(protocol: string, failure: HandshakeFailure): void {
     const { refused, peer, reason } = failure;
     const atMs = this.clock.monotonicMs();
-    this.failure = { ...failure, atMs };
+    const known = this.failure;
+    // A server only guesses why a client has left, so that replaces no recent failure with a known reason.
+    const isKnown = known !== undefined && known.refused !== 'served' && atMs - known.atMs <= FAILURE_KEPT_MS;
+    if (refused !== 'served' || !isKnown) this.failure = { ...failure, atMs };
     if (refused === 'client' || refused === 'served' || atMs - this.loggedAtMs[refused] < FAILURE_LOG_MS) return;
     this.loggedAtMs[refused] = atMs;
     this.logger.error('TLS handshake failed', { protocol, server: peer, reason });

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import {
   createSecureContext,
@@ -17,6 +18,7 @@ import {
 } from '@tribune/platform';
 import { nameAmongServers } from './channel-security';
 import { holdBytes, peek } from './first-bytes';
+import { likelyReason } from './handshake-failures';
 import { RefusalLog } from './refusal-log';
 
 /** Who is at the other end: a server, another agent, a client that has no certificate although one is needed, or a peered cluster. */
@@ -177,8 +179,9 @@ export class ConnectionGate {
     const { security } = this.options;
     socket.destroy();
     if (security.protocol !== 'internal_rpc' || this.isClosed || this.refused.has(socket)) return;
-    const named = certificateText(security.contextOptions().cert as string);
-    const reason = `the client has ended the handshake, and may not trust this agent's certificate (${named})`;
+    const own = security.contextOptions().cert as string;
+    const why = `${likelyReason(new X509Certificate(own), 'the issuer or the name')} (${certificateText(own)})`;
+    const reason = `the client has ended the handshake, and may have refused this agent's certificate: ${why}`;
     const peer = unmappedAddress(address) || 'a client';
     security.reportFailure({ refused: 'served', peer, reason });
     this.abandonments.report(peer, reason);

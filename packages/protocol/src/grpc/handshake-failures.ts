@@ -40,8 +40,8 @@ function refusalOf(own: string | undefined, alert: string | undefined): string {
   return `the server has refused this agent's certificate: ${why} (${certificateText(own)})`;
 }
 
-function likelyReason({ validFrom, validTo }: X509Certificate): string {
+export function likelyReason({ validFrom, validTo }: X509Certificate, distrusted = 'the issuer'): string {
   const nowMs = systemClock.wallMs();
   if (nowMs > Date.parse(validTo)) return 'it has expired';
-  return nowMs < Date.parse(validFrom) ? 'it is not valid yet' : 'probably it does not trust the issuer';
+  return nowMs < Date.parse(validFrom) ? 'it is not valid yet' : `probably it does not trust ${distrusted}`;
 }
