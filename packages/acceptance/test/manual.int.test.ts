@@ -94,9 +94,9 @@ describe('the commands of the manual, on an agent without ACLs', () => {
       /^\{"pool": 80\}$/m,
     ],
     [
+      // cli/test/encrypted-snapshot.int.test.ts runs the lines that need keys.
       'a backup and its restore',
-      blocks
-        .claim('backup')
+      without(blocks.claim('backup'), /-recipient|-identity/)
         .replace(/ \/backups/g, ' backups')
         .replace('tribune snapshot list', 'tribune snapshot agent -interval=0 -local-path=backups\n$&'),
       /Saved and verified.*Restored.*Restored/s,

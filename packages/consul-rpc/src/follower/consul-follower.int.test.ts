@@ -110,7 +110,10 @@ class Consul extends Listener {
   }
   /** The snapshot is at index 50. Without `records`, the request is refused. */
   async sendSnapshot(socket) {
-    this.token = snapshotRequest.read(await headOn(socket)).Token;
+    // A follower that stops can close the connection before it has sent its request.
+    const head = await headOn(socket).catch(() => undefined);
+    if (!head) return;
+    this.token = snapshotRequest.read(head).Token;
     socket.write(packed(new MsgpackWriter(), { Error: this.records ? '' : 'Permission denied' }).finish());
     socket.end(this.records && (await consulArchiveOf(this.records)));
   }

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { PrimaryDatacenter } from '@tribune/federation';
-import type { Random } from '@tribune/platform';
+import type { Clock, Random } from '@tribune/platform';
 import { Fence, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { Call } from '../../http/call';
@@ -9,7 +9,7 @@ import type { QueryResources } from '../../http/queries/query-run';
 import type { Reply } from '../../http/reply';
 import { RequestTokens } from '../../http/request-tokens';
 import { Serves } from '../../http/route';
-import { OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../http/tokens';
+import { CLOCK, OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../http/tokens';
 import { JournalReads } from '../journal/journal-reads';
 import { KeyChanges } from '../kv/changes/key-changes';
 import type * as RequestModule from './directory-request';
@@ -25,6 +25,7 @@ export class ApplyController {
     readonly primary: PrimaryDatacenter,
     readonly tokens: RequestTokens,
     @Inject(VIEW) readonly view: View,
+    @Inject(CLOCK) readonly clock: Clock,
     @Inject(RANDOM) readonly random: Random,
     @Inject(QUERY_RESOURCES) readonly resources: QueryResources,
     @Inject(OPTIONS) readonly options: CatalogApiOptions,

@@ -2,7 +2,7 @@ import { toRead } from '@tribune/acl';
 import type { PrimaryDatacenter } from '@tribune/federation';
 import { JsonSyntaxError, parseWholeJson } from '@tribune/http-api/exact-json';
 import { LINEARIZABLE } from '@tribune/pipeline';
-import type { Random } from '@tribune/platform';
+import { sleep, type Clock, type Random } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { Fence, Requester, Writes } from '@tribune/replica';
 import { frozenTables, hasTenants, namespaceOf, type ReadTables, type View } from '@tribune/state-store';
@@ -34,13 +34,16 @@ export interface ApplyParts {
   readonly primary: PrimaryDatacenter;
   readonly tokens: RequestTokens;
   readonly view: View;
+  readonly clock: Clock;
   readonly random: Random;
   readonly resources: QueryResources;
   readonly options: CatalogApiOptions;
 }
 
 /** An attempt fails only if something that it has read is written at the same time. */
-const ATTEMPTS_MAX = 10;
+const ATTEMPTS_MAX = 20;
+/** Applies that conflict would do so again if they were repeated at once, so each waits for a random part of a growing time. */
+const BACKOFF_MS = { first: 10, max: 1_000 };
 
 /** One request to plan or apply a directory, or to undo an apply. */
 export class DirectoryRequest {
@@ -70,7 +73,9 @@ export class DirectoryRequest {
   /** The command holds only if what the plan has read is unchanged. Otherwise the plan is made again, and may have another ID. */
   async apply(): Promise<Reply> {
     const { call, parts } = this;
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    for (let attempt = 0; attempt < ATTEMPTS_MAX && !call.isOver; attempt++) {
+      if (attempt > 0)
+        await sleep(parts.clock, Math.min(BACKOFF_MS.max, BACKOFF_MS.first * 2 ** attempt) * parts.random.next());
       const { plan, reason } = await this.planned();
       requireSame(call.query.has('plan') ? call.query.get('plan') : plan.id, plan);
       if (!plan.batch) return json({ Revision: 0, Changed: 0 });
