@@ -48,6 +48,8 @@ export function keepHeapSmall(): (options?: HeapOptions) => void {
   if (!v8Tuning.isOn) return () => undefined;
   const growYoungGeneration = flag('--semi-space-growth-factor=2', '--semi-space-growth-factor=1');
   growYoungGeneration(false);
+  // A burst can make V8 take the objects of requests for long-lived ones, and then a quarter of the CPU time goes to collecting them.
+  setV8Flag('--no-allocation-site-pretenuring');
   return (options = {}) => tuneRegularly(growYoungGeneration, options);
 }
 
