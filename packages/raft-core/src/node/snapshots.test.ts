@@ -59,6 +59,15 @@ test('the log is too long when it is never compacted, and never when it is compa
   expect(kept.logFill).toBeGreaterThan(1);
 });
 
+test('a compaction that ends after a later one does not make the log longer', () => {
+  const snapshots = snapshotsAfter(MIB);
+  for (let index = 1; index <= 200; index++) snapshots.volume.applied(index, MIB);
+  snapshots.cleared(180);
+  const fill = snapshots.logFill;
+  snapshots.cleared(140);
+  expect([snapshots.logFill, fill < 1]).toEqual([fill, true]);
+});
+
 test('a reload changes when the next snapshot is due, and what stays behind it', () => {
   const snapshots = snapshotsAfter(0);
   const due = (commands: number): boolean => snapshots.isDue(LAST + commands);

@@ -84,9 +84,9 @@ export class Snapshots {
     return (this.volume.total - this.clearedVolume) / Math.max(logBytesMax, least, 2 * this.bytes);
   }
 
-  /** The log up to here was deleted from disk. */
+  /** The log up to here was deleted from disk. A compaction can end after a later one. */
   cleared(index: LogIndex): void {
-    this.clearedVolume = this.volume.upTo(index);
+    this.clearedVolume = Math.max(this.clearedVolume, this.volume.upTo(index));
     this.volume.forget(index);
   }
 
