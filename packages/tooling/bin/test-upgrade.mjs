@@ -20,6 +20,8 @@ const RELEASES = [
   'aaa7f7a89d39b982876314d2a020f30df672be96',
   // From here on, the cluster level is 6, partitions have IDs, and agents keep the registrations of tenants in a separate directory.
   'c178e1872af4ada1371620d3eb008de0b98ef893',
+  // From here on, level 6 also has batches and the index of reaped tombstones, and client agents store answers and certificates.
+  'c39b361d5ec483f168df6255c039ede19ea80c00',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
