@@ -159,7 +159,14 @@ describe('an event stream', () => {
       Output: 'refused',
     };
     await add('proxy', 'shop-proxy', { Kind: 'connect-proxy', Proxy }, Check);
-    const streamed = (await (await open(harness, 'topic=services')).next())!.data.Rows as { Name: string }[];
+    // Summaries are made in the background, so the snapshot can be of an earlier revision, which changes then follow.
+    const reader = await open(harness, 'topic=services');
+    let event = (await reader.next())!;
+    let streamed = event.data.Rows as { Name: string }[];
+    while (Number(event.id) < harness.state.machine.revision) {
+      event = (await reader.next())!;
+      if (event.event === 'change') streamed = changesOf(event)[0]!.Rows as { Name: string }[];
+    }
     const listed = jsonOf<{ Name: string }[]>(await ask('GET /v1/internal/ui/services?health'));
     for (const rows of [streamed, listed])
       expect(rows.find(({ Name }) => Name === 'shop')).toMatchObject({
