@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../src/agent-process';
 import type { Answer } from '../src/http';
@@ -90,10 +91,16 @@ test('every token gets the response of the server, whatever other tokens have re
   });
   for (const path of [...READS, '/kv/other', '/kv/?recurse', '/catalog/services?filter=%28'])
     for (const token of [ROOT, wide, narrow, '', randomUUID()]) {
-      const expected = comparable(await ask(server, token, path));
-      // The third response comes from the cache of encoded responses.
-      for (let round = 0; round < 3; round++)
-        expect([path, comparable(await ask(client, token, path))]).toEqual([path, expected]);
+      const from = async (agent: AgentProcess) => comparable(await ask(agent, token, path));
+      let expected;
+      let responses;
+      // The agents may still be registering themselves, which changes indexes. Only an unchanged state can be compared.
+      do {
+        expected = await from(server);
+        // The third response comes from the cache of encoded responses.
+        responses = [await from(client), await from(client), await from(client)];
+      } while (!isDeepStrictEqual(await from(server), expected));
+      expect([path, responses]).toEqual([path, [expected, expected, expected]]);
     }
 });
 
