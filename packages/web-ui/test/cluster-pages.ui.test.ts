@@ -49,7 +49,7 @@ test('a cluster is invited, shown, and removed', async () => {
 test('a rule is created, is not replaced by another new one, and is deleted', async () => {
   const page = await shop.tab('intentions?filter=tax', 'management');
   const create = async (): Promise<void> => {
-    await page.getByRole('button', { name: 'New rule' }).click();
+    await page.getByRole('button', { name: 'New intention' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('From').fill('tax');
     await dialog.getByLabel('To', { exact: true }).fill('cart');
@@ -59,7 +59,7 @@ test('a rule is created, is not replaced by another new one, and is deleted', as
   const row = page.locator('[data-row]', { hasText: 'tax' });
   await row.getByText('allow').waitFor();
   await create();
-  await page.getByText('There is already a rule tax → cart').waitFor();
+  await page.getByText('There is already an intention tax → cart').waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await row.getByRole('button', { name: 'Actions for tax → cart' }).click();
   await page.locator('[popover]:popover-open').getByText('Delete').click();
@@ -73,5 +73,5 @@ test('intentions tell whether one service may call another, and which rule decid
   await page.locator('[data-row]', { hasText: 'payments' }).getByText('deny').waitFor();
   await page.getByLabel('From').fill('cart');
   await page.getByLabel('To', { exact: true }).fill('payments');
-  await page.getByText('Denied by the rule cart → payments').waitFor();
+  await page.getByText('Denied by the intention cart → payments').waitFor();
 });

@@ -190,7 +190,7 @@ test('keys are exported and imported, with a preview', async () => {
   await choose(page, 'Import…');
   const content = { name: 'keys.json', mimeType: 'application/json', buffer: Buffer.from(text) };
   await page.locator('input[type=file]').setInputFiles(content);
-  await page.getByText('1 key of the file: the same already.').waitFor();
+  await page.getByText('Unchanged: 1 key of the file.').waitFor();
   await button(page, 'Import 1 key').click();
   await told(page, 'Imported 1 key');
   expect(await valueOf('shop/moved/b')).toBe('2');

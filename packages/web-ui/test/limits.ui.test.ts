@@ -86,5 +86,5 @@ test('the page names the costliest client', async () => {
 
 test('the counts say when a server is missing', async () => {
   await servers.kill((await servers.leader()) === 2 ? 1 : 2);
-  await (await open()).getByText('The counts lack 1 server that did not respond.').waitFor();
+  await (await open()).getByText('The counts omit 1 server that did not respond.').waitFor();
 });

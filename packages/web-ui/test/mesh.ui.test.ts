@@ -83,7 +83,7 @@ test('a snapshot is restored after the name of the datacenter was typed', async 
   });
   const page = await shop.tab('raft', 'management');
   await page.getByText('tribune snapshot list s3://backups/dr').waitFor();
-  await page.getByText('Next one').waitFor();
+  await page.getByText('Next snapshot').waitFor();
   await button(page, 'Restore…').click();
   await page.getByLabel('Snapshot file').setInputFiles({ name: 'a.snap', mimeType: 'application/gzip', buffer });
   await button(page, 'Restore').click();

@@ -30,11 +30,17 @@ const failure = (page, text) => page.locator('article', { hasText: text });
 test('a service whose sidecar is dead is down, in the overview and on its pages', async () => {
   const page = await shop.tab('overview', 'management');
   const basket = failure(page, 'Sidecar proxy: basket-sidecar-proxy refuses connections');
-  await basket.getByText('0 of 1 passing').waitFor();
+  await basket.getByText('0 of 1 instance passing').waitFor();
   await basket.getByRole('link', { name: 'basket' }).click();
-  await page.getByText('0 of 1 instance passing').waitFor();
+  await page.getByText('0 of 1 instance passing.').waitFor();
   await page.getByRole('link', { name: /^Sidecar proxy: listening: .* refuses connections/ }).click();
   await failure(page, 'refuses connections').getByText('of the sidecar proxy').waitFor();
+});
+
+test('the last hour of a service shows the failure of its sidecar', async () => {
+  await row(await shop.tab('services?filter=basket', 'management'), 'basket')
+    .getByRole('img', { name: /^Last hour: \d+ minutes not passing/ })
+    .waitFor();
 });
 
 test('the overview names a failure in another namespace, and leads there', async () => {
@@ -65,6 +71,7 @@ test('the search, the map and a node cover other namespaces', async () => {
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Search' }).fill('ledger');
   await page.getByRole('group', { name: 'Services' }).getByText('billing/').waitFor();
+  await page.getByRole('group', { name: 'Intentions' }).getByText('billing/invoices → billing/ledger').waitFor();
   await page.getByRole('group', { name: 'Check outputs' }).getByRole('option').click();
   await page.waitForURL(/~billing\/eu-central\/services\/ledger\/instances\/n\/ledger/);
   await row(await shop.tab('nodes/n', 'management'), 'billing/ledger')
@@ -79,6 +86,16 @@ test('an event names its instance', async () => {
     .getByText(/payments instance payments-3 on worker-17 removed/)
     .first()
     .waitFor();
+});
+
+test('an event does not report a removed check as a removed instance', async () => {
+  await shop.call('PUT /v1/catalog/deregister?ns=billing', { Node: 'n', CheckID: 'invoices' });
+  const page = await shop.tab('overview', 'management');
+  await page.getByText('invoices in billing, instance on n, check “listening” removed').waitFor();
+});
+
+test('an event says that tenancy was enabled', async () => {
+  await (await shop.tab('events', 'management')).getByText('tenancy enabled by').waitFor();
 });
 
 test('the sessions of all nodes are listed with their locks', async () => {

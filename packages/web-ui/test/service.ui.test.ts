@@ -95,7 +95,7 @@ test('the timeline tells what checks have said, and links to a moment', async ()
   await failure.waitFor();
   await failure.locator('time').click();
   await page.waitForURL(/at=20/);
-  await page.getByRole('img', { name: '1 times not passing' }).first().waitFor();
+  await page.getByRole('img', { name: 'Not passing 1 time' }).first().waitFor();
 });
 
 test('a configuration entry is edited, and a change of somebody else is not overwritten', async () => {
@@ -197,7 +197,7 @@ test('an earlier version of a configuration entry is compared, and comes back', 
 
 test('who may only read sees which permission is missing', async () => {
   const page = await shop.tab('services/payments/intentions', 'visitor');
-  const create = button(page, 'New rule');
+  const create = button(page, 'New intention');
   await page.waitForFunction(() => document.querySelector('main button[title^="Needs intention:write"]'));
   expect(await create.isDisabled()).toBe(true);
 });

@@ -1,9 +1,9 @@
 import type { AnswerTo } from '../api/request';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { minuteOfChange, UNKNOWN } from '../parts/pulse-bars';
+import { minuteOfChange, UNKNOWN, worseRuns } from '../parts/pulse-bars';
 import { useAnswer } from './answers';
-import { nodeState, serviceState } from './row-state';
+import { nodeState, serviceState, SIDECAR_SUFFIX } from './row-state';
 import { nodes, services } from './tables';
 
 /** Bars are two minutes wide. */
@@ -30,8 +30,16 @@ function useHour<T>(what: What, select: (hour: LastHour | undefined) => T): Read
   return useMemo(() => computed(() => select(answer.value.data)), [answer]);
 }
 
-const pulsesOf = (hour: LastHour | undefined): ReadonlyMap<string, string> =>
-  new Map(Object.entries(hour?.Services ?? hour?.Nodes ?? {}));
+/** The history of a service includes the failures of its sidecar proxy, as its present state does. */
+function pulsesOf(hour: LastHour | undefined): ReadonlyMap<string, string> {
+  const pulses = new Map(Object.entries(hour?.Services ?? hour?.Nodes ?? {}));
+  for (const [name, runs] of Object.entries(hour?.Services ?? {})) {
+    if (!name.endsWith(SIDECAR_SUFFIX)) continue;
+    const service = name.slice(0, -SIDECAR_SUFFIX.length);
+    pulses.set(service, worseRuns(pulses.get(service), runs));
+  }
+  return pulses;
+}
 
 function calmOf({ Start = '', CalmFor = {} }: LastHour = {}): ReadonlyMap<string, number> {
   const sinceStart = Math.round((Date.now() - Date.parse(Start)) / MINUTE_MS);

@@ -44,11 +44,14 @@ export const isFirstRun = (services: readonly ServiceRow[]): boolean => services
 /** A proxy is part of its service, as in Consul's UI. Every list and count of services leaves it out. */
 export const isListed = ({ Kind }: ServiceRow): boolean => Kind !== 'connect-proxy';
 
+/** An agent names a sidecar proxy after its service, with this ending. */
+export const SIDECAR_SUFFIX = '-sidecar-proxy';
+
 /** The server says only that a sidecar fails. If the token may read the proxy, the row of that has the reason. */
 export function withSidecarReasons(rows: readonly ServiceRow[]): readonly ServiceRow[] {
   const proxies = new Map(rows.filter((row) => !isListed(row)).map((row) => [row.Name, row]));
   return rows.map((row) => {
-    const reason = row.Reason?.IsSidecar && reasonOf(proxies.get(`${row.Name}-sidecar-proxy`) ?? {});
+    const reason = row.Reason?.IsSidecar && reasonOf(proxies.get(row.Name + SIDECAR_SUFFIX) ?? {});
     return reason ? { ...row, Reason: { ...row.Reason!, Output: `Sidecar proxy: ${reason}` } } : row;
   });
 }

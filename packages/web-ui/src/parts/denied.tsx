@@ -28,7 +28,7 @@ export function Denied({ problem }: { readonly problem: Problem }) {
       <Facts
         facts={[
           [
-            'Asked',
+            'Request',
             <code>
               {permission ? `${permission.resource}:${permission.access} ${permission.name}` : problem.request}
             </code>,

@@ -46,3 +46,8 @@ test('nodes that fail one after the other are one line, and entries of one autho
   expect(told(lost)).toEqual(['3 node']);
   expect(told([3, 2, 1].map((at) => event(at, 'config', `service-router/s${at}`)))).toHaveLength(3);
 });
+
+test('checks that are removed together do not count as removed instances', () => {
+  const removed = [3, 2, 1].map((at) => ({ ...failed(at, 'a'), Action: 'removed', Output: '' }));
+  expect(told(removed)).toEqual(['3 check']);
+});

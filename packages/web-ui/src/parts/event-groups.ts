@@ -58,6 +58,10 @@ function keyOf({ Kind, Action, Subject, Revision, Author, Message }: EventRow, t
   return JSON.stringify([Kind, Action, ...(SCRIPTED.includes(Kind) ? [Author.AccessorID, Message] : [Revision])]);
 }
 
+/** A check that is registered, changed or removed is itself the subject. A new status is that of its instance or node. */
+export const isAboutCheck = ({ Kind, Action }: EventRow): boolean =>
+  Kind === 'check' && /^(registered|changed|removed)/.test(Action);
+
 /** `key`, `service`, `node`: the first word of a subject. */
 const kindOf = (subject: string): string => subject.slice(0, subject.indexOf('/'));
 
@@ -77,9 +81,11 @@ export interface GroupSubject {
 }
 
 export function subjectOfGroup({ events }: EventGroup): GroupSubject {
-  const [{ Kind, Subject }] = events as [EventRow];
+  const [first] = events as [EventRow];
+  const { Kind, Subject } = first;
   const names = events.map((event) => event.Subject.slice(event.Subject.indexOf('/') + 1));
   const none = { services: [], folder: '' };
+  if (isAboutCheck(first)) return { ...none, count: events.length, noun: 'check' };
   if (Kind === 'session') return { ...none, count: events.length, noun: 'session' };
   if (Kind === 'kv') return { ...none, count: new Set(names).size, noun: 'key', folder: folderOf(names) };
   if (kindOf(Subject) === 'node') return { ...none, count: new Set(names).size, noun: 'node' };

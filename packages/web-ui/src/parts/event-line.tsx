@@ -4,6 +4,7 @@ import { shortNode } from '../live/node-names';
 import { LEASED_NODE } from '../pages/service/instance';
 import { settings } from '../settings';
 import { hrefInNamespace, tenant } from '../shell/router';
+import { isAboutCheck } from './event-groups';
 import styles from './event-line.module.css';
 import { Icon, type IconName } from './icon';
 import { Clock } from './time';
@@ -12,6 +13,9 @@ export type EventRow = AnswerTo<'GET /v1/events'>['Events'][number];
 
 /** Changes each time when somebody saves a snapshot. */
 export const SAVED_SNAPSHOT = 'setting/saved-snapshot';
+
+/** This entry exists while namespaces and partitions are enabled. */
+const TENANCY = 'tenancy/enabled';
 
 interface Subject {
   readonly name: string;
@@ -56,6 +60,7 @@ export function subjectOf({ Kind, Subject, Name, Revision, Time, Step, Namespace
   if (kind === 'prepared-query')
     return { name: `prepared query ${Name || name}`, icon: 'queries', to: href('queries') };
   if (Subject === SAVED_SNAPSHOT) return { name: 'snapshot', icon: 'file', to: href('raft') };
+  if (Subject === TENANCY) return { name: 'tenancy', icon: 'namespaces' };
   if (SERVICE_ENTRY.test(kind) && settings.connect) {
     const to = `${href('services', name, 'routing')}?entry=${kind}&${difference}`;
     return kind === 'service-intentions'
@@ -91,12 +96,20 @@ function instanceText({ Subject, ServiceID, Node }: EventRow): string {
   return `instance${id}${Node && Node !== LEASED_NODE ? ` on ${shortNode(Node)}` : ''}`;
 }
 
+const checkText = (event: EventRow): string => (isAboutCheck(event) ? `check “${event.Name || event.CheckID}”` : '');
+
+const actionText = ({ Subject, Action }: EventRow): string =>
+  Subject !== TENANCY ? Action : Action === 'deleted' ? 'disabled' : 'enabled';
+
 /** An event in one line: when, what, what happened, by whom and why. */
 export function EventLine({ event }: { readonly event: EventRow }) {
   const { name, icon, to } = subjectOf(event);
-  // A node belongs to no namespace.
-  const isElsewhere = icon !== 'nodes' && event.Namespace && event.Namespace !== tenant.value.namespace;
-  const place = [isElsewhere && `in ${event.Namespace}`, instanceText(event)].filter(Boolean).join(', ');
+  // Nodes, prepared queries and the tenancy switch belong to no namespace.
+  const hasNamespace = icon !== 'nodes' && icon !== 'queries' && event.Subject !== TENANCY;
+  const isElsewhere = hasNamespace && event.Namespace && event.Namespace !== tenant.value.namespace;
+  const place = [isElsewhere && `in ${event.Namespace}`, instanceText(event), checkText(event)]
+    .filter(Boolean)
+    .join(', ');
   const note = event.Message || reasonText(event.Output ?? '');
   return (
     <li class={styles.event}>
@@ -111,7 +124,7 @@ export function EventLine({ event }: { readonly event: EventRow }) {
           <b>{name}</b>
         )}{' '}
         {place && <span class="quiet">{place} </span>}
-        {event.Action}
+        {actionText(event)}
         {event.Author.Description && <span class="quiet"> by {event.Author.Description}</span>}
         {note && (
           <span class="quiet" title={event.Message || event.Output}>

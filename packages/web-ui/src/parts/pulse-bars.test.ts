@@ -1,4 +1,4 @@
-import { minuteOfChange, minutesOfCalm, minutesSinceChange, pulseBars, pulseMinutes } from './pulse-bars';
+import { minuteOfChange, minutesOfCalm, minutesSinceChange, pulseBars, pulseMinutes, worseRuns } from './pulse-bars';
 
 test('runs of minutes become an hour', () => {
   const minutes = pulseMinutes('p41c2p');
@@ -33,3 +33,9 @@ test.each([
   ['pc', 1],
   ['c', undefined],
 ])('%s has changed last in minute %j', (runs, minute) => expect(minuteOfChange(runs)).toBe(minute));
+
+test('two histories combine into the worse state of each minute', () => {
+  expect(worseRuns('p10w5p', 'p12c1p40c')).toBe('p10w2c1w2p38c');
+  expect(worseRuns(undefined, '-58c')).toBe('p58c');
+  expect(worseRuns(undefined, '-58p')).toBe('p');
+});

@@ -16,8 +16,10 @@ const SEVERITY: readonly HealthState[] = ['passing', 'maintenance', 'warning', '
 /** The state of each of the last sixty minutes, from runs such as `p41c2p`. */
 export const pulseMinutes = (runs?: string): readonly HealthState[] => lettersOf(runs).map((letter) => STATES[letter]!);
 
+const lettersOf = (runs?: string): readonly string[] => allLettersOf(runs).slice(-MINUTES);
+
 /** They begin sixty minutes ago and contain this one. */
-function lettersOf(runs = 'p'): readonly string[] {
+function allLettersOf(runs = 'p'): readonly string[] {
   const minutes: string[] = [];
   const parts = [...runs.matchAll(/([-pmwc])(\d*)/g)];
   parts.forEach(([, letter, count], at) => {
@@ -25,7 +27,22 @@ function lettersOf(runs = 'p'): readonly string[] {
     const length = isLast ? Math.max(1, MINUTES + 1 - minutes.length) : Number(count || 1);
     for (let i = 0; i < length; i++) minutes.push(letter!);
   });
-  return minutes.slice(-MINUTES);
+  return minutes;
+}
+
+const LETTERS_BEST_FIRST = '-pmwc';
+
+/** Combines two histories into one that has the worse state of each minute. */
+export function worseRuns(runs: string | undefined, otherRuns: string): string {
+  const others = allLettersOf(otherRuns);
+  const letters = allLettersOf(runs).map((letter, at) => {
+    const other = others[at] ?? others.at(-1)!;
+    return LETTERS_BEST_FIRST.indexOf(other) > LETTERS_BEST_FIRST.indexOf(letter) ? other : letter;
+  });
+  return letters
+    .join('')
+    .replace(/(.)\1*/g, (run, letter: string) => letter + run.length)
+    .replace(/\d+$/, '');
 }
 
 /** The worst of every two minutes. */

@@ -16,7 +16,7 @@ export function PlaceLink({ place }: { readonly place: Place }) {
       <Icon name={place.icon} />
       <span>{place.title}</span>
       {critical > 0 && (
-        <b>
+        <b title={`${critical} critical`}>
           {critical}
           <span class="sr"> critical</span>
         </b>
@@ -30,7 +30,7 @@ function Waiting() {
   const waiting = useWaitingCount();
   if (waiting === 0) return null;
   return (
-    <b data-waiting>
+    <b data-waiting title={`${waiting} waiting for approval`}>
       {waiting}
       <span class="sr"> waiting</span>
     </b>

@@ -3,10 +3,11 @@ import { useAnswer } from '../live/answers';
 import { isAllowed } from '../live/permissions';
 import { Icon } from '../parts/icon';
 import { settings } from '../settings';
-import { href, hrefInNamespace } from './router';
+import { href, hrefInNamespace, tenant } from './router';
 import type { SearchHit } from './search-hit';
 import type { Group } from './search-groups';
 import { bestNames } from './search-names';
+import { nameSeenFrom } from './tenant';
 
 /** They change seldom, and a search is short. */
 const OPTIONS = { everyMs: 60_000 };
@@ -60,13 +61,17 @@ export function useObjectGroups(text: string): readonly Group[] {
       'Intentions',
       'intentions',
       text,
-      (rules ?? []).map(({ SourceName, DestinationName, DestinationNS, Action }) => ({
-        ...{ title: `${SourceName} → ${DestinationName}`, note: Action || 'by request' },
+      (rules ?? []).map(({ SourceName, SourceNS, DestinationName, DestinationNS, Action }) => ({
+        title: `${serviceName(SourceName, SourceNS)} → ${serviceName(DestinationName, DestinationNS)}`,
+        note: Action || 'by request',
         to: `${hrefInNamespace(DestinationNS, 'intentions')}?${new URLSearchParams({ filter: `${SourceName} ${DestinationName}` })}`,
       })),
     ),
   ];
 }
+
+const serviceName = (name: string, namespace: string | undefined): string =>
+  settings.tenants ? nameSeenFrom(tenant.value, name, { namespace }) : name;
 
 function group(
   title: string,

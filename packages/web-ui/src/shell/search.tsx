@@ -119,7 +119,7 @@ function Open() {
           </div>
         ))}
         {hits.length === 0 && (
-          <p>{isCurrent && isAnswered ? 'Nothing has this in its name, value or check output.' : 'Searching …'}</p>
+          <p>{isCurrent && isAnswered ? 'No name, value or check output matches.' : 'Searching …'}</p>
         )}
       </div>
       <footer>

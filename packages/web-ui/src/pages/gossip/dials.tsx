@@ -28,7 +28,7 @@ export function GossipDials({ pool }: { readonly pool: 'lan' | 'wan' }) {
         unit="in the last two minutes"
         values={missedEach}
       />
-      <Dial title="Messages" value={short(sentEach.at(-1) ?? 0)} unit="a second" values={sentEach} />
+      <Dial title="Messages" value={short(sentEach.at(-1) ?? 0)} unit="per second" values={sentEach} />
       {pool === 'lan' && <Slowest />}
     </Dials>
   );
@@ -38,6 +38,6 @@ export function GossipDials({ pool }: { readonly pool: 'lan' | 'wan' }) {
 function Slowest() {
   const [name, ms] = [...useDistances().trips].reduce((most, one) => (one[1] > most[1] ? one : most), ['', -1]);
   return ms < 0 ? null : (
-    <Dial title="Slowest node to reach" value={tripText(ms).replace(' ms', '')} unit={`ms, ${name}`} />
+    <Dial title="Longest round trip" value={tripText(ms).replace(' ms', '')} unit={`ms, ${name}`} />
   );
 }

@@ -28,9 +28,9 @@ export function Page() {
   const text = address.value.query.get('filter') ?? '';
   return (
     <>
-      <PageHead title="Intentions" note="The most specific rule wins.">
+      <PageHead title="Intentions" note="The most specific intention wins.">
         <Button icon="plus" writes onClick={() => askToEdit({})}>
-          New rule
+          New intention
         </Button>
       </PageHead>
       <Answered answer={answer}>
@@ -47,8 +47,8 @@ export function Page() {
 }
 
 const NoRules = () => (
-  <Empty title="No rules yet">
-    <p>Rules say which services may call each other. Without one, the default decides for all. To allow a call:</p>
+  <Empty title="No intentions yet">
+    <p>Intentions say which services may call each other. Without one, the default policy decides. To allow a call:</p>
     <Command text="tribune intention create -allow web db" />
   </Empty>
 );
@@ -58,7 +58,7 @@ function Rules({ rules, text }: { readonly rules: readonly Rule[]; readonly text
   return (
     <div>
       <FilterBar>
-        <FilterField label="Filter rules" placeholder="Name or description" value={text} onInput={setFilter} />
+        <FilterField label="Filter intentions" placeholder="Name or description" value={text} onInput={setFilter} />
       </FilterBar>
       {shown.length === 0 ? (
         <NoMatch what="rule" hidden={rules.length} onClear={() => setFilter('')} />

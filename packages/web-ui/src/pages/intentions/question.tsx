@@ -37,4 +37,4 @@ export function MayItCall({ rules }: { readonly rules: readonly Rule[] }) {
 }
 
 const reason = (rule: Rule | undefined): string =>
-  rule ? `the rule ${nameOf(rule.SourceName)} → ${nameOf(rule.DestinationName)}` : 'default';
+  rule ? `the intention ${nameOf(rule.SourceName)} → ${nameOf(rule.DestinationName)}` : 'default';

@@ -33,7 +33,7 @@ export function askFirst(name: string, editing: Editing, message: string): void 
         args: [name, '@value'],
       },
     ],
-    verb: 'Begin',
+    verb: 'Start rollout',
     async act() {
       const request = { value: bytesOf(value ?? ''), flags: base.flags, index: base.index, message: message.trim() };
       const { State, Warnings = [] } = await propose(name, request, {

@@ -15,7 +15,7 @@ export function Found({ text }: { readonly text: string }) {
   }, [text]);
   const { data } = useAnswer('GET /v1/search', { q: asked, in: 'keys,values', limit: SHOWN }).value;
   if (!data) return null;
-  if (data.Results.length === 0) return <p class={styles.more}>Nothing has this in its name or value.</p>;
+  if (data.Results.length === 0) return <p class={styles.more}>No key or value matches.</p>;
   return (
     <ul>
       {data.Results.map(({ Key = '', Matches }) => {

@@ -103,7 +103,7 @@ export function ImportView({ folder }: { readonly folder: string }) {
       {plan && changes && (
         <>
           <KeyChanges changes={changes} />
-          {plan.sameCount > 0 && <p class="quiet">{counted(plan.sameCount, 'key')} of the file: the same already.</p>}
+          {plan.sameCount > 0 && <p class="quiet">Unchanged: {counted(plan.sameCount, 'key')} of the file.</p>}
           <Field label="Reason, for the history" value={reason.value} onInput={(text) => (reason.value = text)} />
         </>
       )}

@@ -74,7 +74,7 @@ export function RestoreFolder({ name, latest }: RestoreFolderProps) {
       <h2>Restore {name || 'all keys'} to a moment</h2>
       <div>
         <Choices
-          label="Moment"
+          label="Point in time"
           value={moment}
           onChange={choose}
           choices={[

@@ -40,7 +40,7 @@ export async function askUndoFolder(change: FolderChange): Promise<void> {
 const whyNothing = ({ Kept }: Restored): string =>
   Kept.length > 0 ? 'Cannot be undone: the keys are locked or were written again' : 'There is nothing to undo any more';
 
-const WORDS = { create: 'Restored', update: 'Get their old value', delete: 'Deleted' } as const;
+const WORDS = { create: 'Restored', update: 'Reverted', delete: 'Deleted' } as const;
 
 function factsOf({ Changes, Kept }: Restored): readonly (readonly [string, string])[] {
   const actions = (['create', 'update', 'delete'] as const).map((action) => {
@@ -49,6 +49,6 @@ function factsOf({ Changes, Kept }: Restored): readonly (readonly [string, strin
   });
   return [
     ...actions.filter(([, , number]) => number > 0).map(([word, keys]) => [word, keys] as const),
-    ...(Kept.length > 0 ? [['Stay as they are', counted(Kept.length, 'key')] as const] : []),
+    ...(Kept.length > 0 ? [['Unchanged', counted(Kept.length, 'key')] as const] : []),
   ];
 }

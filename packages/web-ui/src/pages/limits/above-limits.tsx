@@ -22,7 +22,7 @@ export function AboveLimits({ counts }: { readonly counts: Counts }) {
         <Dial
           title="All clients together"
           value={rates.length === 0 ? '–' : short(rates.at(-1)!)}
-          unit="requests a second"
+          unit="requests per second"
           values={rates}
         />
       </Dials>

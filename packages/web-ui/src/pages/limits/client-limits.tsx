@@ -32,9 +32,9 @@ export function ClientLimits() {
               <>
                 <LimitList label="Rate limits of clients" rows={limits.map((limit) => rowOf(limit, counts))} />
                 <p class={styles.note}>
-                  Each server has these budgets for itself, and counts since its start.
+                  The limits apply to each server separately. The counts begin when a server starts.
                   {counts?.ServersMissing
-                    ? ` The counts lack ${counted(counts.ServersMissing, 'server')} that did not respond.`
+                    ? ` The counts omit ${counted(counts.ServersMissing, 'server')} that did not respond.`
                     : ''}
                 </p>
               </>
@@ -51,7 +51,7 @@ const NoLimits = () => (
   <p class={styles.note}>
     {missing('operator', 'read')
       ? 'Your token cannot see these limits: it needs operator:read.'
-      : 'No entry limits the clients. A new limit of each client begins as a dry run, which only counts.'}
+      : 'Clients have no rate limit. A new limit begins as a dry run, which only counts.'}
   </p>
 );
 
@@ -82,6 +82,6 @@ export function NewLimit() {
 const askForLimit = (): void =>
   askForEntry(OF_EACH, {
     title: 'New limit for each client',
-    text: 'You can write its rates next. With the mode permissive it only counts; with enforcing it rejects requests.',
+    text: 'You enter its rates next. In permissive mode it only counts, and in enforcing mode it rejects requests.',
     example: 'clients',
   });

@@ -40,7 +40,7 @@ function Costs({ report: { Clients, ServersMissing } }: { readonly report: Repor
             <>
               <Cell at="lead">
                 <span class="cut" title={`${AccessorID} ${Client}`.trim()}>
-                  <b>{Description || AccessorID || 'No token'}</b> {Client}
+                  <b>{Description || AccessorID || 'No token'}</b> {Client !== AccessorID && Client}
                 </span>
               </Cell>
               <Cell at="detail">
@@ -48,7 +48,7 @@ function Costs({ report: { Clients, ServersMissing } }: { readonly report: Repor
               </Cell>
               <Cell at="value">{Math.round(Share * 100)} %</Cell>
               <Cell at="trend">
-                {short(RequestsPerSecond)} a second{Waiting > 0 && `, ${count(Waiting)} waiting`}
+                {short(RequestsPerSecond)} per second{Waiting > 0 && `, ${count(Waiting)} waiting`}
               </Cell>
             </>
           )}
@@ -56,9 +56,9 @@ function Costs({ report: { Clients, ServersMissing } }: { readonly report: Repor
       )}
       <p class={styles.note}>
         {Clients.length === 0
-          ? 'The servers have next to no requests.'
-          : 'The cost is that of the last seconds, in CPU time and bytes. On a busy server, clients above their share wait.'}
-        {ServersMissing > 0 && ` The list lacks ${counted(ServersMissing, 'server')} that did not respond.`}
+          ? 'The servers get almost no requests.'
+          : 'Shares are measured over about ten seconds, in CPU time and bytes. On a busy server, clients above their share wait.'}
+        {ServersMissing > 0 && ` The list omits ${counted(ServersMissing, 'server')} that did not respond.`}
       </p>
     </>
   );

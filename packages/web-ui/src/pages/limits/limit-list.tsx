@@ -22,7 +22,7 @@ export const LimitList = ({ label, rows }: { readonly label: string; readonly ro
   <List
     label={label}
     columns={COLUMNS}
-    headings={['Limit', 'For', 'In a second', 'Mode', 'Above the limit']}
+    headings={['Limit', 'For', 'Requests per second', 'Mode', 'Above the limit']}
     items={rows}
     keyOf={({ kind, name }) => `${kind} ${name}`}
     sortValues={SORT_VALUES}

@@ -14,7 +14,7 @@ test.each([
   ],
   [
     { Mode: 'disabled', ReadRate: 0, WriteRate: 0 },
-    { rates: 'any number', mode: 'off' },
+    { rates: 'unlimited', mode: 'off' },
   ],
 ])('a limit of each client: %j', (members, expected) => expect(clientLimit(entry(members))).toMatchObject(expected));
 

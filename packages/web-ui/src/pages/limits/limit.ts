@@ -32,14 +32,14 @@ export function clientLimit(entry: ConfigEntry): Limit {
   const ofKinds = Object.entries(entry).map(([name, rates]) => textOf(rates) && `${name}: ${textOf(rates)}`);
   return {
     ...{ kind: entry.Kind, name: entry.Name, holder: Source === 'token' ? 'each token' : 'each address' },
-    rates: [textOf(entry), ...ofKinds].filter(Boolean).join('; ') || 'any number',
+    rates: [textOf(entry), ...ofKinds].filter(Boolean).join('; ') || 'unlimited',
     mode: MODES[Mode] ?? 'dry run',
   };
 }
 
 /** Of the `rate-limit`, where 0 refuses everything. */
 export function commonLimit(entry: ConfigEntry): Limit {
-  const rates = ratesText((entry as { readonly config?: Rates }).config ?? {}, () => true) || 'any number';
+  const rates = ratesText((entry as { readonly config?: Rates }).config ?? {}, () => true) || 'unlimited';
   return { kind: entry.Kind, name: entry.Name, holder: 'all clients together', rates, mode: 'enforced' };
 }
 

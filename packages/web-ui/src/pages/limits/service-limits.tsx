@@ -20,8 +20,8 @@ export function ServiceLimits() {
         {() =>
           limits.length === 0 ? (
             <p class={styles.note}>
-              No service that you can see has a limit. It is <code>RateLimits</code> in its service-defaults, on its
-              page under Routing.
+              No service that you can see has a rate limit. To add one, set <code>RateLimits</code> in its
+              service-defaults, on its Routing tab.
             </p>
           ) : (
             <>
@@ -30,8 +30,8 @@ export function ServiceLimits() {
                 rows={limits.map((limit) => rowOf(limit, counts?.[limit.name]))}
               />
               <p class={styles.note}>
-                Proxies count in <code>{LIMITED_METRIC}</code>.
-                {!counts && ' The counts are here when Prometheus answers at ui_config.metrics_proxy.'}
+                Proxies count these requests in the metric <code>{LIMITED_METRIC}</code>.
+                {!counts && ' To see the counts here, set ui_config.metrics_proxy to your Prometheus.'}
               </p>
             </>
           )

@@ -111,6 +111,7 @@ const Legend = ({ part: { services: shown, calls, matching } }: { readonly part:
         ? `${counted(shown.length, 'service')}, ${counted(calls.length, 'call')}.`
         : `${shown.length} of ${count(matching.services)} services and ${calls.length} of ${count(matching.calls)} calls, problems first. Filter, or click a service to focus on it.`}
     </span>
+    <span>2/3: two of three instances passing</span>
     {Object.entries(VERDICTS)
       .filter(([access]) => calls.some(({ Access }) => Access === access))
       .map(([access, title]) => (

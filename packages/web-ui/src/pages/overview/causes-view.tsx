@@ -185,10 +185,10 @@ const NameLine = ({ title, names, to, textOf = (name) => name }: NameLineProps) 
     </p>
   );
 
-/** `3 of 8 passing` */
+/** `3 of 8 instances passing` */
 const Left = ({ row }: { readonly row: ServiceRow }) => (
   <span class={styles.left}>
-    {row.Instances?.Passing ?? 0} of {row.InstanceCount} passing
+    {row.Instances?.Passing ?? 0} of {counted(row.InstanceCount, 'instance')} passing
   </span>
 );
 

@@ -62,7 +62,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
               {namespaces > 1 && ` in ${namespaces} namespaces`}
             </a>{' '}
             {healthy === 1 || services.length === 1 ? 'is' : 'are'} healthy
-            {outOfService > 0 && ` (${count(outOfService)} in maintenance)`}
+            {outOfService > 0 && `, ${count(outOfService)} ${outOfService === 1 ? 'is' : 'are'} in maintenance`}
             {nodes.length > 0 ? ', and ' : '. '}
           </>
         )}

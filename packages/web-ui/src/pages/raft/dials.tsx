@@ -10,7 +10,7 @@ export function RaftDials() {
   const leader = useServerReports().find(({ Leader }) => Leader);
   return (
     <Dials>
-      <Dial title="Commits" value={short(current)} unit="a second" values={seconds} />
+      <Dial title="Commits" value={short(current)} unit="per second" values={seconds} />
       <TimeDial title="Commit time, p99" report={leader} member="CommitP99Ms" />
       <TimeDial title="Disk sync, p99" report={leader} member="PersistP99Ms" />
     </Dials>

@@ -30,13 +30,13 @@ export function Snapshots() {
     <Section title="Snapshots">
       <Facts
         facts={[
-          ['Last one', last],
+          ['Last snapshot', last],
           ['Schedule', checks?.length ? checks.map((check) => <Schedule key={check.CheckID} check={check} />) : none],
-          ['Place', place],
+          ['Location', place],
           ['Newest file', name],
-          ['Next one', next && exactText(Date.parse(next))],
+          ['Next snapshot', next && exactText(Date.parse(next))],
           [
-            'Recent ones',
+            'Recent snapshots',
             saves.length > 0 &&
               saves.map((save) => (
                 <p key={save.Revision}>

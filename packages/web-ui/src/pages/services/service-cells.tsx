@@ -42,7 +42,10 @@ export function ServiceCells({ name, runs, calm }: ServiceCellsProps) {
         <Pulse runs={runs} />
       </Cell>
       <Cell at="wide" align="end">
-        <span class="faint" title={minutes === undefined && runs !== UNKNOWN ? 'Not in the last week' : undefined}>
+        <span
+          class="faint"
+          title={minutes === undefined && runs !== UNKNOWN ? 'No change in the last week' : undefined}
+        >
           {minutesText(minutes) || '–'}
         </span>
       </Cell>

@@ -45,7 +45,7 @@ export function askRestore(what: Versioned, revision: number): void {
   const message = signal('');
   ask({
     title: `Restore ${what.name}?`,
-    text: 'The old version becomes a new one. Nothing is lost.',
+    text: 'This writes the old version again. The current one stays in the history.',
     facts: [[`${what.content} of revision`, count(revision)], ...(what.facts ?? [])],
     children: <ReasonField text={message} />,
     commands: () => [commandFor(what, revision, { message: message.value.trim() })],

@@ -14,7 +14,7 @@ export function LastUse({ token: { LastUse: use, UnusedSince }, hasPlace }: Last
       <span class="faint" title={UnusedSince ? undefined : 'Recorded from about a minute after access control starts'}>
         {UnusedSince ? (
           <>
-            none for <Since at={UnusedSince} />
+            unused for <Since at={UnusedSince} />
           </>
         ) : (
           'not known yet'

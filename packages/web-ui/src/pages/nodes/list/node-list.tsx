@@ -22,11 +22,11 @@ import { NoNodes } from './no-nodes';
 import { useDistances } from '../use-distances';
 import { useLeader } from './use-leader';
 
-const COLUMNS = 'minmax(160px, 1fr) 112px minmax(96px, 1.6fr) 60px minmax(40px, 92px) 48px 68px 90px';
+const COLUMNS = 'minmax(160px, 1fr) 112px minmax(96px, 1.6fr) 60px minmax(40px, 92px) 76px 68px 90px';
 const HEADINGS = [
   ...['Node', 'Address', 'Failure or services'],
   ['Instances', 'end'] as const,
-  ...['Zone', 'Version'],
+  ...['Zone', 'Consul API'],
   ['Round trip', 'end'] as const,
   'Last hour',
 ];
@@ -44,7 +44,7 @@ const ORDER = {
   Address: ({ Address }: NodeRow) => Address,
   Instances: ({ InstanceCount }: NodeRow) => InstanceCount,
   Zone: zoneOf,
-  Version: versionOf,
+  'Consul API': versionOf,
 };
 
 export function NodeList() {

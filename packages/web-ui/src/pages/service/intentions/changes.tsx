@@ -17,11 +17,11 @@ export function askToSet({ source, destination, action, before }: Change): void 
   const text = before && `${nameOf(before.SourceName)} → ${nameOf(before.DestinationName)}, ${accessOf(before)}`;
   ask({
     title: `${VERBS[action]} ${nameOf(source)} to call ${nameOf(destination)}?`,
-    text: 'Proxies follow it within a second, for new connections.',
+    text: 'Proxies enforce it within a second, for new connections.',
     facts: [
       ['From', nameOf(source)],
       ['To', nameOf(destination)],
-      ...(text ? ([[isOwn ? 'Replaces' : 'Comes before', text]] as const) : []),
+      ...(text ? ([[isOwn ? 'Replaces' : 'Takes precedence over', text]] as const) : []),
     ],
     commands: () => [
       { name: 'intention create', flags: { [action]: true, replace: isOwn }, args: [source, destination] },
@@ -39,7 +39,7 @@ export function askToSet({ source, destination, action, before }: Change): void 
 /** @param next the rule that decides then */
 export function askToDelete({ SourceName, DestinationName }: Rule, next: Rule | undefined): void {
   ask({
-    title: `Delete the rule ${nameOf(SourceName)} → ${nameOf(DestinationName)}?`,
+    title: `Delete the intention ${nameOf(SourceName)} → ${nameOf(DestinationName)}?`,
     facts: [
       [
         'Applies instead',
@@ -51,7 +51,7 @@ export function askToDelete({ SourceName, DestinationName }: Rule, next: Rule | 
     act: async () => {
       const sides = { source: SourceName, destination: DestinationName };
       await call('DELETE /v1/connect/intentions/exact', sides);
-      return 'The rule is deleted';
+      return 'The intention is deleted';
     },
   });
 }

@@ -30,7 +30,7 @@ export function askToEdit({ destination, rule }: Asked): void {
   };
   ask({
     title: titleOf({ destination, rule }),
-    text: 'A rule that names both services comes before one for any service.',
+    text: 'An intention that names both services takes precedence over one for any service.',
     children: <DraftFields draft={draft} isNew={rule === undefined} hasDestination={destination !== undefined} />,
     commands: () => [
       {
@@ -46,7 +46,7 @@ export function askToEdit({ destination, rule }: Asked): void {
 
 function titleOf({ destination, rule }: Asked): string {
   if (rule) return `${nameOf(rule.SourceName)} → ${nameOf(rule.DestinationName)}`;
-  return destination === undefined ? 'New rule' : `New rule for calls to ${destination}`;
+  return destination === undefined ? 'New intention' : `New intention for calls to ${destination}`;
 }
 
 async function save(draft: Draft, isNew: boolean): Promise<string> {
@@ -54,7 +54,7 @@ async function save(draft: Draft, isNew: boolean): Promise<string> {
   if (source === '') throw new Error('Name the service that calls, or * for any.');
   if (destination === '') throw new Error('Name the service that is called, or * for any.');
   if (isNew && (await exists({ source, destination })))
-    throw conflict(`There is already a rule ${nameOf(source)} → ${nameOf(destination)}. Edit it instead`);
+    throw conflict(`There is already an intention ${nameOf(source)} → ${nameOf(destination)}. Edit it instead`);
   const [Action, Description] = [draft.action.value, draft.description.value];
   await call('PUT /v1/connect/intentions/exact', { source, destination }, { Action, Description });
   return `${nameOf(source)} → ${nameOf(destination)}: ${Action === 'allow' ? 'allowed' : 'denied'}`;

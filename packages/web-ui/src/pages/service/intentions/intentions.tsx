@@ -44,7 +44,7 @@ function PortRules({ service, port }: { readonly service: string; readonly port:
     <Section title={`Calls to ${port}`} aside={<NewRule destination={port} />}>
       {rules.length > 0 && <RuleList label={`Calls to ${port}`} rules={rules} others="SourceName" />}
       <p class={styles.default}>
-        {rules.length > 0 ? 'For other callers,' : 'This port has none of its own:'} the rules of {service} decide.
+        {rules.length > 0 ? 'For other callers,' : 'This port has none of its own:'} the intentions of {service} decide.
       </p>
     </Section>
   );
@@ -57,6 +57,6 @@ const NewRule = ({ destination }: { readonly destination: string }) => (
     isOff={missing('intention', 'write', destination)}
     onClick={() => askToEdit({ destination })}
   >
-    New rule
+    New intention
   </Button>
 );

@@ -1,4 +1,5 @@
 import { Name } from '../../../parts/name';
+import { counted } from '../../../parts/number';
 import { clockText, exactText } from '../../../parts/time';
 import { overrideKindOf } from '../instance';
 import type { Lane } from './lanes';
@@ -63,7 +64,7 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
           {name}
         </span>
       </span>
-      <div role="img" aria-label={troubles === 0 ? 'never failed' : `${troubles} times not passing`}>
+      <div role="img" aria-label={troubles === 0 ? 'never failed' : `Not passing ${counted(troubles, 'time')}`}>
         {stretches.map((one) => (
           <i
             key={one.fromMs}

@@ -32,7 +32,7 @@ export function Call({ source, destination, other, rules, stats = [] }: CallProp
       <h2>{access === 'deny' ? `Why is ${source} denied?` : `${source} ${TITLES[access]} ${destination}`}</h2>
       <p>
         {isRegistered ? `${source} names ${destination} as an upstream. ` : ''}
-        {rule ? 'The rule that decides:' : 'No intention matches, so the default applies.'}
+        {rule ? 'This intention decides:' : 'No intention matches, so the default applies.'}
       </p>
       {rule && <RuleFacts rule={rule} />}
       {stats.length > 0 && <Facts facts={stats.map(({ label, value }) => [label, value])} />}
@@ -50,7 +50,7 @@ export function Call({ source, destination, other, rules, stats = [] }: CallProp
         </Button>
       )}
       <a href={serviceHref(name)}>Open {name}</a>
-      <a href={serviceHref(destination, 'intentions')}>All rules for {destination}</a>
+      <a href={serviceHref(destination, 'intentions')}>All intentions of {destination}</a>
     </aside>
   );
 }
