@@ -33,7 +33,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
   },
   {
     section: 'HTTP API',
-    words: "the services that a gateway's wildcard lists there",
+    words: "the services that a gateway's wildcard lists in `/v1/catalog/gateway-services`",
     applies: (one) =>
       isAt(one, '/v1/catalog/gateway-services/') &&
       !one.tribune &&
@@ -41,7 +41,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
   },
   {
     section: 'HTTP API',
-    words: 'an instance that spells its node in different case',
+    words: "an instance that spells its node's name in different case",
     applies: (one) =>
       isAt(one, '/v1/catalog/service/') && isOnlyIn(one, /^Node$/) && nodeOf(one.consul) === nodeOf(one.tribune),
   },
