@@ -98,7 +98,7 @@ function gatewaysOfPeer(): unknown {
   const sources = { datacenter: 'dc1', isAllowedByDefault: true, compileFilter: () => () => true };
   const { tables } = west.harness.state.view;
   const { state } = proxyState({ ...sources, tables }, 'mesh', 'app-sidecar-proxy');
-  return state?.kind === 'connect-proxy' && [...state.upstreams[0]!.targets.values()][0]!.endpoints;
+  return state?.kind === 'connect-proxy' && [...(state.upstreams[0]?.targets.values() ?? [])][0]?.endpoints;
 }
 
 test('proxies reach exported services through the mesh gateways of the peer', async () => {

@@ -1,7 +1,7 @@
-import { eventually } from './eventually';
+import { eventually, PermanentError } from './eventually';
 
 test('calls the function until it returns a value', async () => {
-  const answers = [undefined, false, new Error('not yet'), 0];
+  const answers = [undefined, false, new Error('not yet'), new TypeError('fetch failed', { cause: 'refused' }), 0];
   const probe = async (): Promise<number | undefined | false> => {
     const answer = answers.shift();
     if (answer instanceof Error) throw answer;
@@ -16,3 +16,14 @@ test('reports the condition and the last error after the timeout', async () => {
   const failing = eventually('an answer', () => Promise.reject(cause), 0);
   await expect(failing).rejects.toMatchObject({ message: 'an answer: timeout after 0 ms', cause });
 });
+
+test.each([new PermanentError('denied'), new TypeError('not a function'), new ReferenceError('not defined')])(
+  'fails at once on %p, also in a nested wait',
+  async (error) => {
+    const probe = jest.fn(() => Promise.reject(error));
+    await expect(eventually('outer', () => eventually('inner', probe))).rejects.toThrow(
+      `outer: inner: ${error.message}`,
+    );
+    expect(probe).toHaveBeenCalledTimes(1);
+  },
+);

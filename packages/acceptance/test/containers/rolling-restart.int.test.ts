@@ -38,7 +38,7 @@ describe('three servers that are recreated one after another', () => {
       await server.healthy();
       const address = `${await server.address()}:8300`;
       expect(address).not.toBe(before.Address);
-      await eventually(`the new address of ${name}`, async () => (await peer(name)).Address === address);
+      await eventually(`the new address of ${name}`, async () => (await peer(name))?.Address === address);
       expect(await peer(name)).toMatchObject({ ID: before.ID, Voter: true });
       expect(await peers()).toHaveLength(SERVERS.length);
       const goal = writer.acknowledged.length + WRITES_BETWEEN;

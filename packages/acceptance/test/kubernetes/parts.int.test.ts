@@ -37,7 +37,9 @@ afterAll(() => kubernetes.stop().finally(() => network.close()));
 async function expectApiBehind(namespace: string, gateway: string): Promise<void> {
   await kubernetes.until(`an answer of ${gateway}`, async () => {
     const { status } = await kubernetes.api.get<Service>(`/api/v1/namespaces/${namespace}/services/${gateway}`);
-    const url = `http://${status.loadBalancer.ingress![0]!.ip}:8080/`;
+    const ip = status?.loadBalancer?.ingress?.[0]?.ip;
+    if (ip === undefined) return false;
+    const url = `http://${ip}:8080/`;
     return (await kubernetes.pod('legacy').curl('--header', 'Host: api.example', url)) === 'api';
   });
 }

@@ -33,7 +33,10 @@ async function server(name) {
 }
 
 const serves = (machine) =>
-  eventually(`${machine.name} serves`, async () => (await machine.api('GET', '/v1/connect/ca/roots')).Roots.length > 0);
+  eventually(
+    `${machine.name} serves`,
+    async () => (await machine.api('GET', '/v1/connect/ca/roots')).Roots?.length > 0,
+  );
 
 const isAccepted = ({ status, text }) => status === 200 && text.trim() !== 'false';
 const outcomeOf = ({ status, text }) => `${status} ${text.trim().slice(0, 200)}`;

@@ -151,12 +151,12 @@ describe('a secondary datacenter of a primary that Consul runs', () => {
     await eventually('a certificate under the new root', async () => {
       const { CertPEM } = await secondary.api('GET', `/v1/agent/connect/ca/leaf/service-${attempt++}`);
       const [leaf, authority] = CertPEM.split(/(?=-----BEGIN)/).map((pem) => new X509Certificate(pem));
-      return leaf.verify(authority.publicKey) && authority.verify(root.publicKey);
+      return authority && leaf.verify(authority.publicKey) && authority.verify(root.publicKey);
     });
     await secondary.api('PUT', '/v1/agent/service/register', { Kind: 'mesh-gateway', Name: 'gateway', Port: 8443 });
     await eventually('the gateway', async () => {
       const { State } = await primary.api('GET', '/v1/internal/federation-state/dc2');
-      return State.MeshGateways?.[0]?.Service.Port === 8443;
+      return State?.MeshGateways?.[0]?.Service.Port === 8443;
     });
   });
 

@@ -64,7 +64,7 @@ describe('operators of a cluster of three servers', () => {
     expect(after.find(({ id }) => id === stopped.id)!.health!.healthy).toBe(false);
     // On a busy machine the other follower can be unhealthy for a moment, too.
     const exposed = await eventually('one unhealthy server', async () => {
-      const text = await leader()!.metrics.expose();
+      const text = (await leader()?.metrics.expose()) ?? '';
       return /^tribune_raft_core_unhealthy_servers 1$/m.test(text) && text;
     });
     expect(exposed).toMatch(/^tribune_raft_core_voters 3$/m);

@@ -17,7 +17,7 @@ export async function checkExternalNodes({ cluster }: World, tenants: readonly T
     Definition: { HTTP, Interval: '1s', ExpectedStatus: 401, ExpectedBody },
   });
   const hasResults = ([met, unmet]: { Status: string; Output: string }[]): boolean =>
-    met!.Status === 'passing' && unmet!.Output.includes('expected the body to match `open`');
+    met?.Status === 'passing' && unmet?.Output.includes('expected the body to match `open`') === true;
   const runs = tenants.flatMap(({ partition, namespace }) =>
     cluster.agents.map(async (agent, at) => {
       const [Node, query] = [`external-${namespace}-${at}`, `?partition=${partition}&ns=${namespace}`];
