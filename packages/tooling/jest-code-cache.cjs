@@ -7,7 +7,8 @@ const compiled = new Map();
 vm.compileFunction = (source, parameters, options) => {
   const known = compiled.get(options.filename);
   if (known?.source === source) return compileFunction(source, parameters, { ...options, cachedData: known.data });
-  const made = compileFunction(source, parameters, { ...options, produceCachedData: true });
-  if (made.cachedData) compiled.set(options.filename, { source, data: made.cachedData });
+  // Most processes load a module only once, so its code is kept from the second time on.
+  const made = compileFunction(source, parameters, { ...options, produceCachedData: compiled.has(options.filename) });
+  compiled.set(options.filename, made.cachedData && { source, data: made.cachedData });
   return made;
 };

@@ -16,24 +16,22 @@ export const testsOf = (directory) =>
     .sort();
 
 /**
- * Writes groups of at most `size` of these test files of a package (paths from its folder), and returns all files that Jest has
- * to run.
+ * Writes a group of test files, and returns what Jest has to run: the group, and the files that cannot be in one.
+ *
+ * @param {string} directory of the package
+ * @param {readonly string[]} files paths from that directory
+ * @param {string} name of the group
+ * @returns {string[]}
  */
-export function groupTests(folder, files, size) {
-  const groups = join(folder, 'dist/tests/groups');
-  rmSync(groups, { recursive: true, force: true });
-  mkdirSync(groups, { recursive: true });
-  const alone = files.filter((file) => NEEDS_OWN_FILE.test(readFileSync(join(folder, file), 'utf8')));
+export function groupTests(directory, files, name) {
+  const groups = join(directory, 'dist/tests/groups');
+  const group = join(groups, `${name}.test.ts`);
+  const alone = files.filter((file) => NEEDS_OWN_FILE.test(readFileSync(join(directory, file), 'utf8')));
   const joined = files.filter((file) => !alone.includes(file));
-  const count = Math.ceil(joined.length / size);
-  const written = Array.from({ length: count }, (_, group) => {
-    // Neighbours are alike: they go to different groups, so that these take about the same time.
-    const members = joined.filter((_file, index) => index % count === group);
-    const path = join(groups, `${group + 1}.test.ts`);
-    writeFileSync(path, members.map((file) => describeFile(file, relative(groups, join(folder, file)))).join(''));
-    return path;
-  });
-  return [...written, ...alone.map((file) => join(folder, file))];
+  mkdirSync(groups, { recursive: true });
+  rmSync(`${group}.json`, { force: true });
+  writeFileSync(group, joined.map((file) => describeFile(file, relative(groups, join(directory, file)))).join(''));
+  return [...(joined.length > 0 ? [group] : []), ...alone.map((file) => join(directory, file))];
 }
 
 /**

@@ -8,7 +8,6 @@ import { isQuick } from '../quick-tests.mjs';
 import { install, packageNames, root } from './installation.mjs';
 import { runTasks } from './turbo.mjs';
 
-const GROUP_SIZE = 80;
 const words = process.argv.slice(2);
 const isWanted = (path) => isQuick(path) && (words.length === 0 || words.some((word) => path.includes(word)));
 
@@ -27,7 +26,7 @@ install('all');
 // One source file of the client library is generated from proto/.
 if (runTasks(['messages'], ['--filter=@tribune/client']) !== 0) process.exit(1);
 const projects = packages.map(({ directory }) => directory);
-const groups = packages.flatMap(({ directory, files }) => groupTests(directory, files, GROUP_SIZE));
+const groups = packages.flatMap(({ directory, files }) => groupTests(directory, files, 'unit'));
 const options = ['--maxWorkers=100%', '--testMatch', '**/*.test.ts', '--runTestsByPath', ...groups];
 const jest = [join(root, 'node_modules/jest/bin/jest.js'), '--projects', ...projects, ...options];
 process.exit(spawnSync(process.execPath, jest, { cwd: root, stdio: 'inherit' }).status ?? 1);

@@ -6,13 +6,12 @@ import { delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { install, root } from './installation.mjs';
 
-/** Runs tasks and returns the exit status. What a task printed is shown when it has run, not when it comes from the cache. */
-export function runTasks(tasks, options = []) {
+function runTurbo(args, stdout) {
   const programs = join(root, 'node_modules/.bin');
-  const args = ['run', ...tasks, '--output-logs=new-only', '--log-prefix=none', ...options];
-  const { status, error } = spawnSync(join(programs, 'turbo'), args, {
+  const result = spawnSync(join(programs, 'turbo'), ['run', ...args], {
     cwd: root,
-    stdio: ['ignore', 2, 2],
+    stdio: ['ignore', stdout, 2],
+    maxBuffer: Infinity,
     env: {
       ...process.env,
       // turbo starts the tasks with pnpm, which users need not have installed.
@@ -23,8 +22,28 @@ export function runTasks(tasks, options = []) {
       TURBO_NO_UPDATE_NOTIFIER: '1',
     },
   });
-  if (error) throw error;
-  return status ?? 1;
+  if (result.error) throw result.error;
+  return result;
+}
+
+/** Runs tasks and returns the exit status. What a task printed is shown when it has run, not when it comes from the cache. */
+export function runTasks(tasks, options = []) {
+  return runTurbo([...tasks, '--output-logs=new-only', '--log-prefix=none', ...options], 2).status ?? 1;
+}
+
+/**
+ * Returns these tasks of all packages that have them, each with the hash of everything that it depends on.
+ *
+ * @param {readonly string[]} names
+ * @param {readonly string[]} options for turbo, such as a filter
+ * @returns {{ name: string, directory: string, hash: string }[]}
+ */
+export function findTasks(names, options) {
+  const { status, stdout } = runTurbo([...names, '--dry-run=json', ...options], 'pipe');
+  if (status !== 0) process.exit(status ?? 1);
+  return JSON.parse(stdout)
+    .tasks.filter(({ task, command }) => names.includes(task) && command !== '<NONEXISTENT>')
+    .map(({ task, directory, hash }) => ({ name: task, directory: join(root, directory), hash }));
 }
 
 if (resolve(process.argv[1] ?? '') === fileURLToPath(import.meta.url)) {

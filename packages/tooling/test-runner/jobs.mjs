@@ -1,0 +1,57 @@
+// Divides the test files of a task into jobs. A job is one Jest process, and spends up to three seconds of CPU time on loading
+// and compiling modules, so jobs are as large as the schedule allows.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, join } from 'node:path';
+import { groupTests, testsOf } from '../test-groups.mjs';
+
+/**
+ * @typedef {{ name: string, directory: string, hash?: string }} Task `test` or `test:cluster` of a package
+ * @typedef {{ task: Task, name: string, paths: string[], seconds: number }} Job `seconds` is the estimated duration
+ */
+
+const JOB_SECONDS_MAX = 60;
+/** The estimated duration of a test file in seconds, where it is much longer than usual. */
+const SLOW_FILES = [
+  [/^conformance\/test\/(consul|namespace)\./, 60],
+  [/^(gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
+  [/^(acceptance|bench)\/.*\.int\./, 10],
+  [/^simulator\//, 5],
+  [/^(gossip|raft-core)\/.*\.int\./, 4],
+  [/\.int\./, 2],
+];
+const USUAL_SECONDS = 0.1;
+
+const isIntegration = (path) => path.endsWith('.int.test.ts');
+
+/** Returns the files of a task, without those that the package's configuration leaves out. */
+function filesOf({ name, directory }) {
+  const { scripts } = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
+  const { testPathIgnorePatterns = [] } = createRequire(import.meta.url)(join(directory, 'jest.config.cjs'));
+  const ignored = testPathIgnorePatterns.map((pattern) => new RegExp(pattern.replace('<rootDir>', '')));
+  const taskOf = (path) => ('test:cluster' in scripts && isIntegration(path) ? 'test:cluster' : 'test');
+  return testsOf(directory).filter(
+    (path) => taskOf(path) === name && !ignored.some((pattern) => pattern.test(`/${path}`)),
+  );
+}
+
+/**
+ * @param {Task} task
+ * @param {readonly string[]} words select the files whose path has one of them
+ * @returns {Job[]}
+ */
+export function jobsOf(task, words) {
+  const secondsOf = (path) =>
+    SLOW_FILES.find(([pattern]) => pattern.test(`${basename(task.directory)}/${path}`))?.[1] ?? USUAL_SECONDS;
+  const sumOf = (paths) => paths.reduce((sum, path) => sum + secondsOf(path), 0);
+  const files = filesOf(task)
+    .filter((path) => words.length === 0 || words.some((word) => path.includes(word)))
+    .sort((a, b) => secondsOf(a) - secondsOf(b));
+  const count = Math.ceil(sumOf(files) / JOB_SECONDS_MAX);
+  return Array.from({ length: count }, (_, job) => {
+    // Neighbours are alike: they go to different jobs, so that these take about the same time.
+    const members = files.filter((_file, index) => index % count === job);
+    const name = `${task.name.replace(':', '-')}-${job + 1}`;
+    return { task, name, paths: groupTests(task.directory, members, name), seconds: sumOf(members) };
+  });
+}

@@ -1,0 +1,51 @@
+// Runs the tests of several tasks in one pool, and keeps the summary of each in its package's `dist/tests`.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { killJobs, runJob } from './jest-process.mjs';
+import { jobsOf } from './jobs.mjs';
+import { runInPool } from './pool.mjs';
+
+/** @typedef {import('./jobs.mjs').Task} Task */
+/** @typedef {import('./jest-process.mjs').Summary} Summary */
+
+const summaryFile = ({ directory, name }) => join(directory, `dist/tests/${name}.json`);
+
+/** @type {(task: Task) => (Summary & { hash?: string }) | undefined} */
+export const summaryOf = (task) =>
+  existsSync(summaryFile(task)) ? JSON.parse(readFileSync(summaryFile(task), 'utf8')) : undefined;
+
+/** @type {(summary: Summary) => string} */
+export const formatCounts = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed, ${skipped} skipped`;
+
+/** @type {(summaries: readonly Summary[]) => Summary} */
+export function totalOf(summaries) {
+  const sum = (count) => summaries.reduce((total, summary) => total + summary[count], 0);
+  const durationsMs = Object.assign({}, ...summaries.map((summary) => summary.durationsMs));
+  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), durationsMs };
+}
+
+function finish(task, summaries) {
+  const summary = { ...totalOf(summaries), hash: task.hash };
+  mkdirSync(dirname(summaryFile(task)), { recursive: true });
+  writeFileSync(summaryFile(task), `${JSON.stringify(summary)}\n`);
+  console.log(`${basename(task.directory)}${task.name === 'test' ? '' : ' (clusters)'}: ${formatCounts(summary)}`);
+}
+
+/**
+ * @param {readonly Task[]} tasks
+ * @param {readonly string[]} words select the files whose path has one of them
+ * @returns {Promise<void>}
+ */
+export async function runTests(tasks, words = []) {
+  process.on('exit', killJobs);
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
+  for (const task of tasks) rmSync(summaryFile(task), { force: true });
+  const progress = new Map(tasks.map((task) => [task, { jobs: jobsOf(task, words), summaries: [] }]));
+  for (const [task, { jobs }] of progress) if (jobs.length === 0) finish(task, []);
+  const allJobs = [...progress.values()].flatMap(({ jobs }) => jobs);
+  await runInPool(allJobs, async (job) => {
+    const { jobs, summaries } = progress.get(job.task);
+    summaries.push(await runJob(job));
+    if (summaries.length === jobs.length) finish(job.task, summaries);
+  });
+}
