@@ -116,6 +116,7 @@ test('monitor streams until it is interrupted', async () => {
 });
 
 test('the operator sees the state of the servers', async () => {
+  await agent.until(async () => /^\{\s*"Healthy": ?true/.test(await agent.get('/v1/operator/autopilot/health')));
   const { code, stdout } = await agent.run('operator', 'autopilot', 'state');
   expect(code).toBe(0);
   expect(stdout).toMatch(
@@ -163,6 +164,7 @@ test('every listing is available as JSON', async () => {
 });
 
 test('the certificate authority is configured from a file', async () => {
+  await agent.until(async () => (await agent.get('/v1/connect/ca/roots')).includes('RootCert'));
   const file = agent.path('ca.json');
   const set = (content: string) => {
     writeFileSync(file, content);

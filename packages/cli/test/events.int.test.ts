@@ -33,10 +33,12 @@ test('the history of a service shows when its process ended and was back, and wh
   const backMs = Date.now();
   process = serve(port);
   await agent.until(isOnly('passing'));
-  process.kill('SIGKILL');
-  await once(process, 'exit');
 
   const { code, stdout } = await agent.run('health', 'history', 'web');
+  process.kill('SIGKILL');
+  await once(process, 'exit');
+  await agent.put('/v1/agent/service/deregister/web');
+  await agent.until(async () => !(await agent.get('/v1/catalog/services')).includes('web'));
   expect(code).toBe(0);
   const lines = stdout.split('\n').map(cells);
   const lineOf = (change: string) => lines.filter((line) => line[3] === `alive: ${change}`).at(-1)!;

@@ -16,7 +16,8 @@ beforeAll(async () => {
   const Check = { Name: 'disk', TTL: '1h', Status: 'critical', Notes: '' };
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'tools', AI: { Role: 'mcp-server' }, Check }));
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'web' }));
-  await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('tools'));
+  await agent.until(async () => (await agent.get('/v1/health/checks/tools')).includes('disk'));
+  await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('web'));
 });
 afterAll(() => agent.stop());
 

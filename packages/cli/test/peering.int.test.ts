@@ -33,7 +33,7 @@ test('clusters are peered, and one finds what the other exports', async () => {
   await west.until(async () => /^east +ACTIVE +1 +0 +side=sunrise$/m.test(await outputOf(west, 'peering', 'list')));
   await east.until(async () => /^west +ACTIVE +0 +1/m.test(await outputOf(east, 'peering', 'list')));
 
-  expect(await addressesIn(west, '?peer=east')).toBe(1);
+  await west.until(async () => (await addressesIn(west, '?peer=east')) === 1);
   expect(await addressesIn(west, '')).toBe(0);
   expect(await outputOf(east, 'peering', 'exported-services', '-name=west')).toBe('web\n');
 });
@@ -60,6 +60,6 @@ test('a peering token cannot be used again', async () => {
 test('a peering that one cluster deletes ends in both', async () => {
   await outputOf(east, 'peering', 'delete', '-name=west');
   expect(await outputOf(east, 'peering', 'list')).toBe('There are no peering connections.\n');
-  expect(await outputOf(west, 'peering', 'read', '-name=east')).toMatch(/^State: +TERMINATED$/m);
+  await west.until(async () => /^State: +TERMINATED$/m.test(await outputOf(west, 'peering', 'read', '-name=east')));
   expect(await addressesIn(west, '?peer=east')).toBe(0);
 });

@@ -42,7 +42,7 @@ test('commands say how to enable namespaces, and keys have no tenant until then'
     expect(await refusal(line)).toContain('Enable them with: tribune operator tenancy enable');
   await tribune('kv put old 1');
   expect(await json('kv export')).toEqual([{ key: 'old', flags: 0, value: 'MQ==' }]);
-  await agent.until(async () => (await agent.run('operator', 'tenancy', 'enable')).code === 0);
+  await tribune('operator tenancy enable');
   expect(await json('operator tenancy show -format=json')).toEqual({ Enabled: true });
   expect(await json('kv export')).toMatchObject([{ key: 'old', namespace: 'default', partition: 'default' }]);
 });
@@ -126,7 +126,7 @@ test('locks, watches and the history work in a namespace', async () => {
   await tribune('lock -namespace=copy job true');
   expect(await json('watch -namespace=copy -type=key -key=k10')).toMatchObject({ Key: 'k10', Namespace: 'copy' });
   await tribune('kv put -namespace=copy k10 2');
-  await agent.until(async () => (await agent.run('kv', 'restore', '-namespace=copy', '-undo', 'k10')).code === 0);
+  await tribune('kv restore -namespace=copy -undo k10');
   expect(await tribune('kv get -namespace=copy k10')).toBe('1\n');
 });
 

@@ -38,8 +38,10 @@ export class TestAgent {
     const silence = jest.spyOn(process.stdout, 'write').mockReturnValue(true);
     const ended = runAgent(['-dev', '-log-level=err', `-config-file=${config}`]);
     const agent = new TestAgent(`127.0.0.1:${port}`, token, folder, ended, silence);
-    await agent.until(async () => (await agent.get('/v1/status/leader')) !== '""');
-    await agent.until(async () => (await agent.get('/v1/catalog/nodes')).includes('here'));
+    const has = (path: string, text: string) => async () => (await agent.get(path).catch(() => '')).includes(text);
+    await agent.until(has('/v1/health/node/here', 'serfHealth'));
+    // The agent completes the node that the leader has added. With access control it would need a token of its own.
+    if (token === '') await agent.until(has('/v1/catalog/node/here', 'consul-network-segment'));
     return agent;
   }
 
@@ -87,7 +89,8 @@ export class TestAgent {
     this.isStopped = true;
     for (const { terminal } of this.begun) terminal.pressCtrlC();
     await Promise.all(this.begun.map(({ ended }) => ended));
-    await this.put('/v1/agent/leave');
+    // The agent can close the connection before it responds.
+    await this.put('/v1/agent/leave').catch(() => undefined);
     await this.ended;
     this.silence.mockRestore();
     rmSync(this.folder, { recursive: true, force: true });
@@ -95,10 +98,6 @@ export class TestAgent {
 
   private async ask(method: string, path: string, body?: string): Promise<string> {
     const headers = this.token === '' ? undefined : { 'X-Consul-Token': this.token };
-    try {
-      return await (await fetch(`http://${this.address}${path}`, { method, body, headers })).text();
-    } catch {
-      return '""';
-    }
+    return (await fetch(`http://${this.address}${path}`, { method, body, headers })).text();
   }
 }

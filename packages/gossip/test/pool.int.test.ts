@@ -223,6 +223,7 @@ describe('a pool of agents over real sockets', () => {
     await b.join('lan', [addressOf(a)]);
     await membersAre(a, { a: 'alive', b: 'alive' });
     await b.leave();
+    await membersAre(a, { a: 'alive', b: 'left' });
     await b.stop();
     expect(await readFile(join(folder, 'serf/local.snapshot'), 'utf8')).toMatch(/leave\n$/);
     await startAgent('b', { dataDir: folder });

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { eventually } from '@tribune/testkit';
 import { TestAgent } from '../src/testing/test-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
@@ -53,17 +52,14 @@ beforeAll(async () => {
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
   client = new TestAgent(common(''), '-dev', '-server=false', '-node=client', join);
   await client.agent.start();
-  await eventually('the client agent has registered itself', async () => {
-    const { text } = await send(client, ROOT, '/catalog/node/client');
-    return text.includes('"lan"') && (await send(server, ROOT, '/health/node/client')).text.includes('serfHealth');
-  });
+  for (const node of ['server', 'client']) await client.whenRegistered(node, ROOT);
   for (const key of ['app/color', 'app/secret']) await write(`/kv/${key}`, 'blue');
   for (const Node of ['open', 'closed'])
     for (const Service of ['web', 'db']) {
       const Check = { CheckID: Service, Name: 'up', ServiceID: Service };
       await write('/catalog/register', { Node, Address: '127.0.0.9', Service: { Service }, Check });
     }
-}, 60_000);
+});
 
 afterAll(async () => {
   await client.stop();

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectMembership } from '@tribune/protocol';
 import { freePort } from '@tribune/testkit';
-import { GossipProcess, until } from './gossip-process';
+import { TestPrograms } from '../src/testing/test-programs';
+import { until } from './gossip-process';
 
 interface Encryption {
   readonly encryptKey?: string;
@@ -23,7 +24,7 @@ const STEPS: readonly Encryption[] = [
 ];
 
 describe('encryption of a running pool', () => {
-  const processes = new Map<string, GossipProcess>();
+  const agents = new Map<string, { readonly programs: TestPrograms; readonly grpcPort: number }>();
   let ports: readonly number[];
   let folder: string;
 
@@ -32,28 +33,28 @@ describe('encryption of a running pool', () => {
     ports = await Promise.all(NAMES.map(() => freePort()));
   });
   afterAll(async () => {
-    await Promise.all([...processes.values()].map((process) => process.kill('SIGKILL')));
+    await Promise.all([...agents.values()].map(({ programs }) => programs.stop()));
     rmSync(folder, { recursive: true });
   });
 
-  /** Stops the agent, and starts it with the next settings. */
+  /** Stops the agent without leaving the pool, and starts it with the next settings. */
   async function restart(name: string, encryption: Encryption): Promise<void> {
-    await processes.get(name)?.kill('SIGKILL');
+    await agents.get(name)?.programs.stop();
     const others = ports.filter((_, index) => NAMES[index] !== name).map((port) => `127.0.0.1:${port}`);
-    const process = new GossipProcess(
-      ...[`--name=${name}`, `--lan-port=${ports[NAMES.indexOf(name)]}`, `--data-dir=${join(folder, name)}`],
-      ...[`--retry-join=${others.join(',')}`, '--retry-interval-ms=200', `--options=${JSON.stringify(encryption)}`],
-    );
-    processes.set(name, process);
-    await process.ready();
+    const programs = new TestPrograms();
+    const { pieces: grpcPort } = await programs.start('gossip', {
+      ...{ name, bind: '127.0.0.1', 'lan-port': String(ports[NAMES.indexOf(name)]), 'grpc-address': '127.0.0.1:0' },
+      ...{ 'data-dir': join(folder, name), 'leave-on-stop': 'false', options: JSON.stringify(encryption) },
+      ...{ 'retry-join': others.join(','), 'retry-interval-ms': '200' },
+    });
+    agents.set(name, { programs, grpcPort });
   }
 
   /** Each agent knows all others as alive. */
   async function expectComplete(): Promise<void> {
-    for (const process of processes.values()) {
-      const { grpcPort } = await process.ready();
+    for (const { grpcPort } of agents.values()) {
       const client = connectMembership({ security: 'plain', address: `127.0.0.1:${grpcPort}` });
-      await until(client, (members) => members.filter(({ status }) => status === 'alive').length === processes.size);
+      await until(client, (members) => members.filter(({ status }) => status === 'alive').length === agents.size);
       client.close();
     }
   }

@@ -43,17 +43,14 @@ beforeAll(async () => {
     ...['-dev', `-node=${NODE}`, `-grpc-port=${await freePort()}`],
   );
   await agent.agent.start();
-  await eventually('the agent is in the catalog', () =>
-    write('PUT', `/v1/catalog/node/${NODE}`, { Weight: 1 }).then(() => true),
-  );
+  await agent.whenRegistered(NODE, ROOT);
+  await write('PUT', `/v1/catalog/node/${NODE}`, { Weight: 1 });
   client = new TestAgent(
     `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" } }`,
     ...['-dev', '-server=false', '-node=client', `-retry-join=127.0.0.1:${agent.agent.listening().serfLan}`],
   );
   await client.agent.start();
-  await eventually('the client agent is in the catalog', async () =>
-    (await send(ROOT, 'GET', '/v1/health/node/client', undefined, client)).text.includes('serfHealth'),
-  );
+  await client.whenRegistered('client', ROOT);
   population = await populate(write, `127.0.0.1:${agent.agent.listening().serfLan}`);
   await agent.agent.reload();
   await eventually('its services are, too', async () =>

@@ -127,7 +127,7 @@ describe('a common cause lets all checks of a service fail', () => {
       const rows = (await answer.json()) as readonly { readonly Service: { readonly ID: string } }[];
       return `${rows.map(({ Service }) => Service.ID).join()} ${answer.headers.get('X-Tribune-Protection')}`;
     };
-    const [a] = [await lease('a', '1s'), await lease('b', '1s')];
+    const [a] = await Promise.all([lease('a', '1s'), lease('b', '1s')]);
     await eventually('the end of both leases', async () => (await passing()) === 'a,b active');
     expect((await call(`renew/a?lease=${a}`)).status).toBe(404);
     const next = await lease('a', '10m');

@@ -1,5 +1,5 @@
 import { Resolver } from 'node:dns/promises';
-import { TestAgent, until } from '../src/testing/test-agent';
+import { TestAgent } from '../src/testing/test-agent';
 
 test('the name above a prepared query with a dot exists, for resolvers that ask label by label', async () => {
   const own = new TestAgent('', '-dev');
@@ -7,10 +7,7 @@ test('the name above a prepared query with a dot exists, for resolvers that ask 
     await own.agent.start();
     const { http, dns } = own.agent.listening();
     const body = JSON.stringify({ Name: 'primary.db', Service: { Service: 'consul' } });
-    await until(
-      () => fetch(`http://127.0.0.1:${http}/v1/query`, { method: 'POST', body }),
-      ({ ok }) => ok,
-    );
+    expect((await fetch(`http://127.0.0.1:${http}/v1/query`, { method: 'POST', body })).status).toBe(200);
     const resolver = new Resolver();
     resolver.setServers([`127.0.0.1:${dns}`]);
     await expect(resolver.resolve4('DB.query.consul')).rejects.toMatchObject({ code: 'ENODATA' });

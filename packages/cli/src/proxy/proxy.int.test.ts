@@ -6,7 +6,7 @@ import type { ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import { systemClock } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
-import { eventually, freePort, RecordingLogger } from '@tribune/testkit';
+import { eventually, freePort, RecordingLogger, WAIT_MAX_MS } from '@tribune/testkit';
 import type { HttpClient, HttpRequest, HttpResponse, Sent } from '../http/http-client';
 import { inboundDefaults, type Inbound, type ProxyConfiguration, type Upstream } from './configuration';
 import { Proxy } from './proxy';
@@ -81,7 +81,7 @@ const inboundAt = (port: number): Inbound => ({
   application: { host: '127.0.0.1', port: (application.address() as AddressInfo).port },
 });
 const upstreamAt = (port: number, name: string): Upstream => ({
-  ...{ listen: { host: '127.0.0.1', port }, name, isQuery: false, datacenter: '', connectMs: 5_000 },
+  ...{ listen: { host: '127.0.0.1', port }, name, isQuery: false, datacenter: '', connectMs: WAIT_MAX_MS },
 });
 const isOpen = async (port: number): Promise<boolean> => {
   const socket = connect(port, '127.0.0.1');

@@ -111,12 +111,8 @@ test('a client finds the server, reads and writes through it, and leaves the cat
     const nodes = async (): Promise<string[]> =>
       (await server.get<{ Node: string }[]>('/v1/catalog/nodes')).map(({ Node }) => Node).sort();
     expect(await until(nodes, (list) => list.length === 2)).toEqual(['client-1', 'server-1']);
-    expect(
-      await until(
-        () => client.put('/v1/kv/from-client', 'x'),
-        (answer) => answer.startsWith('true'),
-      ),
-    ).toMatch(/^true/);
+    await client.whenRegistered('client-1');
+    expect(await client.put('/v1/kv/from-client', 'x')).toMatch(/^true/);
     expect(await server.get('/v1/kv/from-client?raw')).toBe('x');
     await until(
       () => server.get<unknown[]>('/v1/health/service/web?passing'),

@@ -26,9 +26,10 @@ beforeAll(async () => {
   await server.agent.start();
   const archive = await consulArchiveOf(ENTERPRISE_RECORDS);
   await until(
-    () => ask('PUT /v1/snapshot', root, archive),
-    (refusal) => refusal === '',
+    async () => JSON.stringify(await ask('GET /v1/health/node/s1')),
+    (checks) => checks.includes('serfHealth'),
   );
+  expect(await ask('PUT /v1/snapshot', root, archive)).toBe('');
   const [member] = await ask('GET /v1/agent/members');
   agent = await ConsulClient.connect(Number(member.Tags.port));
 });

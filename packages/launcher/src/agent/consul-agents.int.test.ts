@@ -73,7 +73,11 @@ describe('an agent of Consul', () => {
     const gateway = { Node: { Node: 'g1', Address: '10.2.0.1' }, Service: { Service: 'gw', Kind: 'mesh-gateway' } };
     const state = { Datacenter: 'dc2', MeshGateways: [gateway], UpdatedAt: Buffer.alloc(0) };
     expect(await call('FederationState.Apply', { Op: 'upsert', State: state })).toBe(true);
-    const { States } = await call('FederationState.List', {});
+    // The leader writes the state of its own datacenter in the background.
+    const { States } = await until(
+      () => call('FederationState.List', {}),
+      (list) => list.States.length === 2,
+    );
     expect(States[1]).toMatchObject({ Datacenter: 'dc2', MeshGateways: [gateway] });
     expect(await call('FederationState.Apply', { Op: 'delete', State: { Datacenter: 'dc2' } })).toBe(true);
     const privateKey = newPrivateKey();

@@ -3,6 +3,7 @@ import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ConsulTunnel } from '@tribune/consul-rpc';
 import { TunnelAgent } from '@tribune/protocol';
+import { WAIT_MAX_MS } from '@tribune/testkit';
 import { TestAgent } from '../testing/test-agent';
 
 /** Answers agents of Consul as Consul's servers do, so it can be asked as one of them. */
@@ -21,9 +22,10 @@ describe('a datacenter that is run by Consul', () => {
   beforeAll(async () => {
     server = new TestAgent('', '-dev', '-node=s1');
     await server.agent.start();
+    await server.whenRegistered('s1');
     const [member] = await server.get<{ Tags: Record<string, string> }[]>('/v1/agent/members');
     const servers = ['127.0.0.1:1', `127.0.0.1:${member!.Tags['port']}`];
-    const options = { datacenter: 'dc1', servers: () => servers, security: 'plain', acceptMs: 2_000 } as const;
+    const options = { datacenter: 'dc1', servers: () => servers, security: 'plain', acceptMs: WAIT_MAX_MS } as const;
     tunnel = new ConsulTunnel({ ...options, refused: (one) => void refused.push(one) });
     connections = new TunnelAgent(tunnel);
     const check = { Name: 'up', Status: 'passing', Definition: { HTTP: 'http://x', Interval: '10s' } };

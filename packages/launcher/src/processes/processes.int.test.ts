@@ -37,10 +37,8 @@ async function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<numbe
 /** Registers a service and finds it again by HTTP and by DNS. */
 async function mainJob(http: number, dns: number): Promise<void> {
   const base = `http://127.0.0.1:${http}`;
-  await eventually(
-    'a registration',
-    async () => (await fetch(`${base}/v1/agent/service/register`, { method: 'PUT', body: WEB })).ok || undefined,
-  );
+  await eventually('the health runner', async () => (await fetch(`${base}/v1/agent/services`)).ok || undefined);
+  expect((await fetch(`${base}/v1/agent/service/register`, { method: 'PUT', body: WEB })).status).toBe(200);
   await eventually('the instance by HTTP', async () => {
     const rows = (await (await fetch(`${base}/v1/health/service/web?passing`)).json()) as unknown[];
     return rows.length === 1 || undefined;

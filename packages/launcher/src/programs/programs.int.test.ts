@@ -94,10 +94,10 @@ test('with access control and TLS, also on loopback', async () => {
     ...{ 'acl-default-policy': 'deny', 'service-token': 'long and random', 'initial-management-token': ROOT },
     ...{ 'agent-token': ROOT, 'dns-token': ROOT },
   });
-  await eventually(
-    'the first token exists',
-    async () => (await send(api.http, 'PUT', 'kv/a', 'x', ROOT)) === '200 true',
+  await eventually('the first token exists', async () =>
+    (await send(api.http, 'GET', 'acl/token/self', undefined, ROOT)).startsWith('200'),
   );
+  expect(await send(api.http, 'PUT', 'kv/a', 'x', ROOT)).toBe('200 true');
   expect(await send(api.http, 'PUT', 'kv/a', 'y')).toMatch(/^403 Permission denied/);
   expect(await send(api.http, 'PUT', 'agent/service/register', { Name: 'web' }, ROOT)).toBe('200 ');
   await resolved(dns.dns, 'web.service.consul');

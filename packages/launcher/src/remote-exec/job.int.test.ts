@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
-import { systemClock } from '@tribune/platform';
+import { systemClock, type Clock } from '@tribune/platform';
+import { SimClock } from '@tribune/testkit';
 import { parseJobSpec, runJob } from './job';
 
-async function run(spec: object, upload = async (): Promise<void> => undefined) {
+/** The default clock stands still, so that no pause of the process ends a chunk. */
+async function run(spec: object, upload = async (): Promise<void> => undefined, clock: Clock = new SimClock()) {
   const chunks: Buffer[] = [];
   const code = await runJob(parseJobSpec(JSON.stringify({ Wait: 10e9, ...spec })), {
-    clock: systemClock,
+    clock,
     signal: new AbortController().signal,
     upload: async (number, output) => {
       expect(number).toBe(chunks.length);
@@ -38,7 +40,7 @@ test('long output comes in chunks of 4 KiB, complete and in order', async () => 
 });
 
 test('silence is reported as an empty chunk', async () => {
-  const { chunks } = await run({ Command: 'sleep 0.5', Wait: 1 });
+  const { chunks } = await run({ Command: 'sleep 0.5', Wait: 1 }, undefined, systemClock);
   expect(chunks.length).toBeGreaterThan(0);
   expect(chunks.every(({ length }) => length === 0)).toBe(true);
 });

@@ -1,9 +1,9 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import type { MetricsPushOptions } from '@tribune/config';
 import { Metrics, Telemetry, TELEMETRY_DEFAULTS } from '@tribune/platform';
-import { RecordingLogger, SimClock } from '@tribune/testkit';
+import { eventually, RecordingLogger, SimClock } from '@tribune/testkit';
 import { MetricsPush } from './metrics-push';
 
 const OPTIONS: MetricsPushOptions = { dogstatsdTags: ['env:test'] };
@@ -87,7 +87,14 @@ test('statsite is connected again after it was away, and its absence is logged o
   await start({ statsite: { host: '127.0.0.1', port } });
   for (let failures = 0; failures < 2; failures++) {
     clock.advance(10_000);
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await eventually('the next delivery is planned', async () => clock.pending > 0);
+    // A later connection is refused after that of the sink.
+    await new Promise((closed) =>
+      connect(port, '127.0.0.1')
+        .on('error', () => undefined)
+        .once('close', closed),
+    );
+    await turn();
   }
   expect(logger.records).toMatchObject([{ message: 'metrics cannot be sent', fields: { to: 'statsite' } }]);
   server.listen(port, '127.0.0.1');

@@ -64,6 +64,18 @@ export class TestAgent {
     return response.text();
   }
 
+  /** Resolves when the leader has added the node and the agent has completed it. Until then the catalog changes by itself. */
+  async whenRegistered(node: string, token = ''): Promise<void> {
+    await until(
+      async () => JSON.stringify(await this.get(`/v1/health/node/${node}?token=${token}`)),
+      (checks) => checks.includes('serfHealth'),
+    );
+    await until(
+      async () => JSON.stringify(await this.get(`/v1/catalog/node/${node}?token=${token}`)),
+      (row) => row.includes('consul-network-segment'),
+    );
+  }
+
   get dataPath(): string {
     return this.data.path;
   }
