@@ -79,7 +79,7 @@ describe.each(SERVERS)('keys of %s', (_, binary) => {
       for await (const entries of kv.watch('watched/', { signal: ending.signal }))
         lists.push(entries.map((one) => one.text));
     })();
-    await until(kv.watch('watched/'), () => true);
+    while (lists.length === 0) await new Promise((resolve) => setTimeout(resolve, 10));
     await kv.set('watched/a', '1');
     await until(kv.watch('watched/'), (entries) => entries.length === 1);
     await kv.set('watched/b', '2');

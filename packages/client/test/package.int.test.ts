@@ -47,18 +47,17 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-test.each([
-  ['node16', 'node16'],
-  ['esnext', 'bundler'],
-])('types are right for module %s with resolution %s', (module, moduleResolution) => {
+function compile(module: string, moduleResolution: string, noEmit: boolean): void {
   const node = { target: 'es2023', lib: ['es2023'], types: ['node'] };
-  const compilerOptions = { module, moduleResolution, ...node, strict: true, outDir: 'out' };
-  write('tsconfig.json', {
-    compilerOptions: { ...compilerOptions, noEmit: module !== 'node16' },
-    include: ['*.mts', '*.cts'],
-  });
+  const compilerOptions = { module, moduleResolution, ...node, strict: true, outDir: 'out', noEmit };
+  write('tsconfig.json', { compilerOptions, include: ['*.mts', '*.cts'] });
   execFileSync(process.execPath, [COMPILER], { cwd: project, stdio: 'inherit' });
-});
+}
+
+// The examples run from this output, which also shows that the types are right for Node's module resolution.
+beforeAll(() => compile('node16', 'node16', false));
+
+test('types are right for the module resolution of bundlers', () => compile('esnext', 'bundler', true));
 
 test('require and import give the same names', () => {
   const print = 'console.log(Object.keys(client).sort().join())';
@@ -130,7 +129,7 @@ test('a process ends by itself when all that it has begun is ended', async () =>
      const grpc = connectGrpc({ address: '${agent.grpcAddress}' });
      const ending = new AbortController();
      const { signal } = ending;
-     const server = createServer((_request, response) => response.end()).listen(0);
+     const server = createServer({ keepAliveTimeout: 600_000 }, (_request, response) => response.end()).listen(0);
      const web = await tribune.services.register({ name: 'web', port: server.address().port });
      for await (const instances of tribune.services.watch('web')) if (instances.length > 0) break;
      const balancer = tribune.services.balance('web');
@@ -148,14 +147,13 @@ test('a process ends by itself when all that it has begun is ended', async () =>
      ending.abort();
      for (const one of [balancer, client, grpc, server]) one.close();
      await Promise.all([web.release(), lock.release(), election.stop()]);
-     const ended = performance.eventLoopUtilization();
-     process.on('exit', () => console.log(performance.eventLoopUtilization(ended).idle));`,
+     setImmediate(() => console.log(JSON.stringify(process.getActiveResourcesInfo())));`,
   );
   const child = spawn(process.execPath, ['ending.mjs'], { cwd: project, stdio: ['ignore', 'pipe', 'inherit'] });
   const exit = once(child, 'exit');
-  const [idleMs] = await once(child.stdout, 'data');
+  const [resources] = await once(child.stdout, 'data');
   expect(await exit).toEqual([0, null]);
-  // It has not waited for the time for which Node keeps idle connections.
-  expect(Number(String(idleMs))).toBeLessThan(3_000);
+  // It has waited neither for a timer nor for an idle connection, which its server would keep for longer than a test may take.
+  expect(JSON.parse(String(resources))).not.toContain('Timeout');
   await agent.stop();
 });

@@ -1,6 +1,9 @@
+import timers, { setTimeout as sleep } from 'node:timers/promises';
 import { type Instance, Tribune, UnsupportedError } from '../src';
 import { start } from './http-instance';
 import { SERVERS, until, useServer } from './servers';
+
+const DRAIN_MS = 3_600_000;
 
 const ids = (instances: readonly Instance[]): string[] => instances.map(({ id }) => id);
 
@@ -55,7 +58,8 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     const lost = await services.register({ name: 'lost', port: 80, lease: false });
     await lost.suspend('no database');
     await fetch(`${server.address}/v1/agent/service/deregister/${lost.id}`, { method: 'PUT' });
-    await all(({ length }) => length === 0);
+    // The catalog may never show the gap, but the agent responds with 404 until the instance is back.
+    while ((await fetch(`${server.address}/v1/agent/health/service/id/${lost.id}`)).status !== 503) await sleep(20);
     expect(ids(await all(([instance]) => instance?.status === 'critical'))).toEqual([lost.id]);
     await lost.resume();
     await all(([instance]) => instance?.status === 'passing');
@@ -66,12 +70,28 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     const { services } = server.tribune;
     const drained = await services.register({ name: 'drained', port: 80 });
     await until(services.watch('drained'), (all) => all.length === 1);
+    // The pause of the drain lasts until the test ends it.
+    let endDrain = (): void => undefined;
+    const drain = new Promise<void>((resolve) => (endDrain = resolve));
+    const { setTimeout: realSleep } = timers;
+    const paused = jest
+      .spyOn(timers, 'setTimeout')
+      .mockImplementation((ms, ...rest) => (ms === DRAIN_MS ? drain : realSleep(ms, ...rest)));
     let isReleased = false;
-    const released = drained.release({ drainMs: 1_000 }).then(() => (isReleased = true));
+    const released = drained.release({ drainMs: DRAIN_MS }).then(() => (isReleased = true));
     await until(services.watch('drained'), (all) => all.length === 0);
     expect(isReleased).toBe(false);
+    endDrain();
     await released;
-    await until(services.watch('drained', { passing: false }), (all) => all.length === 0);
+    paused.mockRestore();
+  });
+
+  test('an instance is gone after its drain', async () => {
+    const { services } = server.tribune;
+    const brief = await services.register({ name: 'brief', port: 80 });
+    await until(services.watch('brief'), (all) => all.length === 1);
+    await brief.release({ drainMs: 100 });
+    await until(services.watch('brief', { passing: false }), (all) => all.length === 0);
   });
 
   test.each([
@@ -90,7 +110,7 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   if (name === 'Tribune')
     test('another process can take over a leased instance', async () => {
       const { services } = server.tribune;
-      const options = { name: 'leased', id: 'leased-1', lease: { ttlMs: 1_000 } };
+      const options = { name: 'leased', id: 'leased-1', lease: { ttlMs: 600_000 } };
       const first = await services.register({ ...options, port: 1 });
       const second = await services.register({ ...options, port: 2 });
       await expect(first.update({ port: 3 })).rejects.toMatchObject({ code: 'CONFLICT' });
@@ -103,11 +123,15 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   if (name === 'Tribune')
     test('a late registration of the same process does not end its lease', async () => {
       const { services } = server.tribune;
-      const late = await services.register({ name: 'late', port: 80, lease: { ttlMs: 1_000 } });
-      const body = JSON.stringify({ ID: late.id, Name: 'late', Port: 80, TTL: '1s' });
-      await fetch(`${server.address}/v1/lease/register`, { method: 'PUT', body });
-      const signal = AbortSignal.timeout(3_000);
-      const gone = until(services.watch('late', { signal }), (all) => all.length === 0);
+      const late = await services.register({ name: 'late', port: 80, lease: { ttlMs: 9_000 } });
+      const body = JSON.stringify({ ID: late.id, Name: 'late', Port: 80, TTL: '1h' });
+      const replaced = await fetch(`${server.address}/v1/lease/register`, { method: 'PUT', body });
+      const renewal = `${server.address}/v1/lease/renew/${late.id}?lease=${((await replaced.json()) as { Lease: string }).Lease}`;
+      const ending = new AbortController();
+      const gone = until(services.watch('late', { signal: ending.signal }), (all) => all.length === 0);
+      // At its next renewal the process takes the instance back, which ends the late lease.
+      while ((await fetch(renewal, { method: 'PUT' })).ok) await sleep(50);
+      ending.abort();
       await expect(gone).rejects.toThrow('the values have ended');
       await late.release();
       expect(await services.instances('late')).toEqual([]);

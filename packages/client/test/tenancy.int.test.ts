@@ -21,7 +21,10 @@ test('a cluster without namespaces refuses a client that names one', async () =>
 
 describe('with namespaces', () => {
   beforeAll(async () => {
-    while (!(await put('/v1/operator/tenancy', { Enabled: true })).ok) await sleep(50);
+    // The leader must know the versions of all servers from gossip, and then it adds this check.
+    while (!(await (await fetch(`${agent.address}/v1/health/state/any`)).text()).includes('serfHealth'))
+      await sleep(50);
+    expect((await put('/v1/operator/tenancy', { Enabled: true })).status).toBe(200);
     for (const Name of ['shop', 'billing']) await put('/v1/namespace', { Name });
   });
 

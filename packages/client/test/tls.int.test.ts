@@ -56,10 +56,10 @@ test('a body has its length with DELETE, and the name of the server can be an IP
   const read = (path: string) => readFileSync(path);
   const tls = { ca: read(AUTHORITY), cert: read(CLIENT.cert), key: read(CLIENT.key) };
   const to = (servername: string) =>
-    new Transport(settingsFrom({ address, timeoutMs: 500, tls: { ...tls, servername } }, {}));
+    new Transport(settingsFrom({ address, timeoutMs: Infinity, tls: { ...tls, servername } }, {}));
   const answer = await to('127.0.0.1').send('/', { method: 'DELETE', body: 'ä' });
   expect(answer.json()).toMatchObject({ method: 'DELETE', body: 'ä' });
-  await expect(to('10.0.0.1').send('/')).rejects.toThrow('ERR_TLS_CERT_ALTNAME_INVALID');
+  await expect(to('10.0.0.1').attempt('/', {})).rejects.toThrow('ERR_TLS_CERT_ALTNAME_INVALID');
 });
 
 test('the time limit holds', async () => {
@@ -69,6 +69,6 @@ test('the time limit holds', async () => {
 });
 
 test('a server with the certificate of somebody else gets no request', async () => {
-  const transport = new Transport(settingsFrom({ address, timeoutMs: 200, tls: { servername: 'localhost' } }, {}));
-  await expect(transport.send('/')).rejects.toThrow('SELF_SIGNED_CERT_IN_CHAIN');
+  const transport = new Transport(settingsFrom({ address, timeoutMs: Infinity, tls: { servername: 'localhost' } }, {}));
+  await expect(transport.attempt('/', {})).rejects.toThrow('SELF_SIGNED_CERT_IN_CHAIN');
 });

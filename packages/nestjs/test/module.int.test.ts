@@ -56,16 +56,15 @@ describe('registration', () => {
 
   it('without an agent, the application works and is registered later', async () => {
     @Module({
-      imports: [TribuneModule.forRoot({ client: { address: 'http://127.0.0.1:1' }, register })],
+      imports: [TribuneModule.forRoot({ client: { address: 'http://127.0.0.1:1', timeoutMs: Infinity }, register })],
       controllers: [Orders],
     })
     class App {}
     const application = await applications.start(App);
     const answer = await fetch(await application.getUrl());
     expect(await answer.json()).toEqual(['one']);
-    const startMs = performance.now();
+    // The attempt to register has no time limit, so this would hang if it waited for that.
     await application.close();
-    expect(performance.now() - startMs).toBeLessThan(5_000);
   });
 });
 
@@ -83,9 +82,18 @@ describe('the terminus indicator', () => {
   }
 
   it('is up from the registration until the application begins to end', async () => {
-    const slow = { ...register, drainMs: 1_000 };
+    // The application stays in its drain, whose first step is a request, until the test lets that pass.
+    let resume = (): void => undefined;
+    const resumed = new Promise<void>((resolve) => (resume = resolve));
+    const held = async (url: string, init: RequestInit): Promise<Response> => {
+      if (url.includes('/release/')) await resumed;
+      return fetch(url, init);
+    };
     @Module({
-      imports: [TribuneModule.forRoot({ client: client(), register: slow }), TerminusModule.forRoot({ logger: false })],
+      imports: [
+        TribuneModule.forRoot({ client: { ...client(), fetch: held, timeoutMs: Infinity }, register }),
+        TerminusModule.forRoot({ logger: false }),
+      ],
       controllers: [Ready],
     })
     class App {}
@@ -97,6 +105,7 @@ describe('the terminus indicator', () => {
     await eventually('no longer ready', async () => (await status()) === 503);
     const { error } = (await (await fetch(url)).json()) as { error: unknown };
     expect(error).toEqual({ tribune: { status: 'down', message: 'The application ends' } });
+    resume();
     await closed;
   });
 });

@@ -1,7 +1,16 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { Applications } from './applications';
 
@@ -24,18 +33,27 @@ function link(target: string, name: string): void {
   symlinkSync(target, path);
 }
 
-function install(name: string): void {
+/** The client's own test packs it at the same time, which replaces its ES modules. The application needs only the others. */
+function copyOfClient(): string {
+  const [from, to] = [resolve(PACKAGE, '../client'), join(project, 'client')];
+  const filter = (path: string): boolean => !/^dist.(esm|tests)$/.test(relative(from, path));
+  for (const name of ['package.json', 'dist']) cpSync(join(from, name), join(to, name), { recursive: true, filter });
+  return to;
+}
+
+function install(name: string, directory: string, ...options: string[]): void {
   const folder = join(project, 'node_modules/@tribune', name);
   mkdirSync(folder, { recursive: true });
-  const argv = ['pack', '--silent', '--pack-destination', project];
-  const output = execFileSync('npm', argv, { cwd: resolve(PACKAGE, '..', name), encoding: 'utf8' });
+  const argv = ['pack', '--silent', '--pack-destination', project, ...options];
+  const output = execFileSync('npm', argv, { cwd: directory, encoding: 'utf8' });
   const tarball = join(project, output.trim().split('\n').at(-1)!);
   execFileSync('tar', ['--extract', '--file', tarball, '--directory', folder, '--strip-components=1']);
 }
 
 beforeAll(async () => {
   await applications.startAgent();
-  for (const name of ['client', 'nestjs']) install(name);
+  install('client', copyOfClient(), '--ignore-scripts');
+  install('nestjs', PACKAGE);
   for (const name of OTHERS) link(join(PACKAGE, 'node_modules', name), name);
   link(resolve(PACKAGE, '../../node_modules/@types/node'), '@types/node');
   for (const [, name, code] of FILES) writeFileSync(join(project, name!), code!);

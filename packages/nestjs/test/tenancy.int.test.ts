@@ -14,7 +14,10 @@ afterAll(async () => {
 test('applications register in their own namespaces, and call a service of another', async () => {
   const { address } = applications.agent;
   const put = (path, body) => fetch(address + path, { method: 'PUT', body: JSON.stringify(body) });
-  await eventually('namespaces are enabled', async () => (await put('/v1/operator/tenancy', { Enabled: true })).ok);
+  await eventually('the leader knows its server from gossip', async () =>
+    (await (await fetch(`${address}/v1/health/state/any`)).text()).includes('serfHealth'),
+  );
+  expect((await put('/v1/operator/tenancy', { Enabled: true })).status).toBe(200);
 
   for (const namespace of ['billing', 'shop']) {
     await put('/v1/namespace', { Name: namespace });

@@ -23,17 +23,23 @@ async function silence(signal: AbortSignal): Promise<never> {
 }
 
 test('without answers, a session counts as lost before its TTL can have passed', async () => {
-  let renewed: Promise<unknown> | undefined;
-  const session = await startWith(async (signal) => {
-    if (renewed) return silence(signal);
-    renewed = sleep(TTL_MS);
-    return new Response('[]');
-  });
-  while (!renewed) await sleep(1);
-  expect(session.lost.aborted).toBe(false);
-  // Timers end in their order, however busy the machine is.
-  await renewed;
-  expect(session.lost.aborted).toBe(true);
+  const limits = jest.spyOn(globalThis, 'setTimeout');
+  const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+  const wasLost: boolean[] = [];
+  try {
+    const session: Session = await startWith(async (signal) => {
+      if (wasLost.push(session.lost.aborted) > 1) return silence(signal);
+      // The servers count the TTL from the time 0, and the next renewal is sent when half of it is left.
+      clock.mockReturnValue(TTL_MS / 2);
+      limits.mockClear();
+      return new Response('[]');
+    });
+    await once(session.lost, 'abort');
+    expect(wasLost).toEqual([false, false]);
+    expect(Math.min(...limits.mock.calls.map(([, ms]) => ms!))).toBeLessThan(TTL_MS / 2);
+  } finally {
+    for (const spy of [clock, limits]) spy.mockRestore();
+  }
 });
 
 test('a session that the servers do not know is lost at once', async () => {

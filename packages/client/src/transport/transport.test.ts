@@ -22,7 +22,7 @@ async function serve(listener: RequestListener): Promise<{ address: string; requ
 }
 
 const transportTo = (address: string | string[], options: TribuneOptions = {}): Transport =>
-  new Transport(settingsFrom({ address, timeoutMs: 1_000, ...options }, {}));
+  new Transport(settingsFrom({ address, timeoutMs: Infinity, ...options }, {}));
 const answer =
   (status: number, body: string): RequestListener =>
   (_, response) =>
@@ -43,9 +43,19 @@ test('the next address is used when one does not answer, also from then on', asy
 });
 
 test('an address that never answers leaves time for the next', async () => {
-  const silent = await serve(() => undefined);
-  const { address } = await serve(answer(200, '1'));
-  expect((await transportTo([silent.address, address]).send('/')).json()).toBe(1);
+  // The clock that ends a call stands still here, and only the limit of each address passes.
+  const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+  const limits = jest.spyOn(globalThis, 'setTimeout');
+  const silence = ({ signal }: RequestInit): Promise<never> =>
+    new Promise((_, reject) => signal!.addEventListener('abort', reject));
+  const fetch = (url: string, init: RequestInit) =>
+    url.startsWith(NOWHERE) ? silence(init) : Promise.resolve(new Response('1'));
+  try {
+    expect((await transportTo([NOWHERE, 'http://127.0.0.1:3'], { timeoutMs: 100, fetch }).send('/')).json()).toBe(1);
+    expect(limits).toHaveBeenCalledWith(expect.any(Function), 50);
+  } finally {
+    for (const spy of [clock, limits]) spy.mockRestore();
+  }
 });
 
 test('a time limit can be longer than timers allow', async () => {
@@ -60,7 +70,7 @@ test('of many calls, few are sent at the same time, and who no longer waits is n
     setTimeout(() => answer(200, '1')(...call), 5);
     call[1].once('close', () => (active -= 1));
   });
-  const transport = transportTo(address, { timeoutMs: 10_000 });
+  const transport = transportTo(address);
   const calls = Array.from({ length: 300 }, () => transport.send('/'));
   const ending = new AbortController();
   const late = transport.send('/late', { signal: ending.signal });
@@ -101,7 +111,11 @@ test('a change that nobody has got is repeated', async () => {
 });
 
 test('a call ends with the last error when its time is over', async () => {
-  await expect(transportTo(NOWHERE, { timeoutMs: 300 }).send('/')).rejects.toMatchObject({
+  // On a busy machine, a real refusal can take longer than the limit.
+  const refused = await fetch(NOWHERE).catch((error: unknown) => error);
+  await expect(
+    transportTo(NOWHERE, { timeoutMs: 300, fetch: () => Promise.reject(refused) }).send('/'),
+  ).rejects.toMatchObject({
     code: 'UNREACHABLE',
     message: `No answer from ${NOWHERE}: ECONNREFUSED`,
   });
