@@ -34,3 +34,8 @@ test("the pages use the field's terms, which readers search for", () => {
   });
   expect(found).toEqual([]);
 });
+
+test('every diagram fits the page, because a wrapped line would tear it', () => {
+  const isTooWide = (line: string): boolean => /[─│]/.test(line) && line.length > 88;
+  expect(written.filter((path) => read(path).split('\n').some(isTooWide))).toEqual([]);
+});
