@@ -367,6 +367,7 @@ export class HealthRunner implements AgentApi, Startable {
     work: () => Promise<AgentOutcome>,
   ): Promise<AgentOutcome> {
     const forget = origin && this.origins.note(subject, origin);
+    this.syncWait.begin();
     const outcome = await this.guarded(work);
     if (outcome.ok) await this.syncWait.pass();
     else forget?.();

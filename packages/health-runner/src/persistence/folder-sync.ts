@@ -30,7 +30,8 @@ export class FolderSync {
     try {
       await handle.sync();
     } finally {
-      await handle.close();
+      // Nothing was written through it, so nobody needs to wait for this.
+      handle.close().catch(() => undefined);
     }
   }
 }

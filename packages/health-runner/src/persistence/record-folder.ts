@@ -62,7 +62,9 @@ export class RecordFolder<T> {
     const queued = this.waiting.get(id);
     if (queued) return void (queued.value = value);
     const next = { value };
-    const written = this.inOrder(id, () => {
+    const written = this.inOrder(id, async () => {
+      // The caller responds to its client first.
+      await new Promise(setImmediate);
       if (this.waiting.get(id) === next) this.waiting.delete(id);
       return this.write(id, next.value, false);
     });

@@ -11,6 +11,11 @@ export class SyncWait {
     private readonly syncChanges: () => Promise<void> | undefined,
   ) {}
 
+  /** Begins the sync of a change while that is still being stored, instead of waiting for the syncer's timer. */
+  begin(): void {
+    if (this.limitMs > 0) setImmediate(() => void this.syncChanges());
+  }
+
   async pass(): Promise<void> {
     const synced = this.limitMs === 0 || this.isOverdue ? undefined : this.syncChanges();
     if (!synced) return;
