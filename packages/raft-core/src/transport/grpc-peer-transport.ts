@@ -245,7 +245,11 @@ export class GrpcPeerTransport implements PeerTransport {
 
   private addPeer(id: ServerId): Peer {
     const [control, bulk] = [this.newLane(id, 'control'), this.newLane(id, 'bulk')];
-    const commitNotices = new CommitNotices(this.collaborators.clock, (message) => bulk.send(message));
+    const commitNotices = new CommitNotices(this.collaborators.clock, (message) => {
+      // Writers wait for their results and nobody for a notice, so the results are sent first.
+      if (message.isNotice) setImmediate(() => this.peers.get(id)?.bulk.send(message));
+      else bulk.send(message);
+    });
     const outage = new Outage({
       clock: this.collaborators.clock,
       isReachable: async (timeoutMs) => {

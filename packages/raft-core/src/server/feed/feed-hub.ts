@@ -221,14 +221,16 @@ export class FeedHub {
     }
   }
 
+  /** The results of the writes are sent in this turn of the event loop, so they do not wait for the subscribers. */
   private wake(concerned: ReadonlySet<FeedSubscriber>): void {
-    if (concerned.size <= WAKE_SLICE) for (const subscriber of concerned) subscriber.wake();
-    else this.wakeInSlices([...concerned], 0);
+    if (concerned.size > 0) this.wakeInSlices([...concerned], 0);
   }
 
   private wakeInSlices(concerned: readonly FeedSubscriber[], from: number): void {
-    for (const subscriber of concerned.slice(from, from + WAKE_SLICE)) subscriber.wake();
-    if (from + WAKE_SLICE < concerned.length) setImmediate(() => this.wakeInSlices(concerned, from + WAKE_SLICE));
+    setImmediate(() => {
+      for (const subscriber of concerned.slice(from, from + WAKE_SLICE)) subscriber.wake();
+      if (from + WAKE_SLICE < concerned.length) this.wakeInSlices(concerned, from + WAKE_SLICE);
+    });
   }
 }
 
