@@ -1,5 +1,5 @@
 import { VisibleTables, type Grant } from '@tribune/acl';
-import type { Permit } from '@tribune/replica';
+import type { AskedFence, Permit } from '@tribune/replica';
 import { inTenant, StagedTables, type ReadTables } from '@tribune/state-store';
 import type { Operation, Reader } from './operation';
 import type { Query, ReadOptions } from './query';
@@ -21,11 +21,13 @@ export interface Read {
   readonly reader: Reader;
   /** On a client agent with ACLs, the server's permission to read the query's topics from the replica. */
   permit: Permit | undefined;
+  /** A read that waits for a subscription asks for its fence meanwhile. */
+  fence: AskedFence | undefined;
   freshness: Freshness;
 }
 
 /** A read that its token may make. Only the stage `permission` produces one. */
-export interface GrantedRead extends Readonly<Read> {
+export interface GrantedRead extends Readonly<Omit<Read, 'fence'>> {
   readonly grant: Grant;
   /** A key of the read has a canary value, so the result is for this client alone. */
   readonly hasCanary: boolean;

@@ -15,7 +15,7 @@ export { noServer, ReplicaError } from './topic-leases';
 export { jointPermit } from './tokens/joint-permit';
 export type { Permit } from './tokens/permit';
 export type { Permits, PermitUse } from './tokens/token-topics';
-export { Fence } from './state/fence';
+export { Fence, type AskedFence } from './state/fence';
 export { askedState } from './state/asked-state';
 export { RequestBudget } from './state/request-budget';
 export { EntryWrites, type EntryWrite } from './state/entry-writes';

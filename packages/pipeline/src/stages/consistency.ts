@@ -10,14 +10,16 @@ export const consistency: Stage<Read> = (parts, next) => {
   const briefFence = new BriefFence(parts.fence, parts.view);
   const wait = (read: Read): void | Promise<void> => {
     if (read.permit && read.query.needsServerSettings) return briefFence.pass();
-    if (read.options.isLocal) return undefined;
-    return read.options.consistency === 'stale' ? checkAge(read, parts) : parts.fence.pass();
+    if (isLinearizable(read)) return parts.fence.pass(read.fence);
+    return read.options.isLocal ? undefined : checkAge(read, parts);
   };
   return (read) => {
     const current = wait(read);
     return current ? current.then(() => next(read)) : next(read);
   };
 };
+
+export const isLinearizable = ({ options }: Read): boolean => !options.isLocal && options.consistency !== 'stale';
 
 /** A stale read reports the age of its view, and takes a fence if that is above its limit or the view is still empty. */
 function checkAge(read: Read, { status, view, fence }: Parts): void | Promise<void> {

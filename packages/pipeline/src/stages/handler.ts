@@ -6,6 +6,14 @@ import type { Stage } from '../stage';
 /** Runs the operation's handler, and gives it the only way to the later stages. */
 export const handler: Stage<Operation, Read> = (_parts, next) => {
   const reader: Reader = (operation, query, options) =>
-    next({ operation, query, options, reader, permit: undefined, freshness: FRESH }) as Outcome<never>;
+    next({
+      operation,
+      query,
+      options,
+      reader,
+      permit: undefined,
+      fence: undefined,
+      freshness: FRESH,
+    }) as Outcome<never>;
   return (operation) => operation.handle(reader);
 };

@@ -2,22 +2,31 @@ import type { Topic } from '@tribune/protocol';
 import { jointPermit, type Permit, type Permits, type PermitUse } from '@tribune/replica';
 import { spansNamespaces, type View } from '@tribune/state-store';
 import { chain } from '../chain';
-import { TO_SERVER } from '../outcome';
+import { TO_SERVER, type Outcome } from '../outcome';
 import type { Read } from '../read';
-import type { Stage } from '../stage';
+import type { Parts, Stage } from '../stage';
+import { isLinearizable } from './consistency';
 
 /** Subscribes a client agent to the query's topics. With ACLs that takes a permit, and without one a server answers. */
-export const replica: Stage<Read> =
-  ({ view, permits }, next) =>
-  (read) => {
-    if (!permits || read.operation.reach.answeredBy === 'agent')
-      return view.withTopics(read.query.topics, () => next(read));
-    return chain(permitFor(read, permits), (permit) => {
-      if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
-      read.permit = permit;
-      return next(read);
-    });
-  };
+export const replica: Stage<Read> = (parts, next) => (read) => {
+  let isSubscribed = false;
+  const outcome = subscribe(read, parts, () => {
+    isSubscribed = true;
+    return next(read);
+  });
+  // The subscription and the fence then take one round trip together.
+  if (!isSubscribed && outcome instanceof Promise && isLinearizable(read)) read.fence = parts.fence.ask();
+  return outcome;
+};
+
+function subscribe(read: Read, { view, permits }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
+  if (!permits || read.operation.reach.answeredBy === 'agent') return view.withTopics(read.query.topics, next);
+  return chain(permitFor(read, permits), (permit) => {
+    if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
+    read.permit = permit;
+    return next();
+  });
+}
 
 /** An agent that has just started may not know yet that names are parsed with the token's tenant. */
 const lacksTenant = ({ operation, query }: Read, { hasTenants }: Permit): boolean =>

@@ -4,6 +4,8 @@ import type { Tenant } from '@tribune/tenancy';
 import { LeaderHold } from './leader-hold';
 import { noLeader } from './state-error';
 
+export type AskedFence = FenceResult | Promise<FenceResult>;
+
 /** Makes reads linearizable: asks the leader for a fence and waits until the view contains its revision. */
 export class Fence {
   constructor(
@@ -26,9 +28,16 @@ export class Fence {
     });
   }
 
-  /** Undefined if no wait is needed (a single server that leads). */
-  pass(): Promise<void> | undefined {
+  /** Asks for a fence that can be passed later, by a read that has begun before this call. */
+  ask(): AskedFence {
     const fence = this.state.readFence();
+    // The read may end without passing it.
+    if (fence instanceof Promise) fence.catch(() => undefined);
+    return fence;
+  }
+
+  /** Undefined if no wait is needed (a single server that leads). */
+  pass(fence: AskedFence = this.state.readFence()): Promise<void> | undefined {
     if (fence instanceof Promise) return this.waitForLeader(fence);
     return fence.kind === 'confirmed' ? this.view.atLeast(fence.revision) : this.waitForLeader(fence);
   }
@@ -46,7 +55,7 @@ export class Fence {
     return reached === undefined ? true : reached.then(() => true);
   }
 
-  private async waitForLeader(first: FenceResult | Promise<FenceResult>): Promise<void> {
+  private async waitForLeader(first: AskedFence): Promise<void> {
     const fence = await this.hold.answer(() => this.state.readFence(), first);
     if (fence.kind !== 'confirmed') throw noLeader();
     await this.view.atLeast(fence.revision);
