@@ -28,6 +28,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     ...toServers,
     agentCount,
     feedServer,
+    linksToLeader: true,
     holdMs: config.keys.performance.rpc_hold_timeout,
   });
   // Further feeds must not tell the agent's connections which server to follow.

@@ -234,6 +234,8 @@ export interface StateApi {
    */
   feed(signal: AbortSignal, token?: string): FeedStream;
   status(): LeaderStatus | Promise<LeaderStatus>;
+  /** Reports `leaderAddress` now and after each change, until the returned function is called. Only servers have it. */
+  followLeader?(changed: (address: string) => void): () => void;
   raftConfiguration(): Promise<RaftConfigurationInfo>;
   /** The up to 100 newest terms that this server or the leader has seen since its start, oldest first. */
   terms(): Promise<readonly TermInfo[]>;

@@ -43,7 +43,9 @@ export class ServerChoice<Stub extends Client = StateStub> {
       readonly forwarded: boolean;
       /** @default the state service */
       readonly service?: ServiceName;
-      /** @default by `forwarded` */
+      /** @default `forwarded` */
+      readonly isToLeader?: boolean | undefined;
+      /** @default by `isToLeader` */
       readonly keepalive?: Keepalive;
       /** The number of agents in the datacenter. @default 0 */
       readonly agentCount?: (() => number) | undefined;
@@ -115,9 +117,9 @@ export class ServerChoice<Stub extends Client = StateStub> {
   private open(address: string): ChosenServer<Stub> {
     const metadata = new Metadata();
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
-    const { security, forwarded, service = 'tribune.state.v1.State' } = this.options;
+    const { security, forwarded, isToLeader = forwarded, service = 'tribune.state.v1.State' } = this.options;
     const patienceMs = patienceAmong(this.options.agentCount?.() ?? 0);
-    const { keepalive = patientKeepalive(forwarded ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE, patienceMs) } = this.options;
+    const { keepalive = patientKeepalive(isToLeader ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE, patienceMs) } = this.options;
     return {
       address,
       stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),

@@ -13,6 +13,7 @@ import { READ_KEYS, RENEW_SESSIONS } from './batch-methods';
 import { Coalesced } from './coalesced';
 import type { FeedServer } from './feed-server';
 import { FenceLane } from './fence-lane';
+import { withLeaderLink } from './leader-route';
 import { ProposeLane } from './propose-lane';
 import { patienceAmong, ServerChoice, type ChosenServer } from './server-choice';
 import { GrpcFeedStream } from './state-feed';
@@ -32,9 +33,13 @@ export interface StateClientOptions {
   readonly agentCount?: () => number;
   /** Is told which server serves the feed. @default nobody is */
   readonly feedServer?: FeedServer;
+  /** While the client keeps writing, it also connects to the leader. @default false */
+  readonly linksToLeader?: boolean;
+  /** The only server is the leader, whose loss is noticed as quickly as between servers. @default `forwarded` */
+  readonly isToLeader?: boolean;
 }
 
-export type StateClient = Required<StateApi> & {
+export type StateClient = Required<Omit<StateApi, 'followLeader'>> & {
   /** Commands waiting or in flight. */
   readonly depth: number;
   close(): void;
@@ -48,8 +53,17 @@ const RENEWAL_LENGTH_MAX = 1_024;
 
 /** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
 export function connectState(options: StateClientOptions): StateClient {
-  const { clock, random, logger, servers, security, forwarded = false, holdMs = 7_000, agentCount } = options;
-  const choice = new ServerChoice({ servers, security, forwarded, agentCount }, clock);
+  const { clock, servers, security, forwarded = false, isToLeader, agentCount } = options;
+  const choice = new ServerChoice({ servers, security, forwarded, isToLeader, agentCount }, clock);
+  const client = clientOf(choice, options);
+  if (!options.linksToLeader) return client;
+  const connect = (address: string): StateClient =>
+    connectState({ ...options, servers: () => [address], holdMs: 0, linksToLeader: false, isToLeader: true });
+  return withLeaderLink(client, { choice, servers, connect, clock });
+}
+
+function clientOf(choice: ServerChoice, options: StateClientOptions): StateClient {
+  const { clock, random, logger, holdMs = 7_000, agentCount } = options;
   const lane = new ProposeLane(choice, { holdMs, proposalsMax: 16_384, bytesMax: 64 << 20 }, clock);
   const answerMs = 7_000 + ANSWER_MARGIN_MS;
   const caller = new Caller(choice, { holdMs, answerMs }, { clock, random, logger });

@@ -14,13 +14,13 @@ import {
   renewAndRead,
   type FeedStream,
   type KeyRead,
-  type ProposeResult,
   type StateApi,
 } from '../api/state';
 import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
 import { PartialFeeds, type PartialFeed } from './partial-feeds';
 import { tokenOf } from './permission';
+import { ResultBatcher, type ProposeCall } from './result-batcher';
 import { refused, RpcError, toServiceError, unary } from './server';
 import * as wire from './state-wire';
 
@@ -36,7 +36,6 @@ export function unavailable(reason: string): RpcError {
 const FEED_ENDED = new Error('the feed has ended');
 
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
-type ProposeCall = Parameters<Service['propose']>[0];
 type FeedCall = Parameters<Service['feed']>[0];
 type QuestionCall = Parameters<Service['readFences' | 'readKeys' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
@@ -72,6 +71,7 @@ export class StateService {
       readFences: (call) => this.serve(call, () => this.readFences(call)),
       readKeys: (call) =>
         this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), decodedNames(reads)))),
+      followLeader: (call) => this.followLeader(call),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
       raftConfiguration: unary(async (_, call) =>
         wire.configurationToWire(await this.apiFor(call).raftConfiguration()),
@@ -153,6 +153,24 @@ export class StateService {
       this.open.delete(call);
       this.proposing.delete(results);
     });
+  }
+
+  private followLeader(call: Parameters<Service['followLeader']>[0]): void {
+    const fail = (thrown: unknown): void => void call.emit('error', toServiceError(thrown));
+    const ending = { end: () => fail(unavailable('the server is stopping')) };
+    try {
+      const unfollow = this.apiFor(call).followLeader?.((address) => {
+        if (!call.write({ address })) fail(unavailable('the changes of the leader are not read'));
+      });
+      if (!unfollow) throw new RpcError(status.UNIMPLEMENTED, 'this server does not report its leader');
+      this.open.add(ending);
+      call.on('close', () => {
+        unfollow();
+        this.open.delete(ending);
+      });
+    } catch (thrown) {
+      fail(thrown);
+    }
   }
 
   private readFences(call: Parameters<Service['readFences']>[0]): void {
@@ -259,65 +277,4 @@ function eachOf<Item, Result>(batch: readonly Item[], run: (item: Item) => Promi
   if (batch.length > BATCH_ITEMS_MAX)
     throw new RpcError(status.INVALID_ARGUMENT, `the batch has more than ${BATCH_ITEMS_MAX} entries`);
   return Promise.all(batch.map(run));
-}
-
-/** Batches the results of one event loop iteration into one message. */
-class ResultBatcher {
-  private ready: Sent<StateProto['ProposeResult']>[] = [];
-  private outstanding = 0;
-  private ending = false;
-  private left: () => void = () => undefined;
-
-  constructor(private readonly call: ProposeCall) {}
-
-  expect(id: string | number, propose: () => Promise<ProposeResult>): void {
-    this.outstanding++;
-    let result: Promise<ProposeResult>;
-    try {
-      result = propose();
-    } catch (thrown) {
-      // Nothing was proposed.
-      return this.add(wire.proposeResultToWire(id, { kind: 'refused', reason: messageOf(thrown), retryable: true }));
-    }
-    result.then(
-      (value) => this.add(wire.proposeResultToWire(id, value)),
-      (thrown: unknown) => this.add(wire.proposeResultToWire(id, { kind: 'unknown', reason: messageOf(thrown) })),
-    );
-  }
-
-  /** Asks the client to close the stream; resolves when it has received all results and closed it. */
-  retire(): Promise<void> {
-    const { call } = this;
-    return new Promise((resolve) => {
-      this.left = resolve;
-      if (call.destroyed || call.writableEnded) resolve();
-      else call.write({ results: [], closing: true });
-    });
-  }
-
-  gone(): void {
-    this.left();
-  }
-
-  endWhenDone(): void {
-    this.ending = true;
-    if (this.outstanding === 0) this.call.end();
-  }
-
-  private add(result: Sent<StateProto['ProposeResult']>): void {
-    if (this.ready.push(result) === 1) setImmediate(() => this.flush());
-  }
-
-  // No further commands are read from a client that does not read its results. This bounds the queue.
-  private flush(): void {
-    const { call, ready } = this;
-    this.ready = [];
-    this.outstanding -= ready.length;
-    if (call.destroyed || call.writableEnded) return;
-    if (!call.write({ results: ready, closing: undefined }) && !call.isPaused()) {
-      call.pause();
-      call.once('drain', () => call.resume());
-    }
-    if (this.ending && this.outstanding === 0) call.end();
-  }
 }

@@ -34,6 +34,7 @@ export class LeaderRouter {
   private link: { readonly address: string; readonly client: StateClient } | undefined;
   private readonly unfollow: () => void;
   private readonly waiting = new Set<() => void>();
+  private readonly followers = new Set<() => void>();
   private stopped = false;
   private leads = false;
   private activeTransfers = 0;
@@ -91,6 +92,12 @@ export class LeaderRouter {
     }
   }
 
+  /** Calls the function after each change of the leader or of this server's role, until the returned one is called. */
+  follow(changed: () => void): () => void {
+    this.followers.add(changed);
+    return () => void this.followers.delete(changed);
+  }
+
   /** The next known leader, which can be this server; undefined if there is none in time. */
   async nextLeader(timeoutMs: number): Promise<string | undefined> {
     const { clock, source } = this.collaborators;
@@ -137,6 +144,7 @@ export class LeaderRouter {
     this.leads = this.collaborators.source.status().role === 'leader';
     if (this.leads) this.dropLink();
     this.wakeAll();
+    for (const changed of this.followers) changed();
   }
 
   private wakeAll(): void {

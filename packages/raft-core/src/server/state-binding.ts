@@ -54,7 +54,6 @@ export interface StateBindingParts extends RenewalParts {
   readonly limits: ServerLimits;
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
-  /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
   /** Node name of a server, '' when gossip does not know it. */
   readonly nameOf: (id: string) => string;
@@ -119,6 +118,16 @@ export class StateBinding implements StateApi {
     if (!this.known || nowMs - this.known.atMs > STATUS_AGE_MAX_MS)
       this.known = { atMs: nowMs, status: this.statusNow() };
     return this.known.status;
+  }
+
+  followLeader(changed: (address: string) => void): () => void {
+    let reported: string | undefined;
+    const report = (): void => {
+      const { leaderAddress } = this.statusNow();
+      if (leaderAddress !== reported) changed((reported = leaderAddress));
+    };
+    report();
+    return this.parts.router.follow(report);
   }
 
   private statusNow(): LeaderStatus {
