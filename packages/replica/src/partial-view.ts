@@ -124,8 +124,10 @@ export class PartialView extends BaseView {
   }
 
   protected override receive(event: FeedEvent): void {
+    const before = this.revision;
     this.permits?.receive(event);
     super.receive(event);
+    if (this.revision < before) this.awaited = 0;
     if (event.kind !== 'progress') return;
     this.permits?.shown();
     this.recorder?.progressed();

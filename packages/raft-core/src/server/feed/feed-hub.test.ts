@@ -223,6 +223,17 @@ describe('the feed', () => {
     },
   );
 
+  it('does so as soon as a new cluster has its ID, and then reports the revisions that are awaited', async () => {
+    const world = new World();
+    const reader = world.open().send({ kind: 'subscribe', id: 1, topic: ALL, fromRevision: 50, history: 'former.0@' });
+    const events = reader.send({ kind: 'await', revision: 50 }).untilProgress();
+    await new Promise(setImmediate);
+    world.source.lineage = 'new.0';
+    world.write('a');
+    expect(await events).toEqual(['1 snapshot@1 a firstlast', 'progress 1']);
+    expect(await reader.send({ kind: 'await', revision: 1 }).untilProgress()).toEqual(['progress 1']);
+  });
+
   it('sends progress events when nothing changes', async () => {
     const clock = new SimClock();
     const reader = new World(100, clock).open().subscribe(1, ALL);

@@ -58,6 +58,8 @@ export class FeedSubscriber implements FeedStream {
   private readonly subscriptions = new Subscriptions();
   private readonly requests: FeedRequest[] = [];
   private awaited = 0;
+  /** The history of the subscriber's rows while this server has yet to catch up with them. */
+  private historyAhead: string | undefined;
   /** No progress events before the first request. */
   private hasRequested = false;
   private progressDue = false;
@@ -126,7 +128,10 @@ export class FeedSubscriber implements FeedStream {
   }
 
   hasReachedAwaited(): boolean {
-    if (this.hub.revision < this.awaited) return false;
+    // A new cluster gets its ID only after its first election.
+    if (this.isOfOtherCluster(this.historyAhead)) this.restart();
+    else if (this.hub.revision < this.awaited) return false;
+    this.historyAhead = undefined;
     return (this.progressDue = true);
   }
 
@@ -195,13 +200,17 @@ export class FeedSubscriber implements FeedStream {
     this.hub.topics.use(topic, this);
     this.subscriptions.add(subscription);
     this.progressDue = true;
-    if (fromRevision > this.hub.revision) this.await(fromRevision);
-    else if (!continues) yield* this.sendSnapshot(subscription);
+    if (fromRevision > this.hub.revision) {
+      this.historyAhead ??= resumes;
+      this.await(fromRevision);
+    } else if (!continues) yield* this.sendSnapshot(subscription);
   }
 
+  /** An earlier request may name a revision of a former cluster, so the latest one counts. */
   private await(revision: number): void {
-    this.awaited = Math.max(this.awaited, revision);
-    if (!this.hasReachedAwaited()) this.hub.await(this);
+    if (revision <= this.hub.revision) return void (this.progressDue = true);
+    this.awaited = revision;
+    this.hub.await(this);
   }
 
   private hasChanges(): boolean {
