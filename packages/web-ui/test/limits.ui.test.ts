@@ -43,7 +43,7 @@ async function readAt(server: number): Promise<readonly number[]> {
 
 test('a limit begins as a dry run, is counted at all servers, and then refuses', async () => {
   const page = await open();
-  await page.getByText('No entry limits the clients.').waitFor();
+  await page.getByText('Clients have no rate limit.').waitFor();
   await button(page, 'New limit').click();
   await button(page, 'For each client…').click();
   await page.getByRole('dialog').getByLabel('Name').fill('clients');

@@ -12,7 +12,7 @@ import type { Usage, UsedNamespace } from './namespace';
 import styles from './namespaces.module.css';
 import { amountText, fullnessOf, LIMIT_TITLES } from './quota';
 
-const COLUMNS = 'minmax(120px, 2fr) minmax(120px, 5.5fr) repeat(4, minmax(72px, 1fr)) 80px 32px';
+const COLUMNS = 'minmax(120px, 2fr) minmax(120px, 3fr) repeat(4, minmax(72px, 1fr)) 80px 32px';
 const MEASURED = ['Keys', 'Bytes', 'Instances', 'Sessions'] as const;
 const HEADINGS = [
   'Namespace',
