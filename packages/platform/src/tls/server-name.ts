@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
+import type * as TlsModule from 'node:tls';
+import type { ConnectionOptions } from 'node:tls';
 
 /**
  * Options of a TLS connection to `host` whose certificate must be for `name`; '' for `host` itself. An IP address is never sent as
@@ -8,5 +9,7 @@ import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 export function expectedServer(name: string, host = ''): Pick<ConnectionOptions, 'servername' | 'checkServerIdentity'> {
   const expected = name || host.replace(/^\[|\]$/g, '');
   if (isIP(expected) === 0) return expected === '' ? {} : { servername: expected };
+  // Loaded here, because it would add a tenth to the start of every command that uses plain HTTP.
+  const { checkServerIdentity } = require('node:tls') as typeof TlsModule;
   return { servername: '', checkServerIdentity: (_, certificate) => checkServerIdentity(expected, certificate) };
 }
