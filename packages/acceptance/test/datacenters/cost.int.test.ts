@@ -3,6 +3,7 @@ import { eventually } from '@tribune/testkit';
 import { Child, residentMiB } from '../../src/child';
 import { Federation } from '../../src/federation';
 import { HttpClient } from '../../src/http';
+import { speedGoal } from '../../src/speed-goal';
 
 const ECHO =
   "require('node:net').createServer((socket) => socket.setNoDelay(true).pipe(socket)).listen(7, () => console.log('ready'))";
@@ -41,7 +42,8 @@ describe('what requests to another datacenter cost', () => {
     expect([(await client.ended).code, client.output]).toEqual([0, expect.any(String)]);
     const medians = JSON.parse(client.output) as Record<'alone' | 'amongOthers', Record<'direct' | 'passedOn', number>>;
     print(`median ms: ${client.output.trim()}`);
-    for (const { passedOn, direct } of Object.values(medians)) expect(passedOn - direct).toBeLessThan(10);
+    for (const { passedOn, direct } of Object.values(medians))
+      speedGoal('the cost of forwarding in ms', passedOn - direct, 10);
   });
 
   it('many requests share one connection', async () => {

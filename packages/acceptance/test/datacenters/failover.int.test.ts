@@ -4,6 +4,7 @@ import { freshResolver } from '../../src/dns-resolver';
 import { Federation } from '../../src/federation';
 import type { HttpClient } from '../../src/http';
 import { SteadyRequests } from '../../src/workload/steady-requests';
+import { speedGoal } from '../../src/speed-goal';
 
 interface Execution {
   readonly Datacenter: string;
@@ -67,7 +68,7 @@ describe('a service that runs in other datacenters only', () => {
     federation.links.cut(2);
     const beganMs = performance.now();
     expect(await execute()).toMatchObject({ Datacenter: 'dc2', Nodes: [{}] });
-    expect(performance.now() - beganMs).toBeLessThan(PASSED_OVER_MS);
+    speedGoal('the failover in ms', performance.now() - beganMs, PASSED_OVER_MS);
     await eventually('SERVFAIL', () =>
       resolve('web.service.dc3.consul').then(
         () => false,

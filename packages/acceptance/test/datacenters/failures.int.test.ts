@@ -3,6 +3,7 @@ import type { AgentProcess } from '../../src/agent-process';
 import { Federation } from '../../src/federation';
 import type { HttpClient } from '../../src/http';
 import { SteadyRequests } from '../../src/workload/steady-requests';
+import { speedGoal } from '../../src/speed-goal';
 
 const READS_PER_SECOND = 200;
 /** Until a request notices that the way is cut: three seconds for its connection, then two for each server. */
@@ -76,21 +77,21 @@ describe('between datacenters', () => {
     federation.links.cut(1);
     const first = await timed(near, '/v1/kv/color?raw&dc=dc2');
     expect([first.status, first.text]).toEqual([500, expect.stringMatching(/^rpc error .*(i\/o timeout|EOF)$/)]);
-    expect(first.ms).toBeLessThan(NOTICED_MS);
+    speedGoal('the first error in ms', first.ms, NOTICED_MS);
     expect(await blocking).toMatchObject({ status: 500 });
     const later = await timed(near, '/v1/kv/color?raw&dc=dc2');
     expect(later.text).toMatch(/^rpc error getting client: failed to get conn: dial tcp [\d.:]+: i\/o timeout$/);
-    expect(later.ms).toBeLessThan(100);
+    speedGoal('a later error in ms', later.ms, 100);
     for (const server of federation.all) await server.http.put(`/v1/kv/own/${server.name}`, 'x');
     await eventually('gossip has noticed it', async () => {
       const members = await near.http.json<readonly { readonly Status: number }[]>('/v1/agent/members?wan=1');
       return members.filter(({ Status }) => Status === FAILED).length === 3;
     });
-    expect((await timed(near, '/v1/kv/color?raw&dc=dc2')).ms).toBeLessThan(100);
+    speedGoal('an error for failed servers in ms', (await timed(near, '/v1/kv/color?raw&dc=dc2')).ms, 100);
     federation.links.heal(1);
     const healedMs = performance.now();
     await eventually('an answer', async () => (await timed(near, '/v1/kv/color?raw&dc=dc2')).text === 'blue');
-    expect(performance.now() - healedMs).toBeLessThan(5_000);
+    speedGoal('the recovery in ms', performance.now() - healedMs, 5_000);
     await federation.ready();
     process.stdout.write(`all members are back after ${Math.round(performance.now() - healedMs)} ms\n`);
   });

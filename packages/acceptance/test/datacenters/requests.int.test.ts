@@ -2,6 +2,7 @@ import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { Child, TRIBUNE } from '../../src/child';
 import { Federation } from '../../src/federation';
+import { speedGoal } from '../../src/speed-goal';
 
 /** Three datacenters with one server each. `dc2` is 50 ms away from `dc1`, and `dc3` 150 ms. */
 describe('requests to another datacenter', () => {
@@ -63,7 +64,7 @@ describe('requests to another datacenter', () => {
     const beganMs = performance.now();
     await far.http.put('/v1/kv/color', 'red');
     expect((await waiting).text).toBe('red');
-    expect(performance.now() - beganMs).toBeLessThan(1_000);
+    speedGoal('the wake-up in ms', performance.now() - beganMs, 1_000);
   });
 
   it('a lock is held there by a session that was created from here', async () => {

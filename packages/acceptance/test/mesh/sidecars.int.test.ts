@@ -2,6 +2,7 @@ import { eventually, freePort } from '@tribune/testkit';
 import type { AnsweringService } from '../../src/mesh/answering-service';
 import { Mesh } from '../../src/mesh/mesh';
 import { Requests } from '../../src/mesh/requests';
+import { speedGoal } from '../../src/speed-goal';
 
 /** How long after a change of an intention or of health its services notice it. Milliseconds. */
 const NOTICE_MS = 2_000;
@@ -56,7 +57,7 @@ describe('services with Envoy as their sidecars', () => {
     const noticedMs = await timeUntil('403 RBAC: access denied');
     await mesh.entry({ ...intention, Sources: [{ Name: 'web', Action: 'allow' }] });
     await answers('api-1');
-    expect(noticedMs).toBeLessThan(NOTICE_MS);
+    speedGoal('the change of an intention in ms', noticedMs, NOTICE_MS);
   });
 
   it('what Envoy rejects is listed with its own message, and requests go on', async () => {
@@ -109,7 +110,7 @@ describe('services with Envoy as their sidecars', () => {
     };
     // The first time also waits until the proxy of `backup` has started.
     await takeOver();
-    expect(await takeOver()).toBeLessThan(NOTICE_MS);
+    speedGoal('the failover in ms', await takeOver(), NOTICE_MS);
   });
 
   it('requests go on while the servers are away, and changes arrive afterwards', async () => {

@@ -5,6 +5,7 @@ import { HttpClient } from '../../src/http';
 import { ServerCluster } from '../../src/server-cluster';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
+import { speedGoal } from '../../src/speed-goal';
 
 const ENTRIES = 100_000;
 const STATE_BYTES = 200 * 1024 * 1024;
@@ -61,8 +62,8 @@ describe('a follower', () => {
         `${idle.toFixed(1)} ms without a lagging server; ${writer.failures.length} of ${writer.total} failed\n`,
     );
     expect(lacking).toBeGreaterThanOrEqual(ENTRIES);
-    expect(levelMs).toBeLessThan(30_000);
-    expect(during).toBeLessThan(2 * idle);
+    speedGoal('catching up in ms', levelMs, 30_000);
+    speedGoal('the p99 of writes in ms', during, 2 * idle);
   }, 600_000);
 
   it('receives a snapshot of 200 MB although receiver and sender are killed meanwhile', async () => {
@@ -91,7 +92,7 @@ describe('a follower', () => {
     process.stdout.write(
       `snapshot of 200 MB, both ends killed: caught up ${(performance.now() - began).toFixed(0)} ms later\n`,
     );
-    expect(performance.now() - began).toBeLessThan(20_000);
+    speedGoal('catching up in ms', performance.now() - began, 20_000);
     await cluster.ready();
     const installed = [...lagging.process.output.matchAll(/snapshot installed.*bytes=(\d+)/g)];
     expect(Number(installed.at(-1)?.[1])).toBeGreaterThanOrEqual(STATE_BYTES);

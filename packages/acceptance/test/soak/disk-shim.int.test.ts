@@ -4,6 +4,7 @@ import { ServerCluster } from '../../src/server-cluster';
 import { rounds } from '../../src/soak';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
+import { speedGoal } from '../../src/speed-goal';
 
 const STRETCH_MS = 8_000;
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -75,7 +76,7 @@ describe('three servers', () => {
     shim.slow(leader, 0);
     await cluster.ready();
     await expectAll(writer, 'slow-leader/');
-    expect(p99).toBeLessThan(2_000);
+    speedGoal('the p99 of writes in ms', p99, 2_000);
   });
 
   it('keep their speed when the disk of a follower is slow', async () => {
@@ -102,6 +103,6 @@ describe('three servers', () => {
     expect(await cluster.leader()).toBe(leader);
     await expectAll(writer, 'slow-follower/');
     // 20 ms are allowed for the noise of the machine.
-    expect(during).toBeLessThan(1.2 * before + 20);
+    speedGoal('the p99 of writes in ms', during, 1.2 * before + 20);
   });
 });

@@ -6,6 +6,7 @@ import { ServerCluster } from '../../src/server-cluster';
 import { NETWORK } from '../../src/soak';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
+import { speedGoal } from '../../src/speed-goal';
 
 /** Duration of a cut. */
 const CUT_MS = 60_000;
@@ -78,7 +79,7 @@ describe('three servers with cut links hold one election at most', () => {
     process.stdout.write(
       `writes to the others: ${acknowledged} acknowledged, ${majority.failures.length} unknown, p99 ${p99.toFixed(0)} ms, longest ${longest.toFixed(0)}\n`,
     );
-    expect(p99).toBeLessThan(P99_MS);
+    speedGoal('the p99 of writes in ms', p99, P99_MS);
   });
 });
 

@@ -1,6 +1,7 @@
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../../src/agent-process';
 import { rounds as roundsOf } from '../../src/soak';
+import { speedGoal } from '../../src/speed-goal';
 
 const ROUNDS = roundsOf(2);
 const IS_LONG_RUN = ROUNDS >= 10;
@@ -94,9 +95,9 @@ describe('kill -9 of one of eight agents', () => {
         process.stdout.write(`${key}: median ${values[values.length >> 1]} s, most ${values.at(-1)} s\n`);
       }
     }
-    expect(sorted('first')[(ROUNDS - 1) >> 1]).toBeLessThanOrEqual(FIRST_MEDIAN_MS);
-    expect(sorted('all').at(-1)).toBeLessThanOrEqual(ALL_MS);
-    expect(sorted('catalog').at(-1)).toBeLessThanOrEqual(ALL_MS);
+    speedGoal('the median of the first detection in ms', sorted('first')[(ROUNDS - 1) >> 1]!, FIRST_MEDIAN_MS);
+    speedGoal('the detection by all in ms', sorted('all').at(-1)!, ALL_MS);
+    speedGoal('the change in the catalog in ms', sorted('catalog').at(-1)!, ALL_MS);
   });
 });
 
