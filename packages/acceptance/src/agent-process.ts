@@ -1,9 +1,14 @@
+import type { Resolver } from 'node:dns/promises';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, PermanentError } from '@tribune/testkit';
 import { Child, TRIBUNE } from './child';
+import { freshResolver } from './dns-resolver';
 import { HttpClient } from './http';
+
+/** It is long enough for a busy machine, and leaves a wait the time to repeat a query that was lost in a restart. */
+const DNS_TIMEOUT_MS = 30_000;
 
 export interface AgentPorts {
   readonly http: number;
@@ -30,7 +35,7 @@ export class AgentProcess {
     /** Address of its HTTP API. */
     readonly host: string,
   ) {
-    this.http = new HttpClient(ports.http, undefined, host);
+    this.http = new HttpClient(ports.http, undefined, host, (error) => this.explain(error));
   }
 
   static async create(
@@ -64,6 +69,11 @@ export class AgentProcess {
     return this.child;
   }
 
+  /** A resolver for one query to this agent. */
+  get dns(): Resolver {
+    return freshResolver(`${this.host}:${this.ports.dns}`, DNS_TIMEOUT_MS);
+  }
+
   get dataFolder(): string {
     return join(this.folder, 'data');
   }
@@ -91,16 +101,36 @@ export class AgentProcess {
     return this;
   }
 
-  /** Resolves when the agent answers a read with default consistency, so when it knows a leader. */
+  /** Resolves when the agent has started all components and answers a read with default consistency, so when it knows a leader. */
   async ready(): Promise<this> {
     await eventually(`${this.name} serves`, async () => {
       // It will not serve any more.
       if (!this.process.running) return true;
-      return (await this.http.send('GET', '/v1/kv/?keys')).status !== 500;
+      return !isStarting(this.process.output) && (await this.http.send('GET', '/v1/kv/?keys')).status !== 500;
     }).catch((error: Error) => {
       throw new Error(`${error.message}\n${this.process.output.slice(-4000)}`, { cause: error });
     });
     if (!this.process.running) throw new Error(`${this.name} ended:\n${this.process.output}`);
+    return this;
+  }
+
+  /** Resolves when the agent accepts a token. The first leader serves reads before it has created the management token. */
+  async accepts(token: string): Promise<this> {
+    await eventually(`${this.name} accepts the token`, () =>
+      this.http.json('/v1/acl/token/self', { 'X-Consul-Token': token }),
+    );
+    return this;
+  }
+
+  /** Resolves when both the leader and the agent have written their part of its node to the catalog. */
+  async registered(token = ''): Promise<this> {
+    const headers = { 'X-Consul-Token': token };
+    type Row = { readonly Node: { readonly TaggedAddresses: { readonly lan?: string } | null } } | null;
+    const hasAddresses = (row: Row): boolean => row?.Node.TaggedAddresses?.lan !== undefined;
+    await this.http.until(`/v1/catalog/node/${this.name}`, hasAddresses, headers);
+    const isAlive = (checks: readonly { readonly CheckID: string; readonly Status: string }[]): boolean =>
+      checks.some(({ CheckID, Status }) => CheckID === 'serfHealth' && Status === 'passing');
+    await this.http.until(`/v1/health/node/${this.name}`, isAlive, headers);
     return this;
   }
 
@@ -113,7 +143,16 @@ export class AgentProcess {
     await this.child?.stop('SIGKILL');
     rmSync(this.folder, { recursive: true, force: true });
   }
+
+  private explain(error: Error): Error {
+    if (!this.child?.hasEndedItself) return error;
+    return new PermanentError(`${this.name} has ended:\n${this.child.output.slice(-4000)}`, { cause: error });
+  }
 }
+
+/** HTTP listens before DNS does. Only a log that is at the level `info` and still has its banner tells of the end of the start. */
+const isStarting = (output: string): boolean =>
+  output.includes('==> Starting') && output.includes('[INFO]') && !output.includes('agent running');
 
 /** Ports that no other test uses, also while the process that has one is down. */
 export function freePorts(count: number): Promise<number[]> {

@@ -19,6 +19,7 @@ export interface Ending {
 export class Child {
   private readonly process: ChildProcess;
   private printed = '';
+  private wasSignalled = false;
   readonly exited: Promise<Ending>;
   /** Resolves when it has exited and its output has been read. */
   readonly ended: Promise<Ending>;
@@ -63,14 +64,20 @@ export class Child {
     return this.process.exitCode === null && this.process.signalCode === null;
   }
 
+  /** It has ended although no test has sent it a signal. */
+  get hasEndedItself(): boolean {
+    return !this.running && !this.wasSignalled;
+  }
+
   signal(signal: NodeJS.Signals): void {
+    this.wasSignalled = true;
     this.process.kill(signal);
   }
 
   /** Sends a signal and waits for the exit; SIGKILL after a timeout. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     if (!this.running) return;
-    this.process.kill(signal);
+    this.signal(signal);
     const timer = setTimeout(() => this.process.kill('SIGKILL'), WAIT_MAX_MS);
     await this.exited;
     clearTimeout(timer);

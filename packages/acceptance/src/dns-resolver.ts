@@ -5,7 +5,9 @@ import { Resolver } from 'node:dns/promises';
  * down to a second, whatever is configured.
  */
 export function freshResolver(server: string, timeoutMs = 5_000): Resolver {
-  const resolver = new Resolver({ timeout: timeoutMs, tries: 1 });
+  // Without `maxTimeout`, which Node has from version 24.5, no timeout is longer than five seconds.
+  const options = { timeout: timeoutMs, maxTimeout: timeoutMs, tries: 1 };
+  const resolver = new Resolver(options);
   resolver.setServers([server]);
   return resolver;
 }

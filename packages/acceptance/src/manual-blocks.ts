@@ -10,6 +10,8 @@ const PATH = `${join(ROOT, 'node_modules/.bin')}${delimiter}${process.env.PATH}`
 export const isInstalled = (program: string): boolean =>
   spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
 
+const HAS_DIG = isInstalled('dig');
+
 /** These are the `sh` blocks of the tutorial and the guides. Tests claim them, so that none is forgotten. */
 export class ManualBlocks {
   private readonly all = ['get-started', 'guides']
@@ -45,7 +47,7 @@ export function paste(agent: AgentProcess, script: string, expectedStatus = 0): 
   const address = `127.0.0.1:${agent.ports.http}`;
   const own = script.replaceAll('127.0.0.1:8500', address).replaceAll('-p 8600', `-p ${agent.ports.dns}`);
   // The project does not install dig, so a machine without it skips those lines.
-  const prelude = `exec 2>&1; curl() { command curl -sS --fail-with-body "$@"; }; ${isInstalled('dig') ? '' : 'dig() { :; }'}`;
+  const prelude = `exec 2>&1; curl() { command curl -sS --fail-with-body "$@"; }; ${HAS_DIG ? '' : 'dig() { :; }'}`;
   const env = { ...process.env, PATH, CONSUL_HTTP_ADDR: address };
   const options = { cwd: agent.folder, env, encoding: 'utf8', timeout: 200_000 } as const;
   const { stdout, status } = spawnSync('sh', ['-ec', `${prelude}\n${own}`], options);

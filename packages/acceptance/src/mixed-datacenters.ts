@@ -27,7 +27,7 @@ export class MixedDatacenters {
     const here = await create('dc1', '127.0.0.31', tribune);
     await here.start().ready();
     const joined = { retry_join_wan: [`127.0.0.31:${ports.serf_wan}`], retry_interval_wan: '1s' };
-    const there = await create('dc2', '127.0.0.32', { ...joined, ...consul });
+    const there = await create('dc2', '127.0.0.32', { ...joined, performance: { raft_multiplier: 1 }, ...consul });
     const program = new RunningClient(CONSUL, ['agent', `-config-file=${join(there.folder, 'agent.json')}`], {
       environment,
     });
@@ -45,7 +45,6 @@ export class MixedDatacenters {
         const { status, text } = await http.send('GET', '/v1/catalog/datacenters');
         return status === 200 && (JSON.parse(text) as string[]).length === 2;
       });
-    // Consul takes up to ten seconds.
     await eventually('Consul has a leader', async () => (await this.consul.http.json('/v1/status/leader')) !== '');
   }
 

@@ -11,16 +11,17 @@ import {
 import { loadSync } from '@grpc/proto-loader';
 import { ROOT } from './child';
 
+const packages = new Map<string, GrpcObject>();
+
+function packageOf(file: string): GrpcObject {
+  const options = { includeDirs: [join(ROOT, 'proto')], longs: String, enums: String };
+  if (!packages.has(file)) packages.set(file, loadPackageDefinition(loadSync(join(ROOT, 'proto', file), options)));
+  return packages.get(file)!;
+}
+
 /** A gRPC client as applications write it: @grpc/grpc-js and the files in proto/, without Tribune's code. */
 export function plainClient(file: string, service: string, port: number): Client & Record<string, Function> {
-  const definition = loadSync(join(ROOT, 'proto', file), {
-    includeDirs: [join(ROOT, 'proto')],
-    longs: String,
-    enums: String,
-  });
-  const scope = service
-    .split('.')
-    .reduce<GrpcObject>((inner, part) => inner[part] as GrpcObject, loadPackageDefinition(definition));
+  const scope = service.split('.').reduce<GrpcObject>((inner, part) => inner[part] as GrpcObject, packageOf(file));
   const Constructor = scope as unknown as ServiceClientConstructor;
   return new Constructor(`127.0.0.1:${port}`, credentials.createInsecure()) as unknown as Client &
     Record<string, Function>;

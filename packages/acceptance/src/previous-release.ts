@@ -34,7 +34,7 @@ export async function usesNewCommands(http: HttpClient): Promise<boolean> {
   }
   if (isFirstRelease) {
     const query = JSON.stringify({ Name: name, Service: { Service: 'web' } });
-    const { status, text } = await http.decided('POST', '/v1/query', query);
+    const { status, text } = await http.send('POST', '/v1/query', query);
     if (status !== 200) expect(text).toContain('all servers have been upgraded');
     return status === 200;
   }

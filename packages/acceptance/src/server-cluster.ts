@@ -57,7 +57,8 @@ export class ServerCluster {
     for (const agent of agents) agent.start();
     await cluster.ready();
     await Promise.all(cluster.clients.map((client) => client.ready()));
-    await managementTokenExists(servers[0]!, configuration);
+    const { acl } = configuration as { acl?: { tokens?: { initial_management?: string } } };
+    if (acl?.tokens?.initial_management) await servers[0]!.accepts(acl.tokens.initial_management);
     return cluster;
   }
 
@@ -65,6 +66,11 @@ export class ServerCluster {
   async ready(): Promise<void> {
     await Promise.all(this.running.map((server) => server.ready()));
     await this.leader();
+  }
+
+  /** Resolves when the catalog has all nodes as they will stay. */
+  async registered(token?: string): Promise<void> {
+    for (const agent of [...this.servers, ...this.clients]) await agent.registered(token);
   }
 
   get running(): AgentProcess[] {
@@ -98,16 +104,6 @@ export class ServerCluster {
     const address = answer?.status === 200 ? (JSON.parse(answer.text) as string) : '';
     return this.servers.find(({ ports }) => address.endsWith(`:${ports.server}`));
   }
-}
-
-/** The first leader serves reads before it has created that token. */
-async function managementTokenExists({ http }: AgentProcess, configuration: object): Promise<void> {
-  const token = (configuration as { acl?: { tokens?: { initial_management?: string } } }).acl?.tokens
-    ?.initial_management;
-  if (token === undefined) return;
-  await eventually('the management token', async () => {
-    return (await http.send('GET', '/v1/acl/token/self', undefined, { 'X-Consul-Token': token })).status === 200;
-  });
 }
 
 function pidOf(server: AgentProcess): number | undefined {

@@ -1,9 +1,9 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
-import { Resolver } from 'node:dns/promises';
 import { Metadata } from '@grpc/grpc-js';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
+import { ServerCluster } from '../src/server-cluster';
 import { signedToken } from '../src/signed-token';
 import { call, plainClient } from '../src/plain-grpc';
 
@@ -46,18 +46,13 @@ describe('a client agent with access control', () => {
       },
     });
     await server.start().ready();
+    await server.accepts(ROOT);
     for (const [name, rules] of Object.entries(RULES)) {
-      await eventually(`policy ${name}`, async () => {
-        const body = JSON.stringify({ Name: name, Rules: rules });
-        return (await server.http.send('PUT', as(ROOT, '/v1/acl/policy'), body)).status === 200;
-      });
+      await server.http.put(as(ROOT, '/v1/acl/policy'), { Name: name, Rules: rules });
       await server.http.put(as(ROOT, '/v1/acl/token'), { SecretID: tokenOf(name), Policies: [{ Name: name }] });
     }
-    client.start();
-    await eventually('the client knows a server', async () => {
-      const { status } = await client.http.send('GET', as(tokenOf('keys'), '/v1/kv/app/none'));
-      return status === 404;
-    });
+    await client.start().ready();
+    expect((await client.http.read(as(tokenOf('keys'), '/v1/kv/app/none'))).status).toBe(404);
   });
   afterAll(async () => {
     await client.dispose();
@@ -65,10 +60,8 @@ describe('a client agent with access control', () => {
   });
 
   it('registers its services with their token', async () => {
-    await eventually('the service in the catalog', async () => {
-      const rows = await server.http.json<{ Node: string }[]>(as(ROOT, '/v1/catalog/service/web'));
-      return rows.length === 1 && rows[0]!.Node === 'c';
-    });
+    const rows = await server.http.until<object[]>(as(ROOT, '/v1/catalog/service/web'), ({ length }) => length > 0);
+    expect(rows).toMatchObject([{ Node: 'c' }]);
   });
 
   it('reads and writes keys with the rights of the token', async () => {
@@ -101,10 +94,8 @@ describe('a client agent with access control', () => {
   });
 
   it('is found by DNS as soon as there is a token for it, which survives a restart', async () => {
-    const resolver = new Resolver({ timeout: 1_000, tries: 1 });
-    resolver.setServers([`127.0.0.1:${client.ports.dns}`]);
     const find = (): Promise<number> =>
-      resolver.resolveSrv('web.service.consul').then(
+      client.dns.resolveSrv('web.service.consul').then(
         (found) => found.length,
         () => 0,
       );
@@ -137,7 +128,10 @@ describe('a client agent with access control', () => {
     const metadata = new Metadata();
     metadata.set('x-consul-token', token.secretId);
 
-    const { TrustDomain } = await server.http.json<{ TrustDomain: string }>(as(ROOT, '/v1/connect/ca/roots'));
+    const { TrustDomain } = await server.http.until<{ TrustDomain: string; ActiveRootID: string }>(
+      as(ROOT, '/v1/connect/ca/roots'),
+      ({ ActiveRootID }) => Boolean(ActiveRootID),
+    );
     const uri = (service: string): string => `spiffe://${TrustDomain}/ns/default/dc/dc1/svc/${service}`;
     const csr = (service: string): Promise<string> => requestFor(newPrivateKey(), { uris: [uri(service)] });
     const { certPem } = await call<{ certPem: string }>(ca, 'sign', { csr: await csr('web') }, metadata);
@@ -171,32 +165,25 @@ describe('a client agent with access control', () => {
 
 describe('a client agent whose servers go away one after the other', () => {
   const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } };
-  const servers: AgentProcess[] = [];
-  let client: AgentProcess;
+  let cluster: ServerCluster;
 
-  beforeAll(async () => {
-    const ports = await Promise.all([0, 1, 2].map(() => AgentProcess.choosePorts()));
-    const join = { retry_join: ports.map((port) => `127.0.0.1:${port.serf_lan}`), retry_interval: '1s' };
-    for (const [i, port] of ports.entries())
-      servers.push(await AgentProcess.create(`s${i}`, { server: true, bootstrap_expect: 3, acl, ...join }, port));
-    client = await AgentProcess.create('c', { acl, ...join });
-    for (const agent of [...servers, client]) agent.start();
-    await Promise.all([...servers, client].map((agent) => agent.ready()));
-  });
-  afterAll(() => Promise.all([...servers, client].map((agent) => agent.dispose())));
+  beforeAll(async () => void (cluster = await ServerCluster.start(3, { clients: 1, configuration: { acl } })));
+  afterAll(() => cluster.dispose());
 
   it('answers reads and writes, and a blocking query gets the next change', async () => {
-    await eventually('the first token', async () => (await client.http.send('PUT', '/v1/kv/a', '0')).status === 200);
-    for (const [round, server] of servers.entries()) {
-      const index = String((await client.http.send('GET', '/v1/kv/a')).headers['x-consul-index']);
-      const waiting = client.http.send('GET', `/v1/kv/a?raw&index=${index}&wait=60s`);
-      await new Promise((resolve) => setTimeout(resolve, 100));
+    const { http } = await cluster.clients[0]!.accepts(ROOT);
+    await http.put('/v1/kv/a', '0');
+    for (const [round, server] of cluster.servers.entries()) {
+      const index = String((await http.read('/v1/kv/a')).headers['x-consul-index']);
+      const waiting = http.send('GET', `/v1/kv/a?raw&index=${index}&wait=10m`);
+      await eventually(
+        'the query waits',
+        async () => (await http.json<{ Watchers: number }>('/v1/kv/a?watchers')).Watchers > 0,
+      );
       await server.kill();
-      await eventually('a write', async () => {
-        const answer = await client.http.send('PUT', '/v1/kv/a', `after ${round}`);
-        return answer.status === 200;
-      });
-      expect(await client.http.decided('GET', '/v1/kv/a?raw')).toMatchObject({ status: 200, text: `after ${round}` });
+      await http.serves();
+      await http.put('/v1/kv/a', `after ${round}`);
+      expect(await http.read('/v1/kv/a?raw')).toMatchObject({ status: 200, text: `after ${round}` });
       expect(await waiting).toMatchObject({ status: 200, text: `after ${round}` });
       await server.start().ready();
     }

@@ -1,5 +1,4 @@
 import { networkInterfaces } from 'node:os';
-import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
@@ -19,11 +18,8 @@ afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
     agents.push((await AgentProcess.create(`n${at}`, { ...role, ...place, ...join })).start());
   }
   const { http } = await agents[2]!.ready();
-  expect(await http.decided('PUT', '/v1/kv/a', '1')).toMatchObject({ status: 200 });
-  const nodes = await eventually('all nodes', async () => {
-    const found = await http.json<{ Address: string }[]>('/v1/catalog/nodes');
-    return found.length === 3 ? found : undefined;
-  });
+  expect(await http.send('PUT', '/v1/kv/a', '1')).toMatchObject({ status: 200 });
+  const nodes = await http.until<{ Address: string }[]>('/v1/catalog/nodes', ({ length }) => length === 3);
   expect(nodes.map(({ Address }) => Address)).toEqual(addresses);
   expect(await http.json('/v1/status/peers')).toContain(`[::1]:${agents[0]!.ports.server}`);
 });

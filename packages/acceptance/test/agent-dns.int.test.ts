@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { Resolver } from 'node:dns/promises';
 import { eventually } from '@tribune/testkit';
+import { textOf } from '../src/http';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -10,8 +10,7 @@ const AS_ROOT = { 'X-Consul-Token': ROOT };
 let cluster, client, servers;
 
 async function manage(method, path, body, agent = servers[0]) {
-  const { status, text } = await agent.http.send(method, `/v1${path}`, body && JSON.stringify(body), AS_ROOT);
-  if (status !== 200) throw new Error(`${path}: ${text}`);
+  const text = textOf(path, await agent.http.send(method, `/v1${path}`, body && JSON.stringify(body), AS_ROOT));
   return text && JSON.parse(text);
 }
 
@@ -20,9 +19,7 @@ const register = (Service, n) =>
 
 /** Returns the addresses, or the code of the error. */
 function lookUp(name) {
-  const resolver = new Resolver({ timeout: 5_000, tries: 1 });
-  resolver.setServers([`127.0.0.1:${client.ports.dns}`]);
-  return resolver.resolve4(`${name}.consul`).then(
+  return client.dns.resolve4(`${name}.consul`).then(
     (addresses) => addresses.sort().join(),
     ({ code }) => code,
   );
@@ -34,11 +31,7 @@ const resolves = (name, wanted) => eventually(`${name} gives ${wanted}`, async (
 async function useToken(Rules) {
   const policy = await manage('PUT', '/acl/policy', { Name: randomUUID(), Rules });
   const token = await manage('PUT', '/acl/token', { Policies: [{ ID: policy.ID }] });
-  const path = '/v1/acl/token/self?stale';
-  for (const { http } of servers)
-    await eventually('every server has the token', async () => {
-      return (await http.send('GET', path, undefined, { 'X-Consul-Token': token.SecretID })).status === 200;
-    });
+  for (const { http } of servers) await http.serves();
   await manage('PUT', '/agent/token/dns', { Token: token.SecretID }, client);
   return { token, change: (rules) => manage('PUT', `/acl/policy/${policy.ID}`, { ...policy, Rules: rules }) };
 }
@@ -54,7 +47,7 @@ beforeAll(async () => {
   const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
   cluster = await ServerCluster.start(3, { clients: 1, configuration: { acl } });
   [client, servers] = [cluster.clients[0], [...cluster.servers]];
-  await eventually('all agents are registered', async () => (await manage('GET', '/catalog/nodes')).length === 4);
+  await cluster.registered(ROOT);
 });
 afterAll(() => cluster.dispose());
 
@@ -147,10 +140,11 @@ test('responses follow changes after the loss of each server, and go on without 
   for (const [place, lost] of [...servers].entries()) {
     await lost.kill();
     servers = cluster.servers.filter((one) => one !== lost);
-    await eventually('the write', () => register('queue', 10 + place));
+    await cluster.ready();
+    await register('queue', 10 + place);
     addresses.push(`127.0.9.${10 + place}`);
     await resolves('queue.service', addresses.join());
-    await lost.start();
+    await lost.start().ready();
   }
   await Promise.all(cluster.servers.map((one) => one.kill()));
   expect(await lookUp('queue.service')).toBe(addresses.join());

@@ -55,7 +55,7 @@ beforeAll(async () => {
     configuration: { acl, performance: { rpc_hold_timeout: '2s' } },
   });
   [server, client] = [cluster.servers[0]!, cluster.clients[0]!];
-  await eventually('both agents are registered', async () => (await manage('GET', '/catalog/nodes')).length === 2);
+  await cluster.registered(ROOT);
   [wide, narrow] = [(await newToken(WIDE, 'the shop')).SecretID, (await newToken(NARROW)).SecretID];
   for (const key of ['app/a', 'app/dir/b', 'app/hidden', 'other']) await manage('PUT', `/kv/${key}`, key);
   for (const [Node, Service] of [
@@ -94,7 +94,7 @@ test('every token gets the response of the server, whatever other tokens have re
       const from = async (agent: AgentProcess) => comparable(await ask(agent, token, path));
       let expected;
       let responses;
-      // The agents may still be registering themselves, which changes indexes. Only an unchanged state can be compared.
+      // The leader and the agents write by themselves, which changes indexes. Only an unchanged state can be compared.
       do {
         expected = await from(server);
         // The third response comes from the cache of encoded responses.
@@ -105,6 +105,7 @@ test('every token gets the response of the server, whatever other tokens have re
 });
 
 test('reads and writes with the permission reach no HTTP API of a server', async () => {
+  await ask(server, wide, '/kv/app/a');
   const before = await serverRequests();
   expect(before).toBeGreaterThan(0);
   for (const path of READS) await ask(client, wide, path);

@@ -1,5 +1,4 @@
 import { connect } from 'node:net';
-import { eventually } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -17,7 +16,7 @@ const statusOf = async (...request) => (await ask(...request)).status;
 async function restartClient(settings) {
   await client.kill();
   await client.start(`-hcl=${settings}`).ready();
-  await eventually('the client agent serves', async () => (await statusOf(client, 'GET /session/list')) === 200);
+  expect(await statusOf(client, 'GET /session/list')).toBe(200);
 }
 
 beforeAll(async () => {

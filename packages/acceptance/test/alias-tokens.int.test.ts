@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { eventually } from '@tribune/testkit';
+import { textOf } from '../src/http';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -9,10 +10,8 @@ const READER = `${OWN} node "far" { policy = "read" } service "db" { policy = "r
 let cluster;
 
 async function ask(agent, method, path, body, token = ROOT) {
-  const { status, text } = await agent.http.send(method, `/v1${path}`, JSON.stringify(body), {
-    'X-Consul-Token': token,
-  });
-  if (status !== 200) throw new Error(`${path}: ${text}`);
+  const headers = { 'X-Consul-Token': token };
+  const text = textOf(path, await agent.http.send(method, `/v1${path}`, JSON.stringify(body), headers));
   return text && JSON.parse(text);
 }
 

@@ -53,7 +53,8 @@ test('a client agent gets its certificate from a server that it discovers, and f
   await client.start().process.prints(/Cannot discover address.*cat: exit status 1/);
 
   const server = await startServer('first', first);
-  await eventually('a write', async () => (await client.http.send('PUT', '/v1/kv/a', '1')).status === 200);
+  await client.accepts(ROOT_TOKEN);
+  await client.http.put('/v1/kv/a', '1');
   expect((await tribune('discover', query)).stdout).toBe(`127.0.0.1:${first.serf_lan}\n`);
   const { text } = await client.http.send('GET', '/v1/agent/self');
   expect(JSON.parse(text).DebugConfig.RetryJoinLAN).toEqual([

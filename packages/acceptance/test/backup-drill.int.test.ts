@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
@@ -22,22 +22,25 @@ async function server(settings) {
   return agents.at(-1).start().ready();
 }
 
-const shell = ({ ports }, line) =>
+const shell = ({ ports }, line, cwd = backups) =>
   new Promise((resolve) => {
     const env = { ...process.env, CONSUL_HTTP_ADDR: `127.0.0.1:${ports.http}` };
     const script = `tribune() { "${process.execPath}" "${TRIBUNE}" "$@"; }; ${line}`;
-    execFile('sh', ['-c', script], { env, cwd: backups }, (error, stdout, stderr) =>
+    execFile('sh', ['-c', script], { env, cwd }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, stdout, stderr }),
     );
   });
-const saved = () => readdirSync(backups).filter((name) => name.endsWith('.snap'));
+
+let lost, data, good;
+beforeAll(async () => {
+  lost = await server({ raft_snapshot_threshold: 5 });
+  for (let key = 0; key < 20; key++) await lost.http.put(`/v1/kv/app/${key}`, `value ${key}`);
+  data = await lost.http.json('/v1/kv/app/?recurse');
+  await shell(lost, 'tribune snapshot agent -interval=0');
+  good = readdirSync(backups).find((name) => name.endsWith('.snap'));
+});
 
 test('after the loss of all disks, the steps of the manual bring the data back', async () => {
-  const lost = await server({ raft_snapshot_threshold: 5 });
-  for (let key = 0; key < 20; key++) await lost.http.send('PUT', `/v1/kv/app/${key}`, `value ${key}`);
-  const data = await lost.http.json('/v1/kv/app/?recurse');
-  await shell(lost, 'tribune snapshot agent -interval=0');
-  const [good] = saved();
   const own = join(lost.dataFolder, 'raft/snapshots');
   const file = await eventually("the server's own snapshot", async () =>
     readdirSync(own).find((name) => name.endsWith('.snapshot')),
@@ -51,7 +54,7 @@ test('after the loss of all disks, the steps of the manual bring the data back',
     expect(await shell(lost, line)).toMatchObject({ code: 0, stdout: expect.stringContaining('Total') });
 
   const rebuilt = await server({ snapshot_agent: { snapshot: { retain: 1 }, local_storage: { path: backups } } });
-  await eventually('a snapshot of the empty cluster', async () => rebuilt.process.output.includes('Saved snapshot'));
+  await rebuilt.process.prints(/Saved snapshot/);
   const { stdout: list } = await shell(rebuilt, 'tribune snapshot list .');
   const [newest, oldest] = list
     .trim()
@@ -72,13 +75,13 @@ test('after the loss of all disks, the steps of the manual bring the data back',
 test('a server encrypts its scheduled snapshots, and a new cluster restores them with the private key', async () => {
   const path = join(backups, 'encrypted');
   const encryption = { recipients: [RECIPIENT] };
-  const lost = await server({ snapshot_agent: { encryption, snapshot: { interval: '1s' }, local_storage: { path } } });
-  await lost.http.send('PUT', '/v1/kv/color', 'blue');
-  const count = () => lost.process.output.split('Saved snapshot').length;
+  const first = await server({ snapshot_agent: { encryption, snapshot: { interval: '1s' }, local_storage: { path } } });
+  await first.http.put('/v1/kv/color', 'blue');
+  const count = () => first.process.output.split('Saved snapshot').length;
   // The next snapshot can have begun before the write.
   const before = count();
   await eventually('a snapshot with the key', async () => count() >= before + 2);
-  await lost.kill();
+  await first.kill();
   const rebuilt = await server({});
   const refused = await shell(rebuilt, 'tribune snapshot restore encrypted');
   expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('-identity=FILE') });
@@ -90,15 +93,17 @@ test('a server encrypts its scheduled snapshots, and a new cluster restores them
 
 test('a schedule that cannot run is critical, and restore does not guess between a small new cluster and a large old one', async () => {
   const agent = await server({ snapshot_agent: { snapshot: { interval: '1d' } } });
-  await eventually('a critical check', async () => {
-    const checks = await agent.http.json('/v1/health/checks/consul-snapshot');
-    return checks.some(({ Status, Output }) => Status === 'critical' && Output.includes('the log of the server'));
-  });
+  await agent.http.until('/v1/health/checks/consul-snapshot', (checks) =>
+    checks.some(({ Status, Output }) => Status === 'critical' && Output.includes('the log of the server')),
+  );
   expect(await shell(agent, `tribune validate ${agent.folder}/agent.json`)).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('snapshot.interval'),
   });
-  await agent.http.send('PUT', '/v1/kv/one', 'new');
-  const refused = await shell(agent, 'tribune snapshot agent -interval=0 && tribune snapshot restore .');
+  await agent.http.put('/v1/kv/one', 'new');
+  const both = join(backups, 'both');
+  mkdirSync(both);
+  copyFileSync(join(backups, good), join(both, good));
+  const refused = await shell(agent, 'tribune snapshot agent -interval=0 && tribune snapshot restore .', both);
   expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Name the file that you mean') });
 });

@@ -1,5 +1,4 @@
 import { Metadata, status } from '@grpc/grpc-js';
-import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
@@ -27,6 +26,7 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
       catalog: plainClient('tribune/catalog/v1/catalog.proto', 'tribune.catalog.v1.Catalog', grpc),
       dns: plainClient('hashicorp/consul/dns/dns.proto', 'hashicorp.consul.dns.DNSService', grpc),
     };
+    await agent.accepts(ROOT);
     await eventually('an answer of DNS', async () => (await byDns()) === 'answered');
   });
   afterAll(async () => {
@@ -48,9 +48,7 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
     0xf;
 
   function byDns(): Promise<string> {
-    const resolver = new Resolver({ tries: 1 });
-    resolver.setServers([`127.0.0.1:${agent.ports.dns}`]);
-    return resolver.resolve4('consul.service.consul').then(
+    return agent.dns.resolve4('consul.service.consul').then(
       () => 'answered',
       ({ code }: { code: string }) => code,
     );
@@ -88,8 +86,13 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
   });
 
   it('only counts in a dry run', async () => {
+    await limit({ KV: ONE, DNS: ONE });
+    await eventually('a refusal of DNS', async () => (await byDns()) === 'EREFUSED');
+    await eventually('a refusal of gRPC', async () => (await getKey()) === status.RESOURCE_EXHAUSTED);
     await limit({ Mode: 'permissive', KV: ONE, DNS: ONE });
-    await eventually('answers', async () => (await byDns()) === 'answered' && (await getKey()) === status.OK);
+    // Each process learns of the new mode at its own time. Its first answer uses up the budget.
+    await eventually('an answer of DNS', async () => (await byDns()) === 'answered');
+    await eventually('an answer of gRPC', async () => (await getKey()) === status.OK);
     expect([await byDns(), await getKey()]).toEqual(['answered', status.OK]);
     const { text } = await agent.http.send('GET', '/metrics');
     expect(text).toMatch(/^tribune_client_limited_total\{limit="all",op="read",mode="permissive".*\} 2$/m);

@@ -1,5 +1,3 @@
-import { Resolver } from 'node:dns/promises';
-import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../src/agent-process';
 import { describeClient } from '../src/client-program';
 import { CONSUL_PROGRAMS, MixedDatacenters } from '../src/mixed-datacenters';
@@ -13,10 +11,8 @@ interface Instance {
 
 const portsOf = (instances: readonly Instance[]) => instances.map(({ Service }) => Service.Port);
 
-async function srv({ host, ports }: AgentProcess, name: string): Promise<readonly number[]> {
-  const resolver = new Resolver();
-  resolver.setServers([`${host}:${ports.dns}`]);
-  return (await resolver.resolveSrv(name).catch(() => [])).map(({ port }) => port);
+async function srv({ dns }: AgentProcess, name: string): Promise<readonly number[]> {
+  return (await dns.resolveSrv(name).catch(() => [])).map(({ port }) => port);
 }
 
 describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
@@ -34,7 +30,7 @@ describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
       await asked.http.put('/v1/agent/service/register', { Name: name, Port: port });
       await asked.http.put(`/v1/kv/${name}/a`, 'one');
       const health = `/v1/health/service/${name}?dc=${dc}`;
-      await eventually('the service', async () => portsOf(await asker.http.json<Instance[]>(health)).length === 1);
+      await asker.http.until<Instance[]>(health, ({ length }) => length === 1);
       expect(await asker.http.json(`/v1/kv/${name}?keys&dc=${dc}`)).toEqual([`${name}/a`]);
       expect((await asker.http.send('GET', `/v1/kv/${name}/a?raw&dc=${dc}`)).text).toBe('one');
       expect(await asker.http.json(`/v1/catalog/services?dc=${dc}`)).toMatchObject({ [name]: [] });

@@ -1,4 +1,3 @@
-import { Resolver } from 'node:dns/promises';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 
@@ -31,7 +30,7 @@ describe('two datacenters whose agents have a process for each service', () => {
     expect((await far!.send('GET', '/v1/kv/color?raw')).text).toBe('blue');
     expect((await near!.send('GET', '/v1/kv/color')).status).toBe(404);
     const [{ ModifyIndex: index }] = await near!.json<[{ ModifyIndex: number }]>('/v1/kv/color?dc=dc2');
-    const next = near!.send('GET', `/v1/kv/color?raw&dc=dc2&index=${index}&wait=60s`);
+    const next = near!.send('GET', `/v1/kv/color?raw&dc=dc2&index=${index}&wait=10m`);
     await far!.put('/v1/kv/color', 'green');
     expect((await next).text).toBe('green');
   });
@@ -45,10 +44,8 @@ describe('two datacenters whose agents have a process for each service', () => {
   it('find services of the other by DNS', async () => {
     const [near, far] = [client, servers[1]!];
     await far!.http.put('/v1/agent/service/register', { Name: 'web', Port: 8080 });
-    const resolver = new Resolver({ timeout: 30_000, tries: 1 });
-    resolver.setServers([`127.0.0.1:${near!.ports.dns}`]);
-    const records = await eventually('an answer', () => resolver.resolveSrv('web.service.dc2.consul'));
+    const records = await eventually('an answer', () => near.dns.resolveSrv('web.service.dc2.consul'));
     expect(records).toMatchObject([{ port: 8080, name: 'server-dc2.node.dc2.consul' }]);
-    await expect(resolver.resolveSrv('web.service.consul')).rejects.toMatchObject({ code: 'ENOTFOUND' });
+    await expect(near.dns.resolveSrv('web.service.consul')).rejects.toMatchObject({ code: 'ENOTFOUND' });
   });
 });

@@ -30,8 +30,8 @@ describe('several datacenters with TLS', () => {
     const tls = { defaults: { ...files, verify_outgoing: true }, internal_rpc };
     const own = await AgentProcess.choosePorts();
     const ports = { ...own, grpc: -1, grpc_tls: -1 };
-    // Coordinates come with answered probes.
-    const gossip_wan = { probe_interval: '500ms', probe_timeout: '400ms' };
+    // Coordinates come with answered probes. A busy server that misses some is not declared failed.
+    const gossip_wan = { probe_interval: '500ms', probe_timeout: '400ms', suspicion_mult: 60 };
     const all = { server: true, datacenter, encrypt, tls, ports, gossip_wan, ...settings };
     const agent = await AgentProcess.create(name, all, own);
     servers.set(name, agent);
@@ -54,6 +54,8 @@ describe('several datacenters with TLS', () => {
     await start('c', 'dc2', { bootstrap: true, ...wan });
     await start('d', 'dc3', { bootstrap: true, ...wan }, 'dc2');
     await start('e', 'dc1', { server: false, retry_join: [`127.0.0.1:${ports.serf_lan}`] });
+    for (const name of ['a', 'b', 'c'])
+      await eventually('all servers', async () => (await wanMembers(name)).length === 4);
   });
   afterAll(async () => {
     await Promise.all([...servers.values()].map((server) => server.dispose()));
@@ -61,8 +63,7 @@ describe('several datacenters with TLS', () => {
   });
 
   it('a server that joined only its own datacenter is known to all, and knows all', async () => {
-    for (const name of ['b', 'c'])
-      await eventually('all servers', async () => (await wanMembers(name)).join() === 'a.dc1,b.dc1,c.dc2,d.dc3');
+    for (const name of ['b', 'c']) expect(await wanMembers(name)).toEqual(['a.dc1', 'b.dc1', 'c.dc2', 'd.dc3']);
   });
 
   it('each answers for the others', async () => {
@@ -73,7 +74,8 @@ describe('several datacenters with TLS', () => {
 
   it('a client agent reaches them through the servers of its datacenter', async () => {
     const { http } = servers.get('e')!;
-    expect((await ask('e', '/v1/kv/color?raw&dc=dc2')).text).toBe('blue');
+    await servers.get('c')!.http.put('/v1/kv/size', 'large');
+    expect((await ask('e', '/v1/kv/size?raw&dc=dc2')).text).toBe('large');
     await http.put('/v1/catalog/register', { Datacenter: 'dc2', Node: 'web-1', Address: '10.2.0.1' });
     expect(await http.json('/v1/catalog/node/web-1?dc=dc2')).toMatchObject({ Node: { Datacenter: 'dc2' } });
     expect(await http.json('/v1/catalog/datacenters')).toHaveLength(3);

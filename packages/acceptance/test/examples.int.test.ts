@@ -15,6 +15,7 @@ describe('what documents show', () => {
     agent = await AgentProcess.create('one', { server: true, bootstrap: true });
     await agent.start().ready();
     await agent.http.put('/v1/agent/service/register', { ID: 'web-1', Name: 'web', Port: 80 });
+    await agent.http.until<object[]>('/v1/catalog/service/web', ({ length }) => length > 0);
   });
   afterAll(async () => {
     await agent.dispose();

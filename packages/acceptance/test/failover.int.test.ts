@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Resolver } from 'node:dns/promises';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 
@@ -19,11 +18,13 @@ describe('when a service fails in one datacenter', () => {
   let web: Server;
 
   const execute = (agent: AgentProcess): Promise<Execution> => agent.http.json('/v1/query/web/execute');
-  const addresses = (agent: AgentProcess, name: string): Promise<readonly string[]> => {
-    const resolver = new Resolver({ tries: 1, timeout: 10_000 });
-    resolver.setServers([`127.0.0.1:${agent.ports.dns}`]);
-    return resolver.resolve4(name);
-  };
+  const addresses = ({ dns }: AgentProcess, name: string): Promise<readonly string[]> => dns.resolve4(name);
+
+  async function failNearInstance(): Promise<void> {
+    web.close();
+    web.closeAllConnections();
+    await near.http.until<{ Status: string }[]>('/v1/health/checks/web', ([check]) => check?.Status === 'critical');
+  }
 
   beforeAll(async () => {
     web = createServer((_, response) => void response.end());
@@ -39,6 +40,7 @@ describe('when a service fails in one datacenter', () => {
     const query = { Name: 'web', Service: { Service: 'web', Failover: { NearestN: 1 } } };
     expect((await near.http.send('POST', '/v1/query', JSON.stringify(query))).status).toBe(200);
     await eventually('the near one is healthy', async () => (await execute(near)).Nodes[0]?.Node.Node === 'near');
+    await near.http.until<object[]>('/v1/catalog/service/web?dc=dc2', ({ length }) => length > 0);
   });
   afterAll(async () => {
     web.close();
@@ -58,15 +60,14 @@ describe('when a service fails in one datacenter', () => {
 
   test('the prepared query finds the instances of the other, over HTTP and DNS', async () => {
     expect(await addresses(near, 'web.query.consul')).toEqual(['10.1.0.1']);
-    web.closeAllConnections();
-    web.close();
-    await eventually('the check fails', async () => {
-      const checks = await near.http.json<readonly { readonly Status: string }[]>('/v1/health/checks/web');
-      return checks[0]?.Status === 'critical';
-    });
+    await failNearInstance();
     for (const agent of [near, client]) {
-      await eventually('the client agent knows it', async () => (await execute(agent)).Failovers === 1);
-      expect(await execute(agent)).toMatchObject({
+      // A query passes over a datacenter that is slow to answer.
+      const execution = await eventually('instances elsewhere', async () => {
+        const found = await execute(agent);
+        return found.Failovers > 0 && found.Nodes.length > 0 && found;
+      });
+      expect(execution).toMatchObject({
         Datacenter: 'dc2',
         Failovers: 1,
         Nodes: [{ Node: { Node: 'far' } }],
@@ -76,6 +77,7 @@ describe('when a service fails in one datacenter', () => {
   });
 
   test('a datacenter that accepts connections and never answers delays only what is asked of it', async () => {
+    await failNearInstance();
     far.process.signal('SIGSTOP');
     const nothing = await execute(near);
     expect(nothing).toMatchObject({ Nodes: [], Failovers: 1 });

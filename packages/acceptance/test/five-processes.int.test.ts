@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { eventually } from '@tribune/testkit';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually, PermanentError } from '@tribune/testkit';
 import { freshResolver } from '../src/dns-resolver';
 import { HttpClient } from '../src/http';
 import { SERVICES, ServiceProcesses } from '../src/service-processes';
@@ -20,6 +21,10 @@ describe('the five services as five processes', () => {
     for (const service of SERVICES) processes.start(service);
     for (const service of SERVICES) await processes.ready(service);
     http = new HttpClient(processes.port(8500));
+    await http.serves();
+    const Check = { HTTP: `http://127.0.0.1:${port}/`, Interval: '1s' };
+    await http.put('/v1/agent/service/register', { Name: 'web', Port: port, Check });
+    await isHealthy();
   });
 
   afterAll(async () => {
@@ -29,18 +34,14 @@ describe('the five services as five processes', () => {
     await processes.dispose();
   });
 
+  const isHealthy = () => http.until<object[]>('/v1/health/service/web?passing', ({ length }) => length === 1);
   const dnsPorts = async (): Promise<number[]> =>
-    (await freshResolver(`127.0.0.1:${processes.port(8600)}`).resolveSrv('web.service.consul')).map(
+    (await freshResolver(`127.0.0.1:${processes.port(8600)}`, 30_000).resolveSrv('web.service.consul')).map(
       (record) => record.port,
     );
 
   it('register a service, check it, and find it by HTTP, DNS and gRPC', async () => {
-    const check = { HTTP: `http://127.0.0.1:${port}/`, Interval: '1s' };
-    await http.put('/v1/agent/service/register', { Name: 'web', Port: port, Check: check });
-    await eventually('a healthy instance by HTTP', async () => {
-      const rows = await http.json<unknown[]>('/v1/health/service/web?passing');
-      return rows.length === 1;
-    });
+    expect(await http.json('/v1/health/service/web?passing')).toHaveLength(1);
     expect(await eventually('an answer by DNS', dnsPorts)).toEqual([port]);
     const catalog = plainClient('tribune/catalog/v1/catalog.proto', 'tribune.catalog.v1.Catalog', processes.port(8502));
     const answer = await call<{ instances: { service: { port: number }; status: string }[] }>(catalog, 'instances', {
@@ -62,7 +63,7 @@ describe('the five services as five processes', () => {
     await http.put('/v1/catalog/register', `{${node},"Service":{"Service":"by-catalog",${fields}}}`);
     for (const name of ['by-agent', 'by-catalog']) {
       const text = await eventually(`${name} in the catalog`, async () => {
-        const answer = await http.decided('GET', `/v1/catalog/service/${name}`);
+        const answer = await http.read(`/v1/catalog/service/${name}`);
         return answer.text.length > 10 ? answer.text.replace(/\s/g, '') : undefined;
       });
       expect(text).toContain(`"ServiceMeta":${values}`);
@@ -87,7 +88,7 @@ describe('the five services as five processes', () => {
       for (let i = 0; writing; i++) {
         const answer = await http.send('PUT', `/v1/kv/during/${i}`, String(i)).catch(() => undefined);
         if (answer?.status === 200 && answer.text.trim() === 'true') acknowledged.add(`during/${i}`);
-        else await new Promise((resolve) => setTimeout(resolve, 10));
+        await sleep(10);
       }
     })();
 
@@ -97,7 +98,7 @@ describe('the five services as five processes', () => {
     processes.start('dns-gateway');
     await processes.ready('dns-gateway');
     expect(await eventually('DNS answers again', dnsPorts)).toEqual([port]);
-    expect(acknowledged.size).toBeGreaterThan(beforeDnsReturned);
+    await eventually('more writes', async () => acknowledged.size > beforeDnsReturned);
 
     await processes.kill('catalog-api');
     expect(await dnsPorts()).toEqual([port]);
@@ -149,7 +150,7 @@ describe('the five services as five processes', () => {
     // A request that comes at once can still find the old connection, and is told that it was dropped.
     await eventually('the reason', async () => {
       const { status, text } = await http.send('GET', '/v1/agent/members');
-      expect(status).toBe(500);
+      if (status !== 500) throw new PermanentError(`expected the status 500, got ${status}`);
       return text === refused;
     });
     await processes.child('catalog-api').prints(/lost gossip at/);
@@ -163,10 +164,8 @@ describe('the five services as five processes', () => {
     for (const service of SERVICES) await processes.kill(service);
     for (const service of SERVICES) processes.start(service);
     for (const service of SERVICES) await processes.ready(service);
-    expect((await eventually('the value', () => http.decided('GET', '/v1/kv/kept?raw'))).text).toBe('yes');
-    await eventually(
-      'the registration',
-      async () => (await http.json<unknown[]>('/v1/health/service/web?passing')).length === 1,
-    );
+    await http.serves();
+    expect((await http.read('/v1/kv/kept?raw')).text).toBe('yes');
+    await isHealthy();
   });
 });

@@ -33,8 +33,8 @@ test('a cluster refuses writes before its smallest heap is used up, restarts, an
     await small!.kill();
     small!.start();
     await cluster.ready();
-    for (const CheckID of stored)
-      await eventually('a deletion', async () => (await send('deregister', { CheckID })).status === 200);
+    for (const CheckID of stored) expect((await send('deregister', { CheckID })).status).toBe(200);
+    // Only a write shows whether the servers have noticed the free memory.
     await eventually('a new check', async () => (await register('new')).status === 200);
     expect(small!.isRunning).toBe(true);
   } finally {

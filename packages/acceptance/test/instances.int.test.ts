@@ -21,6 +21,7 @@ describe('an agent with several instances of its front ends', () => {
     // The API responds as soon as one instance listens, but the tests need all of them.
     await agent.process.prints(/agent running/);
     await eventually('all instances have logged their start', async () => starts() > 3);
+    await agent.registered();
   });
   afterAll(() => agent.dispose());
 
@@ -153,8 +154,11 @@ describe('an agent with several instances of its front ends', () => {
     /** A reload gives a full burst. */
     const refill = () => client.http.put('/v1/agent/reload');
     try {
-      client.start();
-      await eventually('a server answers', async () => (await refill(), (await write()) === 200));
+      await client.start().process.prints(/agent running/);
+      await eventually('a server answers', async () => {
+        await refill();
+        return (await client.http.send('GET', '/v1/kv/limited')).status === 404;
+      });
       await refill();
       const ofOneConnection: number[] = [];
       for (let count = 0; count < 7; count++) ofOneConnection.push(await write());

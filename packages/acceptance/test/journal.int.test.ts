@@ -14,14 +14,21 @@ interface History {
 
 const KEYS = 20;
 const ROUNDS = 4;
-const WRITES_MS = 500;
+/** Each round has as many writes as make a server take a snapshot. */
+const WRITES = 100;
 
-/** Writes and deletes as fast as it can until `isOver`. Errors are expected: servers are being killed. */
-async function write({ http }: AgentProcess, writer: number, isOver: () => boolean): Promise<void> {
-  for (let i = 0; !isOver(); i++) {
+interface Round {
+  acknowledged: number;
+  isOver: boolean;
+}
+
+/** Writes and deletes as fast as it can until the round is over. Errors are expected: servers are being killed. */
+async function write({ http }: AgentProcess, writer: number, round: Round): Promise<void> {
+  for (let i = 0; !round.isOver; i++) {
     const path = `/v1/kv/k${(i * 7 + writer) % KEYS}`;
     const sent = i % 10 === 9 ? http.send('DELETE', path) : http.send('PUT', path, `${writer}-${i}`);
-    await sent.catch(() => new Promise((resolve) => setTimeout(resolve, 20)));
+    if ((await sent.catch(() => undefined))?.status === 200) round.acknowledged++;
+    else await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
 
@@ -43,25 +50,24 @@ async function differencesAt({ http }: AgentProcess): Promise<readonly string[]>
 }
 
 test('after kill -9 of all servers during writes, journal and state agree on each of them', async () => {
-  const cluster = await ServerCluster.start(3, { configuration: { raft_snapshot_threshold: 200 } });
+  const cluster = await ServerCluster.start(3, { configuration: { raft_snapshot_threshold: WRITES } });
   try {
     await cluster.servers[0]!.http.put('/v1/kv/first', 'x');
     for (let round = 0; round < ROUNDS; round++) {
-      let isOver = false;
-      const writers = cluster.servers.flatMap((server, i) => [0, 1].map((j) => write(server, 2 * i + j, () => isOver)));
-      await new Promise((resolve) => setTimeout(resolve, WRITES_MS));
+      const load = { acknowledged: 0, isOver: false };
+      const writers = cluster.servers.flatMap((server, i) => [0, 1].map((j) => write(server, 2 * i + j, load)));
+      await eventually('the writes of a round', async () => load.acknowledged >= WRITES);
       // One after another, and in the last round all at once.
       const killed = round < ROUNDS - 1 ? [cluster.servers[round % 3]!] : cluster.servers;
       await Promise.all(killed.map((server) => server.kill()));
-      isOver = true;
+      load.isOver = true;
       await Promise.all(writers);
       for (const server of killed) server.start();
       await cluster.ready();
     }
     await cluster.servers[0]!.http.put('/v1/kv/last', 'x');
     for (const server of cluster.servers) {
-      const hasLast = async (): Promise<boolean> => (await server.http.send('GET', '/v1/kv/last?stale')).status === 200;
-      await eventually('the last write is everywhere', hasLast);
+      expect((await server.http.read('/v1/kv/last')).status).toBe(200);
       expect(await differencesAt(server)).toEqual([]);
     }
   } finally {

@@ -24,11 +24,11 @@ test(`a deleted tree of ${KEYS} keys comes back with all values and flags`, asyn
           return agent.http.put(`/v1/kv/tree/${i + at}?flags=${flags}`, Buffer.from([i >> 2, at, 0, 255]));
         }),
       );
-    const before = (await agent.http.decided('GET', '/v1/kv/tree/?recurse')).text;
+    const before = (await agent.http.read('/v1/kv/tree/?recurse')).text;
     await tribune('kv delete', '-recurse', 'tree/');
-    expect((await agent.http.decided('GET', '/v1/kv/tree/?recurse')).status).toBe(404);
+    expect((await agent.http.read('/v1/kv/tree/?recurse')).status).toBe(404);
     expect(await tribune('kv restore', '-undo', '-recurse', 'tree/')).toMatch(`${KEYS} keys restored to revision`);
-    const after = (await agent.http.decided('GET', '/v1/kv/tree/?recurse')).text;
+    const after = (await agent.http.read('/v1/kv/tree/?recurse')).text;
     expect(withoutIndexes(after)).toBe(withoutIndexes(before));
     expect(new Set(after.match(/"ModifyIndex": ?\d+/g)).size).toBe(1);
   } finally {

@@ -1,5 +1,4 @@
 import { execFileSync } from 'node:child_process';
-import { Resolver } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -33,10 +32,9 @@ describe('a client agent with access control', () => {
       ...{ retry_join: [`127.0.0.1:${server.ports.serf_lan}`], retry_interval: '1s' },
     });
     await server.start().ready();
-    client.start();
-    await eventually('the client knows a server', async () => {
-      return (await client.http.send('GET', as('/v1/catalog/nodes'))).text.includes('127.0.0.2');
-    });
+    await server.accepts(ROOT);
+    await client.start().ready();
+    await client.registered(ROOT);
   });
   afterAll(async () => {
     await Promise.all([client, server].map((agent) => agent.dispose()));
@@ -50,10 +48,11 @@ describe('a client agent with access control', () => {
     const { ID, Address } = JSON.parse(await client.http.put(as('/v1/lease/register'), body)) as Leased;
     expect(Address).toBe('127.0.0.2');
     const passing = as('/v1/health/service/web?passing');
-    await eventually('a passing check', async () => (await server.http.send('GET', passing)).text.includes(ID));
+    const isPassing = (rows: unknown): boolean => JSON.stringify(rows).includes(ID);
+    await server.http.until(passing, isPassing);
     instance.close();
     instance.closeAllConnections();
-    await eventually('a critical check', async () => !(await server.http.send('GET', passing)).text.includes(ID));
+    await server.http.until(passing, (rows) => !isPassing(rows));
   });
 });
 
@@ -63,6 +62,7 @@ describe('an instance without an agent', () => {
   beforeAll(async () => {
     agent = await AgentProcess.create('one', { server: true, bootstrap: true });
     await agent.start().ready();
+    await agent.registered();
     await agent.http.put('/v1/lease/register', web);
   });
   afterAll(() => agent.dispose());
@@ -74,9 +74,7 @@ describe('an instance without an agent', () => {
       { Node: 'leased', ServiceAddress: '10.0.0.7', ServicePort: 80 },
     ]);
     expect(await http.json('/v1/internal/ui/services')).toMatchObject([{}, { Name: 'web', InstanceCount: 1 }]);
-    const resolver = new Resolver({ timeout: 10_000, tries: 1 });
-    resolver.setServers([`127.0.0.1:${ports.dns}`]);
-    expect(await resolver.resolve4('web.service.consul')).toEqual(['10.0.0.7']);
+    expect(await agent.dns.resolve4('web.service.consul')).toEqual(['10.0.0.7']);
     const catalog = plainClient('tribune/catalog/v1/catalog.proto', 'tribune.catalog.v1.Catalog', ports.grpc);
     const answer = await call(catalog, 'instances', { service: 'web', passingOnly: true });
     expect(answer).toMatchObject({ instances: [{ service: { id: 'web-1' } }] });

@@ -1,4 +1,3 @@
-import { Resolver } from 'node:dns/promises';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
@@ -37,10 +36,7 @@ async function start(name: string, configuration: object, ...flags: string[]): P
   const agent = await AgentProcess.create(name, { ...server, ...configuration });
   agents.push(agent);
   await agent.start(...flags).ready();
-  await eventually(
-    'the CA',
-    async () => (await agent.http.json<{ Roots: [] }>('/v1/connect/ca/roots')).Roots.length > 0,
-  );
+  await agent.http.until<{ Roots: [] }>('/v1/connect/ca/roots', ({ Roots }) => Roots.length > 0);
   return agent;
 }
 afterAll(() => Promise.all(agents.map((agent) => agent.dispose())));
@@ -49,10 +45,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   let web: AgentProcess;
   beforeAll(async () => {
     web = await start('web-3', { service: { name: 'web', port: 80 } });
-    await eventually(
-      'the service',
-      async () => (await web.http.json<unknown[]>('/v1/health/service/web')).length === 1,
-    );
+    await web.http.until<object[]>('/v1/health/service/web', ({ length }) => length === 1);
     await eventually('a healthy server', () => web.http.json('/v1/operator/autopilot/health'));
   });
 
@@ -108,9 +101,8 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   const [expectation, report] = ['demo.hcl', 'mailer-alive'].map((text) => blocks.claim('health-checks', text));
   test('a check names the expectation that failed', async () => {
     paste(web, expectation!);
-    const output = await eventually(
-      'the first result',
-      async () => (await web.http.json<{ Output: string }[]>('/v1/health/checks/demo'))[0]?.Output || undefined,
+    const [{ Output: output }] = await web.http.until<[{ Output: string }]>('/v1/health/checks/demo', ([check]) =>
+      Boolean(check?.Output),
     );
     expect(output).toContain('/v1/status/leader: 200 OK (expected the body to match `ready`) Output: ');
   });
@@ -131,10 +123,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     const server = await start('external', { external_checks: { enabled: true, allowed_networks: ['127.0.0.1/32'] } });
     const own = external.replace('10.20.0.15:5432', '127.0.0.1:8500').replace('10.20.0.15', '127.0.0.1');
     paste(server, own.replace('"5s"', '"1s"'));
-    await eventually(
-      'the passing instance',
-      async () => (await server.http.json<unknown[]>('/v1/health/service/billing-db?passing')).length === 1,
-    );
+    await server.http.until<object[]>('/v1/health/service/billing-db?passing', ({ length }) => length === 1);
   });
 
   test('DNS orders addresses by weight', async () => {
@@ -147,12 +136,10 @@ describe('the commands of the manual, on an agent without ACLs', () => {
         Service: { Service: 'db', Weights: { Passing } },
       });
     await Promise.all([register('10.0.0.1', 1), register('10.0.0.2', 65_535)]);
-    const resolver = new Resolver();
-    resolver.setServers([`127.0.0.1:${agent.ports.dns}`]);
     // Without weights, 30 in a row would take a billion attempts.
     let inRow = 0;
     await eventually('the heavy address keeps coming first', async () => {
-      while (inRow < 30 && (await resolver.resolve4('db.service.consul')).join() === '10.0.0.2,10.0.0.1') inRow++;
+      while (inRow < 30 && (await agent.dns.resolve4('db.service.consul')).join() === '10.0.0.2,10.0.0.1') inRow++;
       return inRow === 30 || void (inRow = 0);
     });
   });
@@ -191,10 +178,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     const west = await start('west-1', { datacenter: 'west' });
     paste(web, offer);
     expect(paste(west, accept.replace('@west.token', `@${web.folder}/west.token`))).toMatch(/^east /m);
-    await eventually(
-      'the instance',
-      async () => (await west.http.json<unknown[]>('/v1/health/service/web?peer=east')).length > 0,
-    );
+    await west.http.until<object[]>('/v1/health/service/web?peer=east', ({ length }) => length > 0);
   });
 
   const maintenance = blocks.claim('maintenance');
@@ -228,10 +212,12 @@ describe('the commands of the manual, on an agent without ACLs', () => {
 describe('the commands of the manual, on an agent with ACLs', () => {
   const MANAGER = 'export CONSUL_HTTP_TOKEN_FILE=management.token\n';
   let server: AgentProcess;
+  let bootstrapped: string;
   beforeAll(async () => {
     server = await start('acl', { acl: { enabled: true, default_policy: 'deny' } });
-    const self = () => server.http.send('GET', '/v1/acl/token/self', undefined, { 'X-Consul-Token': 'anonymous' });
-    await eventually('the anonymous token', async () => (await self()).status === 200);
+    await server.accepts('anonymous');
+    // All other blocks need the management token that this one creates.
+    bootstrapped = paste(server, bootstrap, 2);
   });
 
   const bootstrap = blocks
@@ -239,7 +225,7 @@ describe('the commands of the manual, on an agent with ACLs', () => {
     .replace('<accessor>', '"$accessor"')
     .replace(/^tribune acl token create.*$/m, (line) => `accessor=$(${line} | awk '/^AccessorID/ { print $2 }')`);
   test('the bootstrap token, a policy, and why it denies a write', () => {
-    expect(paste(server, bootstrap, 2)).toMatch(/web\/color/);
+    expect(bootstrapped).toMatch(/web\/color/);
   });
 
   test.each([

@@ -17,7 +17,7 @@ onLinux('clients cannot take the file descriptors that storage and checks need',
     await agent.start().ready();
     for (let count = 0; count < 300; count++)
       held.push(connect(agent.ports.http, '127.0.0.1').on('error', () => undefined));
-    await eventually('a refusal', async () => agent.process.output.includes('refusing HTTP connections'));
+    await agent.process.prints(/refusing HTTP connections/);
     // This is more than LevelDB keeps in memory, so it opens new files. The connection is that of `ready`.
     for (let count = 0; count < 40; count++)
       expect(await agent.http.send('PUT', '/v1/kv/large', 'x'.repeat(500_000))).toMatchObject({ status: 200 });

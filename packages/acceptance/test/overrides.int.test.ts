@@ -1,4 +1,3 @@
-import { Resolver } from 'node:dns/promises';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 import { Child, TRIBUNE } from '../src/child';
@@ -33,19 +32,13 @@ describe('a server decides about the services of a client agent', () => {
 
   /** Waits until healthy answers of HTTP at both agents, and of DNS, have exactly these instances. */
   async function healthy(service: string, ids: readonly string[]): Promise<void> {
-    for (const agent of [server, client]) {
-      await eventually(`${agent.name} answers ${service} with ${ids.join()}`, async () => {
-        const rows = await agent.http.json<readonly Health[]>(`/v1/health/service/${service}?passing`);
-        return rows.map(({ Service }) => Service.ID).join() === ids.join();
-      });
-    }
+    const hasThem = (rows: readonly Health[]): boolean => rows.map(({ Service }) => Service.ID).join() === ids.join();
+    for (const { http } of [server, client]) await http.until(`/v1/health/service/${service}?passing`, hasThem);
     expect((await weights(service)).length).toBe(ids.length);
   }
 
   async function weights(service: string): Promise<readonly number[]> {
-    const resolver = new Resolver();
-    resolver.setServers([`127.0.0.1:${server.ports.dns}`]);
-    const records = await resolver.resolveSrv(`${service}.service.consul`).catch((error: NodeJS.ErrnoException) => {
+    const records = await server.dns.resolveSrv(`${service}.service.consul`).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOTFOUND' || error.code === 'ENODATA') return [];
       throw error;
     });
@@ -108,10 +101,7 @@ describe('a server decides about the services of a client agent', () => {
   });
 
   it('removes the node of a running agent until that starts again', async () => {
-    await eventually('the node is healthy', async () => {
-      const checks = await server.http.json<readonly { CheckID: string; Status: string }[]>('/v1/health/node/client');
-      return checks.some(({ CheckID, Status }) => CheckID === 'serfHealth' && Status === 'passing');
-    });
+    await client.registered();
     await tribune('catalog remove -node=client');
     await sync();
     expect(await server.http.json('/v1/catalog/node/client')).toBeNull();

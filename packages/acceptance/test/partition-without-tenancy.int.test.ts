@@ -1,4 +1,3 @@
-import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 import { ServerCluster } from '../src/server-cluster';
 
@@ -12,15 +11,15 @@ test('a client agent with a partition joins default while tenancy is off, and it
   const [{ http, ports }] = cluster.servers as [AgentProcess];
   const join = { retry_join: [`127.0.0.1:${ports.serf_lan}`], retry_interval: '1s' };
   client = (await AgentProcess.create('c', { ...join, partition: 'eu', service: { name: 'web' } })).start();
-  const hasService = async (query: string): Promise<boolean> =>
-    (await http.json<unknown[]>(`/v1/health/service/web?passing${query}`)).length === 1;
-  await eventually('the service in default', () => hasService(''));
-  expect(client.process.output).toMatch(/partition .*eu.* has no effect/);
+  const hasService = (query: string) =>
+    http.until<object[]>(`/v1/health/service/web?passing${query}`, ({ length }) => length === 1);
+  await hasService('');
+  await client.process.prints(/partition .*eu.* has no effect/);
 
   await client.process.stop('SIGTERM');
   await http.put('/v1/operator/tenancy', { Enabled: true });
   await http.put('/v1/partition', { Name: 'eu' });
   client.start();
-  await eventually('the service in the partition', () => hasService('&partition=eu'));
+  await hasService('&partition=eu');
   expect(client.process.output).not.toContain('has no effect');
 });

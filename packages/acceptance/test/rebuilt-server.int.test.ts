@@ -45,23 +45,23 @@ test('a client agent gets a certificate from a rebuilt server, with the new toke
     server.start(`-hcl=acl { tokens { initial_management = "${token}" } }`);
     writeFileSync(tokenFile, token);
   };
-  const written = (): Promise<unknown> =>
-    eventually(
-      'a write through the client',
-      async () => (await client.http.send('PUT', '/v1/kv/a', '1')).status === 200,
-    );
+  const written = async (token: string): Promise<void> => {
+    await client.accepts(token);
+    // The agent must have read the token from its file, too.
+    await eventually('an empty store', async () => (await client.http.send('GET', '/v1/kv/a')).status === 404);
+    await client.http.put('/v1/kv/a', '1');
+  };
   build(FIRST);
   client.start();
-  await written();
+  await written(FIRST);
 
   await server.kill();
   rmSync(server.dataFolder, { recursive: true });
   build(SECOND);
-  await eventually('the client has joined', async () => {
-    const path = `/v1/agent/join/127.0.0.1:${ports.serf_lan}?token=${SECOND}`;
-    return (await server.http.send('PUT', path)).status === 200;
-  });
-  await written();
-  expect(client.process.output).toContain("the server has refused this agent's certificate");
-  expect(server.process.output).toContain("the client's certificate is not valid");
+  await server.ready();
+  await server.accepts(SECOND);
+  await server.http.put(`/v1/agent/join/127.0.0.1:${ports.serf_lan}?token=${SECOND}`);
+  await written(SECOND);
+  await client.process.prints(/the server has refused this agent's certificate/);
+  await server.process.prints(/the client's certificate is not valid/);
 });

@@ -39,22 +39,22 @@ describe('a secondary datacenter', () => {
       service: { name: 'web', port: 80 },
     });
     await primary.start().ready();
+    await primary.accepts(ROOT);
     for (const [secret, Rules] of Object.entries(RULES)) {
       const Name = `policy-${secret.at(-1)}`;
-      await eventually(Name, async () => {
-        const answer = await primary.http.send('PUT', as(ROOT, '/v1/acl/policy'), JSON.stringify({ Name, Rules }));
-        return answer.status === 200;
-      });
+      await primary.http.put(as(ROOT, '/v1/acl/policy'), { Name, Rules });
       await primary.http.put(as(ROOT, '/v1/acl/token'), { SecretID: secret, Policies: [{ Name }] });
     }
     await primary.http.put(as(ROOT, '/v1/kv/app/color'), 'blue');
     await secondary.start().ready();
     client.start();
+    await secondary.accepts(ROOT);
+    await eventually('the key', async () => (await status(secondary, as(USER, '/v1/kv/app/color'))) === 200);
   });
   afterAll(() => Promise.all([primary, secondary, client].map((agent) => agent.dispose())));
 
   test('knows the tokens and copies the keys of the primary', async () => {
-    await eventually('the key', async () => (await status(secondary, as(USER, '/v1/kv/app/color'))) === 200);
+    expect(await status(secondary, as(USER, '/v1/kv/app/color'))).toBe(200);
     expect(await status(secondary, as(USER, '/v1/kv/other'))).toBe(403);
     await eventually('the client agent', async () => (await status(client, as(USER, '/v1/kv/app/color'))) === 200);
   });
@@ -79,17 +79,15 @@ describe('a secondary datacenter', () => {
   });
 
   test('trusts the same root certificate', async () => {
-    const rootsOf = async ({ http }: AgentProcess) => JSON.parse((await http.send('GET', '/v1/connect/ca/roots')).text);
-    const { ActiveRootID, TrustDomain } = await rootsOf(primary);
-    await eventually('the root', async () => (await rootsOf(secondary)).ActiveRootID === ActiveRootID);
-    expect((await rootsOf(secondary)).TrustDomain).toBe(TrustDomain);
+    type Roots = { readonly ActiveRootID: string; readonly TrustDomain: string };
+    const path = '/v1/connect/ca/roots';
+    const own = await primary.http.until<Roots>(path, ({ ActiveRootID }) => Boolean(ActiveRootID));
+    const copy = await secondary.http.until<Roots>(path, ({ ActiveRootID }) => ActiveRootID === own.ActiveRootID);
+    expect(copy.TrustDomain).toBe(own.TrustDomain);
   });
 
   test('its client agents register with tokens that only the primary has had', async () => {
-    await eventually('the service', async () => {
-      const answer = await secondary.http.send('GET', as(ROOT, '/v1/catalog/service/web'));
-      return answer.status === 200 && JSON.parse(answer.text).length === 1;
-    });
+    await secondary.http.until<object[]>(as(ROOT, '/v1/catalog/service/web'), ({ length }) => length === 1);
   });
 
   test('works without the primary, also after a restart', async () => {

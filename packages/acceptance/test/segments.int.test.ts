@@ -50,14 +50,14 @@ describe('network segments', () => {
   });
 
   it('their nodes are in the catalog with their segment, and healthy', async () => {
-    await eventually('three nodes pass serfHealth', async () => {
-      const checks = await inBeta.http.json<readonly { Node: string }[]>('/v1/health/state/passing');
-      return new Set(checks.map(({ Node }) => Node)).size === 3;
-    });
-    await eventually('the segment of a node', async () => {
-      const nodes = await server.http.json<readonly { Node: string; Meta: Member['Tags'] }[]>('/v1/catalog/nodes');
-      return nodes.find(({ Node }) => Node === 'a')?.Meta['consul-network-segment'] === 'alpha';
-    });
+    await inBeta.http.until<readonly { Node: string }[]>(
+      '/v1/health/state/passing',
+      (checks) => new Set(checks.map(({ Node }) => Node)).size === 3,
+    );
+    await server.http.until<readonly { Node: string; Meta: Member['Tags'] | null }[]>(
+      '/v1/catalog/nodes',
+      (nodes) => nodes.find(({ Node }) => Node === 'a')?.Meta?.['consul-network-segment'] === 'alpha',
+    );
   });
 
   it('a query looks for services in the segment of the agent that was asked', async () => {
@@ -101,12 +101,8 @@ describe('network segments', () => {
     });
     try {
       stranger.start();
-      await eventually('the refusal', async () =>
-        stranger.process.output.includes("Member 'server' part of wrong segment 'beta', this one is 'gamma'"),
-      );
-      await eventually('the refusal on the server', async () =>
-        server.process.output.includes("Member 'c' part of wrong segment 'gamma', this one is 'beta'"),
-      );
+      await stranger.process.prints(/Member 'server' part of wrong segment 'beta', this one is 'gamma'/);
+      await server.process.prints(/Member 'c' part of wrong segment 'gamma', this one is 'beta'/);
       expect(await namesOf(server, '?segment=_all')).toEqual(['a', 'b', 'server']);
     } finally {
       await stranger.dispose();
@@ -114,10 +110,8 @@ describe('network segments', () => {
   });
 
   it('an agent that leaves is removed from the catalog', async () => {
+    for (const agent of [server, inAlpha, inBeta]) await agent.registered();
     await inBeta.http.send('PUT', '/v1/agent/leave');
-    await eventually('two nodes', async () => {
-      const nodes = await server.http.json<readonly { Node: string }[]>('/v1/catalog/nodes');
-      return nodes.length === 2;
-    });
+    await server.http.until<object[]>('/v1/catalog/nodes', ({ length }) => length === 2);
   });
 });

@@ -1,7 +1,7 @@
-import { Resolver } from 'node:dns/promises';
 import { Metadata } from '@grpc/grpc-js';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
+import { textOf } from '../src/http';
 import { call, plainClient } from '../src/plain-grpc';
 import { ServerCluster } from '../src/server-cluster';
 
@@ -18,15 +18,20 @@ const tokens: Record<string, string> = {};
 
 async function ask(at: AgentProcess, token: string, line: string, body?: object) {
   const [method, path] = line.split(' ');
-  const { status, text } = await at.http.send(method, `/v1/${path}`, body && JSON.stringify(body), {
-    'X-Consul-Token': token,
-  });
-  if (status !== 200) throw new Error(`${line}: ${status} ${text}`);
+  const headers = { 'X-Consul-Token': token };
+  const text = textOf(line, await at.http.send(method, `/v1/${path}`, body && JSON.stringify(body), headers));
   expect(text).not.toContain('u001f');
   return text === '' ? undefined : JSON.parse(text);
 }
 
 const manage = (line: string, body?: object) => ask(cluster.servers[0], ROOT, line, body);
+
+/** A deleted tenant keeps its name until its objects are gone. */
+const isGone = (path: string) =>
+  eventually(
+    `${path} is gone`,
+    async () => (await cluster.servers[0].http.read(`/v1/${path}?token=${ROOT}`)).status === 404,
+  );
 
 async function teamToken(tenant: object): Promise<string> {
   const { ID } = await manage('PUT acl/policy', { Name: 'team', Rules: TEAM, ...tenant });
@@ -42,9 +47,7 @@ async function startClient(name: string, more: object): Promise<AgentProcess> {
 }
 
 function portsInDns(at: AgentProcess, name: string): Promise<number[]> {
-  const resolver = new Resolver({ timeout: 2_000, tries: 1 });
-  resolver.setServers([`127.0.0.1:${at.ports.dns}`]);
-  return resolver.resolveSrv(`${name}.consul`).then(
+  return at.dns.resolveSrv(`${name}.consul`).then(
     (records) => records.map(({ port }) => port),
     () => [],
   );
@@ -63,7 +66,8 @@ beforeAll(async () => {
   cluster = await ServerCluster.start(3, {
     configuration: { acl, connect: { enabled: true }, tenancy: { enabled: true } },
   });
-  await eventually('tenants are enabled', () => manage('PUT partition', { Name: 'eu' }));
+  await eventually('tenants are enabled', () => manage('GET partitions'));
+  await manage('PUT partition', { Name: 'eu' });
   const tenants = { a: { Namespace: 'a' }, b: { Namespace: 'b' }, eu: { Namespace: 'a', Partition: 'eu' } };
   for (const [name, tenant] of Object.entries<any>(tenants)) {
     await manage('PUT namespace', { Name: tenant.Namespace, Partition: tenant.Partition });
@@ -78,6 +82,8 @@ beforeAll(async () => {
   await register(agent, tokens.a, 1);
   await register(agent, tokens.b, 2);
   await register(inEu, tokens.eu, 3);
+  for (const tenant of ['ns=a', 'ns=b', 'ns=a&partition=eu'])
+    await agent.http.until(`/v1/health/service/web?passing&${tenant}&token=${ROOT}`, ({ length }) => length > 0);
 });
 afterAll(async () => {
   await Promise.all([agent?.dispose(), inEu?.dispose(), cluster.dispose()]);
@@ -101,9 +107,7 @@ test('teams that know nothing of namespaces use one name, and see only their own
 
 test('a service in a missing namespace delays no other, and arrives with its namespace', async () => {
   await resolves(agent, 'plain.service', 9);
-  await eventually('a warning', () =>
-    /registration postponed.*later\/early.*does not exist/.test(agent.process.output),
-  );
+  await agent.process.prints(/registration postponed.*later\/early.*does not exist/);
   await manage('PUT namespace', { Name: 'later' });
   await ask(agent, ROOT, 'PUT agent/reload');
   await resolves(agent, 'early.service.later.ns', 8);
@@ -147,6 +151,7 @@ test('DNS finds what another partition exports, and fails over to it in a samene
 test('registrations and maintenance keep their namespaces across a crash of the agent', async () => {
   await ask(agent, tokens.b, 'PUT agent/service/maintenance/web?enable=true');
   await resolves(agent, 'web.service.b.ns');
+  await resolves(agent, 'plain.service', 9);
   const before = await manage('GET catalog/node-services/c0?ns=*');
   expect(JSON.stringify(agent.process.output)).not.toContain('u001f');
   await agent.kill();
@@ -168,7 +173,8 @@ test('a new namespace gets neither the services nor the private keys of a delete
   const privateKey = async (at: AgentProcess, token: string): Promise<string> =>
     (await ask(at, token, 'GET agent/connect/ca/leaf/web')).PrivateKeyPEM;
   const create = async (): Promise<string> => {
-    await eventually('the name is free', () => manage('PUT namespace', { Name: 'again' }));
+    await isGone('namespace/again');
+    await manage('PUT namespace', { Name: 'again' });
     return teamToken({ Namespace: 'again' });
   };
   const identity = { NodeIdentities: [{ NodeName: 'c0', Datacenter: 'dc1' }] };
@@ -199,7 +205,8 @@ test('a new partition gets neither of them from a deleted one', async () => {
   await register(inEu, ROOT, 5);
   const { PrivateKeyPEM } = await ask(inEu, ROOT, 'GET agent/connect/ca/leaf/web');
   await manage('DELETE partition/eu');
-  await eventually('the name is free', () => manage('PUT partition', { Name: 'eu' }));
+  await isGone('partition/eu');
+  await manage('PUT partition', { Name: 'eu' });
   await agentToken();
   const team = await teamToken({ Partition: 'eu' });
   expect(await ask(inEu, team, 'GET agent/services')).toEqual({});

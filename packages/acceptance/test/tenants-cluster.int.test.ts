@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { Child, TRIBUNE } from '../src/child';
+import { textOf } from '../src/http';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
@@ -15,12 +16,14 @@ const KEYS = 6_400;
 const send = (agent, line, body, token = ROOT) => {
   const [method, path] = line.split(' ');
   const text = typeof body === 'object' ? JSON.stringify(body) : body;
-  return agent.http.decided(method, `/v1/${path}`, text, { 'X-Consul-Token': token });
+  const headers = { 'X-Consul-Token': token };
+  return method === 'GET'
+    ? agent.http.read(`/v1/${path}`, headers)
+    : agent.http.send(method, `/v1/${path}`, text, headers);
 };
 
 async function ok(...request) {
-  const { status, text } = await send(...request);
-  if (status !== 200) throw new Error(`${request[1]}: ${status} ${text}`);
+  const text = textOf(request[1], await send(...request));
   return text && JSON.parse(text);
 }
 
@@ -83,6 +86,8 @@ describe('a cluster with tenants', () => {
     };
     client = await AgentProcess.create('c', settings, ports);
     await client.start().ready();
+    // Sessions need the node.
+    await eventually('the node is alive', async () => (await health('c')) === 'passing');
   });
   afterAll(async () => {
     await client?.dispose();
@@ -91,7 +96,7 @@ describe('a cluster with tenants', () => {
   });
 
   it('a client agent becomes a node of its partition', async () => {
-    await eventually('the node is alive', async () => (await health('c')) === 'passing');
+    expect(await health('c')).toBe('passing');
     await eventually(
       'its service is registered',
       async () => (await ok(client, 'GET catalog/service/web?partition=shop&ns=a')).length === 1,
@@ -120,8 +125,10 @@ describe('a cluster with tenants', () => {
   it('exec reaches the agents of the partition, also with the token of a namespace whose defaults allow it', async () => {
     await ok(server, 'PUT namespace/ops', { ACLs: { PolicyDefaults: [{ Name: 'global-management' }] } });
     const { SecretID: team } = await ok(server, 'PUT acl/token?ns=ops', {});
-    const { stdout } = await tribune('exec -wait=3s -node=^c$ echo here', client, team);
-    expect(stdout).toContain('c: here');
+    const environment = { CONSUL_HTTP_TOKEN: team, CONSUL_HTTP_ADDR: `127.0.0.1:${client.ports.http}` };
+    // The command would wait for further agents, and a short wait could end before this one has answered.
+    const exec = new Child('exec', [TRIBUNE, 'exec', '-wait=10m', '-node=^c$', 'echo here'], environment);
+    await exec.prints(/c: here[^]*c: finished with exit code 0/).finally(() => exec.stop('SIGINT'));
   });
 
   it('a deletion outlasts its leader, and is undone', async () => {
@@ -148,6 +155,12 @@ describe('a cluster with tenants', () => {
   });
 
   it('snapshots are restored across the switch', async () => {
+    await ok(server, 'PUT namespace/kept', {});
+    await ok(server, 'PUT kv/one?ns=kept', 'x');
+    const keysByNamespace = async () =>
+      Object.fromEntries((await ok(server, 'GET namespace-usage')).map(({ Name, Usage }) => [Name, Usage.Keys]));
+    const before = await keysByNamespace();
+    expect(before.kept).toBe(1);
     await tribune('snapshot save tenants.snap', server);
     await tribune('snapshot restore plain.snap', server);
     await eventually('tenants are off', async () => (await send(server, 'GET namespaces')).status === 404);
@@ -155,7 +168,7 @@ describe('a cluster with tenants', () => {
     expect(await ok(server, 'GET catalog/services')).not.toHaveProperty('web');
     await tribune('snapshot restore tenants.snap', server);
     await eventually('tenants are on', async () => (await send(server, 'GET namespaces')).status === 200);
-    expect(await ok(server, 'GET namespace-usage')).toMatchObject([{ Name: 'big', Usage: { Keys: KEYS } }, {}, {}]);
+    expect(await keysByNamespace()).toEqual(before);
   });
 
   it('an agent that restarts without a leader still knows that there are tenants', async () => {

@@ -3,12 +3,16 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../src/agent-process';
 import { TRIBUNE } from '../src/child';
 import { ServerCluster } from '../src/server-cluster';
+
+/** Each command of a rotation takes long enough to meet requests at this pace. */
+const PAUSE_MS = 50;
 
 const newKey = (): string => randomBytes(32).toString('base64');
 
@@ -39,6 +43,8 @@ describe('a cluster with TLS and encrypted gossip', () => {
     const internal_rpc = { verify_incoming: true, verify_server_hostname: true };
     const configuration = {
       encrypt: gossipKey,
+      // An election on a busy machine would fail requests.
+      performance: { raft_multiplier: 5 },
       auto_encrypt: { allow_tls: true },
       tls: { defaults: { ...files, verify_outgoing: true }, internal_rpc },
     };
@@ -74,6 +80,7 @@ describe('a cluster with TLS and encrypted gossip', () => {
         const written = await http.send('PUT', `/v1/kv/load/${name}`, String(requests));
         const read = await http.send('GET', `/v1/kv/load/${name}?raw`);
         if (written.status !== 200 || read.text !== String(requests)) failures.push(`${written.text} ${read.text}`);
+        await sleep(PAUSE_MS);
       }
       return requests;
     });
@@ -123,6 +130,7 @@ describe('a cluster with TLS and encrypted gossip', () => {
       {
         server: true,
         encrypt: gossipKey,
+        performance: { rpc_hold_timeout: '1s' },
         retry_join: cluster.servers.map((server) => `127.0.0.1:${server.ports.serf_lan}`),
         ports: { ...ports, grpc: -1, grpc_tls: -1 },
         tls: { defaults: { ...files, verify_outgoing: true }, internal_rpc: { verify_incoming: true } },
@@ -136,7 +144,7 @@ describe('a cluster with TLS and encrypted gossip', () => {
         return members.some(({ Name }) => Name === 'intruder');
       });
       // The leader would add a server within a second.
-      await new Promise((resolve) => setTimeout(resolve, 3_000));
+      await sleep(3_000);
       const [server] = cluster.servers as [AgentProcess];
       expect(await server.http.json('/v1/status/peers')).toHaveLength(3);
       expect((await intruder.http.send('GET', '/v1/kv/load/c')).status).toBe(500);

@@ -65,9 +65,7 @@ export class KvClient {
   async createSession(): Promise<string> {
     // Without checks, the session survives the server on which it was created.
     const body = JSON.stringify({ Checks: [], LockDelay: '0s' });
-    const answer = await this.doors[0]!.decided('PUT', '/v1/session/create', body);
-    if (answer.status !== 200) throw new Error(`no session: ${answer.status} ${answer.text}`);
-    return (JSON.parse(answer.text) as { ID: string }).ID;
+    return (JSON.parse(await this.doors[0]!.put('/v1/session/create', body)) as { ID: string }).ID;
   }
 
   close(): void {

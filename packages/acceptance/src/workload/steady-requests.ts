@@ -25,10 +25,15 @@ export abstract class SteadyRequests {
     return this;
   }
 
+  /** Resolves when the requests that were sent until now are answered. */
+  async answered(): Promise<void> {
+    await Promise.all(this.open);
+  }
+
   /** Resolves when every request is answered. */
   async stop(): Promise<void> {
     clearInterval(this.timer);
-    await Promise.all(this.open);
+    await this.answered();
     for (const http of this.http) http.close();
   }
 

@@ -118,6 +118,7 @@ describeClient("Consul's client agents", [CONSUL, 'micromamba'], () => {
       await eventually(`${i} is ready for Kubernetes`, namesLeader(servers[i]!.start()));
       const { status, text } = await servers[i]!.http.send('GET', '/readyz');
       expect([status, text]).toEqual([503, expect.stringContaining('until the servers of Consul are replaced: r0')]);
+      await http.serves();
       expect(await http.put(`/v1/kv/without-${i}`, 'x')).toBe('true');
     }
     await former[0]!.stop('SIGTERM');

@@ -27,7 +27,8 @@ describe('the example shop', () => {
 
   async function ask(method: string, path: string, body?: string): Promise<string> {
     const http = new HttpClient(8500, undefined, await (await project.container('server-2')).address());
-    const { text } = await http.decided(method, path, body);
+    await http.serves();
+    const { text } = await http.send(method, path, body);
     http.close();
     return text;
   }
@@ -69,7 +70,7 @@ describe('the example shop', () => {
 
   it('it takes its configuration live', async () => {
     await ask('PUT', '/v1/kv/config/shop/discount', '50');
-    await eventually('the new price', async () => (await page()).products[0]!.price === '2.25 EUR');
+    await eventually('the new price', async () => (await page()).products[0]?.price === '2.25 EUR');
   });
 
   it('one container orders new units, and customers buy them', async () => {

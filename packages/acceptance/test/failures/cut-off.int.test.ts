@@ -18,6 +18,8 @@ async function withCluster(
 ) {
   const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: WITH_ACLS });
   try {
+    // Sessions need the nodes.
+    await cluster.registered();
     const leader = await cluster.leader();
     const follower = cluster.followersOf(leader)[0]!;
     const cut = () => {
@@ -37,7 +39,7 @@ async function withCluster(
 /** Starts reads that wait. The result checks how they have ended after the cut. */
 async function waitingReads(agent: AgentProcess) {
   await agent.http.put('/v1/kv/watched', 'x');
-  const index = (await agent.http.decided('GET', '/v1/kv/watched')).headers['x-consul-index'];
+  const index = (await agent.http.read('/v1/kv/watched')).headers['x-consul-index'];
   const wait = (mode: string) => agent.http.send('GET', `/v1/kv/watched?index=${index}&wait=10m${mode}`);
   const waiting = [wait(''), wait('&consistent')];
   const stream = await fetch(`http://127.0.0.1:${agent.ports.http}/v1/watch?topic=services`);

@@ -8,6 +8,8 @@ import { Workload } from '../../src/workload/workload';
 const FAULT_MS = 2_500;
 /** Requests to the paused server wait in its sockets and are answered when it continues. */
 const PAUSE_MS = bound(10_000, 2_500);
+/** The average pause of a client between two requests. */
+const THINK_MS = bound(30, 80);
 const ROOT = '11111111-2222-3333-4444-555555555555';
 const WITH_ACLS = {
   acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } },
@@ -32,11 +34,13 @@ describe.each([...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const), 
         clients,
         configuration: clients > 0 ? WITH_ACLS : {},
       });
+      // Sessions need the nodes.
+      await cluster.registered();
     });
     afterAll(() => cluster.dispose());
 
     beforeEach(async () => {
-      workload = await new Workload(doors()).start();
+      workload = await new Workload(doors(), THINK_MS).start();
       await progress();
     });
     afterEach(async () => {
@@ -56,6 +60,7 @@ describe.each([...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const), 
       await progress();
       await workload.stop();
       await cluster.ready();
+      await Promise.all(cluster.clients.map((client) => client.ready()));
       expect(await workload.judge()).toBe('linearizable');
       for (const server of cluster.servers) expect(await workload.missing(server.http)).toEqual([]);
     }
@@ -107,7 +112,7 @@ describe.each([...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const), 
       async (fault) => {
         for (let round = 0; round < rounds(1); round++) {
           if (round > 0) {
-            workload = await new Workload(doors()).start();
+            workload = await new Workload(doors(), THINK_MS).start();
             await progress();
           }
           await faults[fault]!();

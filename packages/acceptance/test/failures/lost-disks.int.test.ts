@@ -22,8 +22,7 @@ describe('three servers', () => {
   });
   afterAll(() => cluster.dispose());
 
-  const written = (server: AgentProcess, key: string, value: string): Promise<unknown> =>
-    eventually(`${key} is written`, async () => (await server.http.send('PUT', `/v1/kv/${key}`, value)).status === 200);
+  const written = ({ http }: AgentProcess, key: string, value: string) => http.put(`/v1/kv/${key}`, value);
 
   const killAll = (): Promise<unknown> => Promise.all(cluster.servers.map((server) => server.kill()));
 
@@ -31,10 +30,7 @@ describe('three servers', () => {
     const keys = Array.from({ length: 50 }, (_, i) => `kept/${i}`);
     for (const [i, key] of keys.entries()) await written(cluster.servers[i % 3]!, key, key);
     const [survivor, ...lost] = cluster.servers as [AgentProcess, AgentProcess, AgentProcess];
-    await eventually('the remaining server has all keys', async () => {
-      const there = await survivor.http.json<string[]>('/v1/kv/kept/?keys&stale');
-      return there.length === keys.length;
-    });
+    await survivor.http.until<string[]>('/v1/kv/kept/?keys&stale', ({ length }) => length === keys.length);
     await killAll();
     for (const { dataFolder } of lost) {
       for (const entry of readdirSync(dataFolder)) rmSync(join(dataFolder, entry), { recursive: true });
@@ -72,12 +68,8 @@ describe('three servers', () => {
     const value = 'the-entry-that-rots';
     await written(cluster.servers[0]!, 'rotten', value);
     for (let i = 0; i < 20; i++) await written(cluster.servers[i % 3]!, `after/${i}`, 'x');
-    await eventually('all servers have all keys', async () => {
-      const counts = await Promise.all(
-        cluster.servers.map(async ({ http }) => (await http.json<string[]>('/v1/kv/after/?keys&stale')).length),
-      );
-      return counts.every((count) => count === 20);
-    });
+    for (const { http } of cluster.servers)
+      await http.until<string[]>('/v1/kv/after/?keys&stale', ({ length }) => length === 20);
     await killAll();
     for (const { dataFolder } of cluster.servers) flipText(join(dataFolder, 'raft/log/log'), value);
     for (const server of cluster.servers) server.start();

@@ -17,11 +17,11 @@ describe('a server that lost its log', () => {
       const marker = readFileSync(join(server.dataFolder, 'raft-head'));
       rmSync(folder, { recursive: true });
       server.start();
-      await server.process.exited;
+      await server.process.ended;
       expect(server.process.output).toMatch(/this is the only server that had them.*mount it and start again/);
       expect(existsSync(join(server.dataFolder, 'node-id'))).toBe(true);
       // It also refuses the next start, and starts only with an empty data directory.
-      await server.start().process.exited;
+      await server.start().process.ended;
       expect(marker.length).toBeGreaterThan(0);
       rmSync(join(server.dataFolder, 'raft-head'));
       rmSync(folder, { recursive: true });

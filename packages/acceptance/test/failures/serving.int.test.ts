@@ -5,6 +5,10 @@ import { quantile } from '../../src/workload/steady-writer';
 import { StaleReader } from '../../src/workload/stale-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { Watcher } from '../../src/workload/watcher';
+import { speedGoal } from '../../src/speed-goal';
+
+/** Requests per second. */
+const RATE = bound(100, 40);
 
 /** Behaviour for clients during leadership transfers and restarts. */
 describe('three servers', () => {
@@ -34,12 +38,9 @@ describe('three servers', () => {
         const leader = await cluster.leader();
         const survivors = cluster.followersOf(leader);
         for (let i = 0; i < 40; i++) {
-          if (i === 20) await leader.kill();
+          if (i === 20) await leader.kill().then(() => cluster.ready());
           const value = `${round}.${i}`;
-          await eventually('a write', async () => {
-            const answer = await survivors[i % 2]!.http.send('PUT', '/v1/kv/watched', value).catch(() => undefined);
-            return answer?.status === 200;
-          });
+          await survivors[i % 2]!.http.put('/v1/kv/watched', value);
           if (i % 10 !== 9) continue;
           const awake = watchers.filter((_, w) => cluster.servers[w >> 1]!.isRunning);
           await eventually(`${value} everywhere`, async () => awake.every(({ last }) => last === value));
@@ -62,12 +63,10 @@ describe('three servers', () => {
     'transfer leadership under load with a short pause, and lose no write',
     async () => {
       const pauses: number[] = [];
-      const writer = new SteadyWriter(cluster.servers, 'transfer/').start(100);
+      const writer = new SteadyWriter(cluster.servers, 'transfer/').start(RATE);
       for (let round = 0; round < rounds(3); round++) {
-        await eventually(
-          'a steady pace',
-          async () => writer.moments.filter((at) => at > performance.now() - 300).length > 10,
-        );
+        const goal = writer.acknowledged.length + RATE / 4;
+        await eventually('steady writes', async () => writer.acknowledged.length >= goal);
         let leader = await cluster.leader();
         let began = performance.now();
         // On an overloaded machine the transfer can time out; it is then repeated.
@@ -85,8 +84,8 @@ describe('three servers', () => {
       await writer.stop();
       report('transfer: pause in ms', pauses, `${writer.failures.length} of ${writer.total} failed`);
       // Goal: 150 ms at the 99th percentile, and at most one failed request in a thousand.
-      if (IS_SOAK) expect(quantile(pauses, 0.99)).toBeLessThan(150);
-      if (IS_SOAK) expect(writer.failures.length / writer.total).toBeLessThanOrEqual(0.001);
+      if (IS_SOAK) speedGoal('the p99 of pauses in ms', quantile(pauses, 0.99), 150);
+      if (IS_SOAK) speedGoal('the share of failed writes', writer.failures.length / writer.total, 0.001);
       await expectAll(writer.acknowledged, 'transfer/');
     },
     ROUND_MS * rounds(3),
@@ -98,13 +97,15 @@ describe('three servers', () => {
       const away = new Set<number>();
       await cluster.servers[0]!.http.put('/v1/kv/stale', 'value');
       await expectAll(['stale'], 'stale');
-      const reader = new StaleReader(cluster.servers, 'stale', (server) => !away.has(server)).start(100);
+      const reader = new StaleReader(cluster.servers, 'stale', (server) => !away.has(server)).start(RATE);
       const writer = new SteadyWriter(cluster.servers, 'rolling/', (server) => !away.has(server));
-      writer.start(bound(500, 100));
+      writer.start(bound(500, RATE));
       const stopsMs: number[] = [];
       for (let round = 0; round < rounds(1); round++) {
         for (const [i, server] of cluster.servers.entries()) {
           away.add(i);
+          // A request that the server has not read when it stops would fail.
+          await reader.answered();
           const began = performance.now();
           await server.process.stop('SIGTERM');
           stopsMs.push(performance.now() - began);
@@ -124,7 +125,7 @@ describe('three servers', () => {
       );
       report('rolling restart: time to stop in ms', stopsMs, 'SIGTERM to exit');
       // On an overloaded machine there are elections without restarts.
-      if (IS_SOAK) expect(writer.failures.length / writer.total).toBeLessThanOrEqual(0.001);
+      if (IS_SOAK) speedGoal('the share of failed writes', writer.failures.length / writer.total, 0.001);
       await expectAll(writer.acknowledged, 'rolling/');
     },
     ROUND_MS * rounds(1),

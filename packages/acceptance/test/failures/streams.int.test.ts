@@ -2,7 +2,7 @@ import { seededRandom } from '@tribune/platform';
 import { eventually } from '@tribune/testkit';
 import { AgentProcess } from '../../src/agent-process';
 import { ServerCluster } from '../../src/server-cluster';
-import { ROUND_MS, rounds } from '../../src/soak';
+import { bound, ROUND_MS, rounds } from '../../src/soak';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { StreamFollower } from '../../src/workload/stream-follower';
 
@@ -10,6 +10,8 @@ const FOLLOWERS = 6;
 /** More revisions than a server has in memory while nobody watches. */
 const AWAY = 3_000;
 const AT_ONCE = 100;
+/** Writes per second. */
+const RATE = bound(100, 40);
 const seed = Number(process.env.TRIBUNE_SEED ?? Date.now() % 1e6);
 
 /** Of `<revision> <key>`. The first snapshots of two topics can have different revisions, with changes between them. */
@@ -37,7 +39,7 @@ describe('event streams and servers that restart', () => {
     async () => {
       const random = seededRandom(seed);
       const any = <T>(list: readonly T[]): T => list[Math.floor(random.next() * list.length)]!;
-      const writer = new SteadyWriter(cluster.servers, 'stream/', (i) => cluster.servers[i]!.isRunning).start(100);
+      const writer = new SteadyWriter(cluster.servers, 'stream/', (i) => cluster.servers[i]!.isRunning).start(RATE);
       // What sums up several revisions must be complete, too.
       const reader = new StreamFollower(cluster.servers, 'topic=kv:stream/&topic=events', random);
       const followers = Array.from(
@@ -46,14 +48,15 @@ describe('event streams and servers that restart', () => {
       );
       await eventually('all follow', async () => followers.every(({ seen }) => seen > 0));
       await eventually('the reader follows', async () => reader.seen > 0);
-      const interruptions = setInterval(() => any([...followers, reader]).interrupt(), 50);
+      const interruptions = setInterval(() => any([...followers, reader]).interrupt(), bound(50, 100));
       for (let round = 0; round < rounds(3); round++) {
         const server = any(cluster.servers);
         await server.kill();
-        const goal = writer.acknowledged.length + 50;
+        const goal = writer.acknowledged.length + RATE / 2;
         await eventually('writes without it', async () => writer.acknowledged.length >= goal);
         await server.start().ready();
       }
+      await eventually('all have resumed', async () => followers.every(({ connections }) => connections > 3));
       clearInterval(interruptions);
       await writer.stop();
       await cluster.ready();

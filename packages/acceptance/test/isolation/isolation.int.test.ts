@@ -43,11 +43,11 @@ beforeAll(async () => {
     })
   ).start();
   await Promise.all([server.ready(), client.ready()]);
-  await eventually('the leader has created the management token', () => manage(server, 'GET', 'acl/token/self'));
+  await server.accepts(ROOT);
+  for (const agent of [server, client]) await agent.registered(ROOT);
   await createTeam(server, TEAMS.at(-1)!, false);
-  await eventually('tenants are on', () =>
-    manage(server, 'PUT', 'operator/tenancy', { Enabled: true }).then(() => true),
-  );
+  await server.process.prints(/all servers support the commands of this version/);
+  await manage(server, 'PUT', 'operator/tenancy', { Enabled: true });
   for (const team of TEAMS.slice(0, -1)) await createTeam(server, team);
   await eventually('the client agent knows', () => manage(client, 'GET', 'agent/services?ns=a').then(() => true));
   for (const team of TEAMS) await populate(server, client, team);

@@ -1,4 +1,3 @@
-import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { Metadata, type ClientReadableStream } from '@grpc/grpc-js';
 import type { AgentProcess } from '../../src/agent-process';
@@ -155,12 +154,10 @@ async function firstOf(stream: ClientReadableStream<unknown>): Promise<unknown> 
 const messageText = (message: unknown): string =>
   JSON.stringify(message, (_, part) => (part?.type === 'Buffer' ? Buffer.from(part.data).toString() : part));
 
-export async function readDns({ ports }: AgentProcess, { partition, namespace }: Team): Promise<Responses> {
-  const resolver = new Resolver();
-  resolver.setServers([`127.0.0.1:${ports.dns}`]);
+export async function readDns(agent: AgentProcess, { partition, namespace }: Team): Promise<Responses> {
   const labels = namespace === 'default' ? '' : `.${namespace}.ns.${partition}.ap`;
   const names = ['web.service', 'web.connect', '_web._tcp.service'].map((name) => `${name}${labels}.consul`);
   return Promise.all(
-    names.map(async (name) => [name, await resolver.resolveSrv(name).then(JSON.stringify, String)] as const),
+    names.map(async (name) => [name, await agent.dns.resolveSrv(name).then(JSON.stringify, String)] as const),
   );
 }

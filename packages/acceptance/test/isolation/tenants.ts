@@ -1,4 +1,5 @@
 import type { AgentProcess } from '../../src/agent-process';
+import { textOf } from '../../src/http';
 
 export const ROOT = '11111111-2222-3333-4444-555555555555';
 /** Each partition has a node of this name without an agent. */
@@ -36,9 +37,7 @@ export const withQuery = (path: string, query: string): string => `${path}${path
 /** Sends a request with the management token, which must succeed. */
 export async function manage(agent: AgentProcess, method: string, path: string, body: unknown = ''): Promise<string> {
   const sent = typeof body === 'string' ? body : JSON.stringify(body);
-  const { status, text } = await agent.http.send(method, `/v1/${path}`, sent, { 'X-Consul-Token': ROOT });
-  if (status !== 200) throw new Error(`${method} ${path}: ${status} ${text}`);
-  return text;
+  return textOf(`${method} ${path}`, await agent.http.send(method, `/v1/${path}`, sent, { 'X-Consul-Token': ROOT }));
 }
 
 const RULES = `acl = "read"

@@ -18,6 +18,7 @@ const http = (): HttpClient => new HttpClient(8500, undefined, addresses()[0]!);
 
 test('three servers keep their data when all of them come back with new addresses', async () => {
   await kubernetes.helm('install', 'tribune', { chart: OWN_CHART, values: [] });
+  await http().serves();
   await http().put('/v1/kv/color', 'blue');
   const before = addresses();
   await Promise.all(SERVERS.map((name) => kubernetes.api.delete(`/api/v1/namespaces/tribune/pods/${name}`)));

@@ -26,6 +26,7 @@ afterEach(async () => {
 
 /** Returns the secret of the first token. */
 async function writeWithToken(): Promise<string> {
+  await servers.http(0).serves();
   const { SecretID } = JSON.parse(await servers.http(0).put('/v1/acl/bootstrap')) as { readonly SecretID: string };
   expect(await servers.http(0).put(`/v1/kv/color?token=${SecretID}`, 'blue')).toBe('true');
   return SecretID;

@@ -71,7 +71,7 @@ test('the data of a stopped server is the same in this version', async () => {
     for (const [path, body] of isFirstRelease ? ORIGINAL : [...ORIGINAL, ...LATER]) await http.put(path, body);
     if (!isFirstRelease) {
       const query = { Name: 'db', Service: { Service: 'db', Failover: { Datacenters: ['dc2'] } } };
-      expect(await http.decided('POST', '/v1/query', JSON.stringify(query))).toMatchObject({ status: 200 });
+      expect(await http.send('POST', '/v1/query', JSON.stringify(query))).toMatchObject({ status: 200 });
     }
     for (let i = 0; i < 1.5 * ROUNDS; i++) await http.put(`/v1/kv/many/${i}`, `${i}`);
     const paths = isFirstRelease ? READS : [...READS, ...LATER_READS];
