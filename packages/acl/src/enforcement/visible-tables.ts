@@ -2,13 +2,14 @@ import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@trib
 import {
   frozenTables,
   metaTest,
+  spansNamespaces,
   type Meta,
   tagsByService,
   WrappedTables,
   type CoordinateRow,
   type ReadTables,
 } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadRow } from './row-access';
 
@@ -156,12 +157,25 @@ function visibleKv(all: Kv, visibility: Visibility): Kv {
     find: (like) => one(all.find(like)),
     rows: (after) => visibility.each(all.rows(after), visibility.key),
     get: (key) => one(all.get(key)),
-    withPrefix: (prefix) => all.withPrefix(prefix).filter(visibility.key),
+    withPrefix: (prefix) => visibleUnder(prefix, all.withPrefix(prefix), visibility),
     eachWithPrefix: (prefix, visit) =>
       all.eachWithPrefix(prefix, (entry) => (visibility.key(entry) ? visit(entry) : undefined)),
     heldBy: (session) => all.heldBy(session).filter(visibility.key),
   };
 }
+
+/** From this many keys on, one question about their prefix takes less time than one for each. */
+const KEY_TREE_MIN = 256;
+
+function visibleUnder(prefix: StoredName, rows: KvEntry[], visibility: Visibility): KvEntry[] {
+  const areAllVisible =
+    rows.length >= KEY_TREE_MIN && isOfOneTenant(prefix) && visibility.authorizer.allowsKeyTree(prefix, 'read');
+  return areAllVisible ? rows : rows.filter(visibility.key);
+}
+
+/** The empty prefix and a part of a qualifier also match the keys of other tenants. */
+const isOfOneTenant = (prefix: StoredName): boolean =>
+  prefix !== '' && !isQualified(localName(prefix)) && !spansNamespaces(prefix);
 
 function visibleSessions(all: Sessions, visibility: Visibility): Sessions {
   const one = (row: Session | undefined): Session | undefined => visibility.one(row, visibility.session);

@@ -16,7 +16,10 @@ export type Content =
       readonly rows: readonly unknown[];
       readonly encode: (row: never, isIndented: boolean) => string;
       /** A long list reuses these runs. `form` names what `encode` depends on besides its arguments. */
-      readonly reuses?: { readonly runs: Pick<EncodedRuns<unknown>, 'split' | 'encoded'>; readonly form: string };
+      readonly reuses?: {
+        readonly runs: Pick<EncodedRuns<unknown>, 'split' | 'encoded' | 'list'>;
+        readonly form: string;
+      };
     }
   /** A JSON object with long lists, or `Map`s with texts as keys. Their rows are encoded as those of a `list`. */
   | { readonly kind: 'members'; readonly members: Readonly<Record<string, unknown>> }
@@ -81,12 +84,15 @@ function encodeList(
   if (!reuses || rows.length < REUSED_ROWS_MIN) return chain(encodeRows(rows, textOf, frame, run), finish);
   const [open, between, close] = frame;
   const form = `${isIndented} ${reuses.form}`;
-  const body = new BodyText(run.resources.limits.replyBytesMax);
-  const encoded = run.each(reuses.runs.split(rows), (part, at) => {
-    body.add(at === 0 ? open : between);
-    body.addBytes(reuses.runs.encoded(part, form, () => part.map(textOf).join(between)));
-  });
-  return chain(encoded, () => chain(body.end(close, run), finish));
+  const join = (): Buffer | Promise<Buffer> => {
+    const body = new BodyText(run.resources.limits.replyBytesMax);
+    const encoded = run.each(reuses.runs.split(rows), (part, at) => {
+      body.add(at === 0 ? open : between);
+      body.addBytes(reuses.runs.encoded(part, form, () => part.map(textOf).join(between)));
+    });
+    return chain(encoded, () => body.endAsBytes(close, run));
+  };
+  return chain(reuses.runs.list(rows, `${layout} ${reuses.form}`, join), finish);
 }
 
 function encodeMembers(
@@ -164,8 +170,13 @@ class BodyText {
   }
 
   end(close: string, run: QueryRun): string | Buffer | Promise<Buffer> {
-    this.add(close);
-    if (this.pieces.length === 0) return this.text;
+    return this.pieces.length === 0 && this.text.length + close.length < PIECE_LENGTH
+      ? this.text + close
+      : this.endAsBytes(close, run);
+  }
+
+  endAsBytes(close: string, run: QueryRun): Buffer | Promise<Buffer> {
+    this.text += close;
     this.flush();
     // In time slices: copying hundreds of megabytes takes a tenth of a second.
     const whole = Buffer.allocUnsafeSlow(this.bytes);

@@ -48,3 +48,15 @@ test('runs are not reused for another form, and are dropped after a while', asyn
   clock.advance(30_000);
   expect(await list(ROWS, 'pretty', 'b')).toBe(1_000);
 });
+
+test('queries for the same rows share one body, until a row changes', async () => {
+  const runs = new EncodedRuns<Row>({ hashOf: ({ id }) => id, bytesOf: () => 1 }, new SimClock());
+  const resources = createQueryResources({ queryTimeMs: 600_000, replyBytesMax: 1 << 20 });
+  const bodyOf = async (rows: readonly Row[]): Promise<unknown> => {
+    const content = { kind: 'list', rows, encode: ({ id }: Row) => String(id), reuses: { runs, form: '' } } as const;
+    return (await encodeContent(content, 'compact', new QueryRun(resources, () => true))).body;
+  };
+  const first = await bodyOf(ROWS);
+  expect((await bodyOf([...ROWS])) === first).toBe(true);
+  expect(JSON.parse(String(await bodyOf(ROWS.with(500, { id: -1 }))))[500]).toBe(-1);
+});

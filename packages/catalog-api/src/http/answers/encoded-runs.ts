@@ -1,3 +1,4 @@
+import { chain } from '@tribune/pipeline';
 import { BoundedMap, withinMemory, type Clock } from '@tribune/platform';
 
 /** A run has about sixty rows. A short one is not worth its entry, and a long one would take more than a time slice. */
@@ -6,6 +7,8 @@ const ROWS_MAX = 256;
 const BOUNDARY_RATE = 47;
 const RUN_BYTES_MAX = 65_536;
 const BYTES_MAX = withinMemory(32 << 20, 1 / 64);
+/** A longer list would evict its own runs. */
+const LIST_BYTES_MAX = BYTES_MAX / 5;
 /** All runs are dropped this long after the first was stored, because they keep rows in memory that may have been replaced. */
 const KEEP_MS = 30_000;
 
@@ -51,14 +54,31 @@ export class EncodedRuns<Row> {
 
   /** @param form names everything but the rows that `encode` depends on */
   encoded(rows: readonly Row[], form: string, encode: () => string): Buffer {
-    const known = this.runs.use(rows[0]!);
-    if (known?.form === form && known.rows.length === rows.length && known.rows.every((row, at) => row === rows[at]))
-      return known.bytes;
-    const bytes = Buffer.from(encode());
+    return this.find(rows[0]!, rows, form) ?? this.keep(rows[0]!, { rows, form, bytes: Buffer.from(encode()) });
+  }
+
+  /**
+   * Returns the body of a whole list. Requests for the same rows share it even if they share no response, because their tokens or
+   * parameters differ. It is stored under its last row, since the first one has the first run.
+   */
+  list(rows: readonly Row[], form: string, join: () => Buffer | Promise<Buffer>): Buffer | Promise<Buffer> {
+    const last = rows.at(-1)!;
+    const keep = (bytes: Buffer): Buffer =>
+      bytes.length > LIST_BYTES_MAX ? bytes : this.keep(last, { rows, form, bytes });
+    return this.find(last, rows, form) ?? chain(join(), keep);
+  }
+
+  private find(key: Row, rows: readonly Row[], form: string): Buffer | undefined {
+    const known = this.runs.use(key);
+    if (known?.form !== form || known.rows.length !== rows.length) return undefined;
+    return known.rows.every((row, at) => row === rows[at]) ? known.bytes : undefined;
+  }
+
+  private keep(key: Row, run: Run<Row>): Buffer {
     // The rows are about as large as their text.
-    this.runs.set(rows[0]!, { rows, form, bytes }, 2 * bytes.length);
+    this.runs.set(key, run, 2 * run.bytes.length);
     if (!this.hasExpiry) this.expireLater();
-    return bytes;
+    return run.bytes;
   }
 
   private expireLater(): void {
