@@ -10,7 +10,7 @@ import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
 import type { Http2Stream, ServerHttp2Stream } from 'node:http2';
 import type { Readable, Writable } from 'node:stream';
 import { isBrokenInvariant } from '@tribune/platform';
-import { framed, MessageFrames } from './message-frames';
+import { MessageFrames, writeFramed } from './message-frames';
 import { toServiceError } from './server';
 
 interface Codec {
@@ -112,7 +112,7 @@ function writeDirectly({ call, stream, codec, fail }: End, mayBegin: () => boole
   const direct: Writable['_write'] = (message, _encoding, done) => {
     waiting = done;
     try {
-      if (stream.writable && !stream.write(framed(codec.serialize(message)))) return;
+      if (stream.writable && !writeFramed(stream, codec.serialize(message))) return;
     } catch (thrown) {
       fail(thrown);
     }

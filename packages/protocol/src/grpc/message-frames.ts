@@ -1,15 +1,33 @@
 /** Messages on a stream of gRPC: a byte that says whether it is compressed, four with its length, then the message. */
+import type { Writable } from 'node:stream';
 import { status } from '@grpc/grpc-js';
 import { noteBuffer } from '@tribune/platform';
 import { RpcError } from './server';
 
 const HEAD_BYTES = 5;
+/** A longer message is not copied behind its head. */
+const COPIED_BYTES_MAX = 16_384;
 
 export function framed(message: Uint8Array): Buffer {
-  const frame = Buffer.allocUnsafe(HEAD_BYTES + message.length);
-  frame[0] = 0;
-  frame.writeUInt32BE(message.length, 1);
+  const frame = withHead(message.length, message.length);
   frame.set(message, HEAD_BYTES);
+  return frame;
+}
+
+/** Returns false if the stream is full, as `write` does. */
+export function writeFramed(stream: Writable, message: Uint8Array): boolean {
+  if (message.length <= COPIED_BYTES_MAX) return stream.write(framed(message));
+  stream.cork();
+  stream.write(withHead(message.length, 0));
+  const hasRoom = stream.write(message);
+  stream.uncork();
+  return hasRoom;
+}
+
+function withHead(messageBytes: number, roomBytes: number): Buffer {
+  const frame = Buffer.allocUnsafe(HEAD_BYTES + roomBytes);
+  frame[0] = 0;
+  frame.writeUInt32BE(messageBytes, 1);
   return frame;
 }
 

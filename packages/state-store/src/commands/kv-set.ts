@@ -75,8 +75,12 @@ function entryAfter(
   return { key: existing.key, value, flags, lockIndex, session, createIndex: existing.createIndex, modifyIndex: index };
 }
 
+/** A loop is faster than a native call only for short values. */
+const LOOPED_BYTES_MAX = 256;
+
 function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
+  if (a.length > LOOPED_BYTES_MAX) return Buffer.compare(a, b) === 0;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
   return true;
 }

@@ -8,8 +8,9 @@ import type { Delta, TableName } from '../view/delta';
  */
 export const HASH_FORMAT = 2;
 
-/** Rows per step of {@link hashing}: some hundred microseconds of work. */
+/** A step of {@link hashing} ends at one of these limits: some hundred microseconds of work. */
 const ROWS_PER_STEP = 256;
+const BYTES_PER_STEP = 256 * 1024;
 
 /**
  * A hash of one table, or of all, that is equal on servers with equal rows. Two 32-bit FNV-1a hashes of the encoded
@@ -20,6 +21,7 @@ export function* hashing(tables: Tables, table?: TableName): Generator<void, str
   let low = 0x811c9dc5;
   let high = 0x9dc5811c;
   let rows = 0;
+  let stepBytes = 0;
   for (const name of table === undefined ? TABLE_NAMES : [table]) {
     for (const row of tables.table(name).rows()) {
       const bytes = encodeDelta({ table: name, op: 'put', row } as Delta);
@@ -28,7 +30,10 @@ export function* hashing(tables: Tables, table?: TableName): Generator<void, str
         low = Math.imul(low ^ byte, 0x01000193);
         high = Math.imul(high ^ byte ^ 0xa5, 0x01000193);
       }
-      if (++rows % ROWS_PER_STEP === 0) yield;
+      stepBytes += bytes.length;
+      if (++rows < ROWS_PER_STEP && stepBytes < BYTES_PER_STEP) continue;
+      rows = stepBytes = 0;
+      yield;
     }
   }
   return hex(high) + hex(low);

@@ -114,3 +114,9 @@ test('the hash differs between tables and can be computed in steps during writes
   expect(h.machine.hash()).not.toBe(before);
   expect(h.machine.hash('nodes')).toBe(harness().machine.hash('nodes'));
 });
+
+test('a step of the hash covers only one large value', () => {
+  const h = harness();
+  for (let i = 0; i < 5; i++) h.set(`k${i}`, 'x'.repeat(300_000));
+  expect([...h.machine.hashing('kv')]).toHaveLength(5);
+});
