@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { NO_ACCESS_CONTROL, UNLIMITED, type LocalAccessControl } from '@tribune/acl';
 import { Metrics, silentLogger } from '@tribune/platform';
 import type { JournalPage, JournalQuery, Stamp } from '@tribune/protocol';
@@ -6,10 +7,12 @@ import { harness, type Harness } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import { qualify, tenant } from '@tribune/tenancy';
 import { MemoryDatabase } from './database/memory-database';
+import { STATE_KEY } from './format/keys';
 import { Journal } from './journal';
 import { journalDefaults, type JournalOptions } from './options';
 import type { OtherServer } from './recording/gap-filler';
 import type { Purge } from './retention/purges';
+import { decodeState } from './store/state';
 
 const MINUTE_MS = 60_000;
 
@@ -25,6 +28,7 @@ class World {
 
   purges: readonly Purge[] = [];
   hasTenants = false;
+  mayCompress = true;
 
   constructor(
     public options: Partial<JournalOptions>,
@@ -49,6 +53,7 @@ class World {
         others: () => this.others,
         purges: () => this.purges,
         tenancy: this,
+        mayCompress: () => this.mayCompress,
       },
     );
     await this.journal.start();
@@ -229,6 +234,74 @@ test('changes that are applied again after a crash are there once', async () => 
   world.record();
   expect(await world.values()).toEqual(['k=2', 'k=1']);
   expect(await world.values({ subject: { of: 'key', name: 'k' } })).toEqual(['k=2', 'k=1']);
+});
+
+test('a large volume of changes becomes durable without a snapshot, so a start need not queue it again', async () => {
+  const world = await World.start();
+  world.store.set('k', '1');
+  const { revision, last } = world.store;
+  world.journal.add({ revision, deltas: last.deltas, appliedMs: world.clock.wallMs(), bytes: 40 << 20 });
+  await world.read();
+  world.database.losePower(0);
+  await world.open();
+  expect(await world.values()).toEqual(['k=1']);
+});
+
+describe('large values', () => {
+  const text = '{"name": "web", "port": 8080},\n'.repeat(4_000);
+  const noise = randomBytes(90_000).toString('base64');
+  const edited = (value: string, at: number, removed: number): string =>
+    `${value.slice(0, at)}new${value.slice(at + removed)}`;
+
+  async function sizesIn({ journal, database }: World): Promise<{ stored: number; counted: number }> {
+    await journal.synced();
+    let stored = 0;
+    for await (const step of database.scan({ from: Buffer.from('r'), to: Buffer.from('s') }, 100))
+      for (const [, record] of step) stored += record.length;
+    return { stored, counted: decodeState((await database.get(STATE_KEY))!).bytes };
+  }
+
+  test.each([true, false])('come back as they were written (compression: %s)', async (mayCompress) => {
+    const world = Object.assign(await World.start(), { mayCompress });
+    const edits = (value: string): string[] => [
+      ...[value, edited(value, 0, 0), value, edited(value, 50_000, 3), edited(value, 50_000, 9_000)],
+      ...[value, value + value, value, `${value}end`],
+    ];
+    const values = [...edits(text), ...edits(noise), 'short', text, '', noise];
+    for (const value of values) world.set('k', value);
+    world.store.apply({ type: 'kv', operation: { verb: 'delete', key: qualify(tenant(), 'k') } });
+    world.record();
+    const changes = (await world.read({ order: 'oldestFirst', limit: 10 })).entries.slice();
+    while (changes.length <= values.length)
+      changes.push(...(await world.read({ order: 'oldestFirst', afterRevision: changes.at(-1)!.revision })).entries);
+    const valueOf = (row: unknown): string | undefined =>
+      row === undefined ? row : Buffer.from((row as { value: Uint8Array }).value).toString();
+    const read = changes.map(({ change }) => decodeChange(change));
+    expect(read.map(({ row }) => valueOf(row))).toEqual([...values, noise]);
+    expect(read.slice(0, -1).map((one) => one.op === 'put' && valueOf(one.before))).toEqual([
+      undefined,
+      ...values.slice(0, -1),
+    ]);
+  });
+
+  test('take little room, but count with their whole size', async () => {
+    const [plain, packed] = [Object.assign(await World.start(), { mayCompress: false }), await World.start()];
+    for (const world of [plain, packed]) {
+      for (const value of [text, edited(text, 9, 0)]) world.set('text', value);
+      for (const value of [noise, edited(noise, 60_000, 0)]) world.set('noise', value);
+    }
+    const [before, after] = [await sizesIn(plain), await sizesIn(packed)];
+    expect(before.stored).toBeGreaterThan(3 * (text.length + noise.length));
+    expect(after.stored).toBeLessThan(1.7 * noise.length);
+    expect(Math.abs(after.counted - before.counted)).toBeLessThan(100);
+  });
+
+  test('no longer count once they are removed as old versions', async () => {
+    const world = await World.start({ versionsMax: 1 });
+    for (let version = 0; version < 10; version++) world.set('k', text + version);
+    await world.journal.stop();
+    expect((await sizesIn(world)).counted).toBeLessThan(5 * text.length);
+  });
 });
 
 test('a state that came from elsewhere leaves a gap', async () => {

@@ -29,6 +29,8 @@ export interface JournalCollaborators {
   readonly tenantHistory?: HistoryOf;
   /** Whether namespaces share the journal's size. @default no */
   readonly tenancy?: Tenancy;
+  /** Whether large values may be compressed, which older releases cannot read. @default no */
+  readonly mayCompress?: () => boolean;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -136,7 +138,7 @@ export class Journal implements JournalApi, Startable {
 
   private async open(isDamaged: boolean): Promise<Parts> {
     const { clock, logger, open, others = () => [], serverToken: token = () => '' } = this.collaborators;
-    const { tenancy = { hasTenants: false } } = this.collaborators;
+    const { tenancy = { hasTenants: false }, mayCompress = () => false } = this.collaborators;
     const metrics = journalMetrics(this.collaborators.metrics);
     const store = new Store(await open(isDamaged));
     await store.open();
@@ -152,7 +154,7 @@ export class Journal implements JournalApi, Startable {
     const purges = (): readonly Purge[] => [...exclusions, ...(this.collaborators.purges?.() ?? [])];
     return {
       store,
-      recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
+      recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count, mayCompress }),
       reader: new Reader(store, clock, purges, this.collaborators.tenantHistory ?? (() => ({ start: 0 }))),
       retention: new Retention(store, new Purger(store, purges, logger), this.options, {
         clock,
@@ -160,7 +162,7 @@ export class Journal implements JournalApi, Startable {
         metrics,
         tenancy,
       }),
-      filler: new GapFiller(store, { clock, logger, others, token }),
+      filler: new GapFiller(store, { clock, logger, others, token, mayCompress }),
     };
   }
 }

@@ -8,7 +8,7 @@
  *   4  the level as a number, withdrawn proposals, purges of the history
  *   5  namespaces, admin partitions and quotas
  *   6  the level in the log and in snapshots, where older servers stop at it; restores and reaped tombstones that keep their indexes;
- *      expectations and start periods in the checks of leased instances; batches
+ *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
@@ -20,6 +20,8 @@ export const LEVEL = 6;
 export const ENFORCED_LEVEL = 6;
 /** Servers below this level stop at a batch in the log. */
 export const BATCH_LEVEL = 6;
+/** Servers below this level cannot read a log or a journal with compressed values, which matters for a rollback. */
+export const COMPRESSION_LEVEL = 6;
 /** Servers below this level stop at an entry or a stamp in the log. */
 export const ENTRIES_LEVEL = 2;
 

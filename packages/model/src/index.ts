@@ -142,6 +142,7 @@ export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
 export {
   BATCH_LEVEL,
+  COMPRESSION_LEVEL,
   ENFORCED_LEVEL,
   ENTRIES_LEVEL,
   LEVEL,

@@ -86,6 +86,7 @@ export {
   type FastCounter,
 } from './metrics/metrics';
 export { chosenHeapBytes, withinHeap, withinMemory } from './memory/memory-limit';
+export { compressed, COMPRESSED_BYTES_MIN, decompressed } from './files/compression';
 export { largeBufferBytes, noteBuffer } from './memory/large-buffers';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
 export { CLOUD_METADATA_VARIABLE } from './remote/metadata-variable';

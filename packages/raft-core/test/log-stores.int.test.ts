@@ -22,6 +22,46 @@ logStoreCompliance('LevelLogStore', async () => {
   };
 });
 
+describe('large entries', () => {
+  const large = (index: number, term = 1): Entry => ({
+    ...entry({ index, term }),
+    data: Buffer.alloc(100_000, `entry ${index} of term ${term}`),
+  });
+  let directory: string;
+  beforeEach(async () => (directory = await mkdtemp(join(tmpdir(), 'raft-large-'))));
+  afterEach(() => rm(directory, { recursive: true, force: true }));
+
+  async function storedBytes(): Promise<number> {
+    const database = await LevelDatabase.open(join(directory, 'log'));
+    let bytes = 0;
+    for await (const runs of database.runs(1)) for (const run of runs) bytes += run.bytes.length;
+    await database.close();
+    return bytes;
+  }
+
+  it('are compressed only once that is allowed, and are read, cut and compacted like others', async () => {
+    let isAllowed = false;
+    const log = new LevelLogStore({ directory, serverId: 'a', mayCompress: () => isAllowed });
+    await log.open();
+    await log.append({ entries: [large(1), large(2)] });
+    isAllowed = true;
+    await log.append({ entries: [large(3), entry({ index: 4 }), large(5), large(6)] });
+    await log.append({ entries: [large(6, 2)] });
+    await log.close();
+    expect(Math.floor((await storedBytes()) / 100_000)).toBe(2);
+
+    const reopened = new LevelLogStore({ directory, serverId: 'a' });
+    expect(await reopened.open()).toMatchObject({ lastIndex: 6, damage: undefined });
+    const shown = (all: readonly Entry[]) => all.map((one) => ({ ...one, data: Buffer.from(one.data).toString() }));
+    const expected = [large(1), large(2), large(3), entry({ index: 4 }), large(5), large(6, 2)];
+    expect(shown(await reopened.read(1, 6, 1e9))).toEqual(shown(expected));
+    await reopened.compact(3);
+    // The limit of a read counts the entries as they are in memory.
+    expect(shown(await reopened.read(4, 6, 150_000))).toEqual(shown(expected.slice(3, 5)));
+    await reopened.close();
+  });
+});
+
 describe('LevelDB and memory store the same log', () => {
   let directory: string;
   beforeEach(async () => (directory = await mkdtemp(join(tmpdir(), 'raft-logs-'))));

@@ -8,13 +8,14 @@ import { readStamp } from '../format/stamp';
 import type { JournalMetrics } from '../metrics';
 import { endedAt, withGap, type JournalState } from '../store/state';
 import type { StateChange, Store } from '../store/store';
-import { ChangeQueue, type AppliedChanges } from './change-queue';
+import { BYTES_MAX, ChangeQueue, type AppliedChanges } from './change-queue';
 import { CHANGES_MAX, ChangeWriter, type Origin } from './change-writer';
 
 export interface RecorderCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: JournalMetrics;
+  readonly mayCompress: () => boolean;
   /** Whether a key has no history. */
   readonly isExcluded: (key: string) => boolean;
   /** Whether the versions of what a command has changed are counted afterwards. */
@@ -25,6 +26,8 @@ export interface RecorderCollaborators {
 /** Changes that arrive within this time are written together, unless they fill a batch earlier. Readers do not wait for it. */
 const DELAY_MS = 400;
 const FULL_BYTES = 4 << 20;
+/** A start records the changes since the last sync again, and they must fit into the queue. */
+const UNSYNCED_BYTES_MAX = BYTES_MAX / 3;
 /** After a failed write. */
 const RETRY_MS = 1_000;
 const NO_STAMP = new Uint8Array(0);
@@ -49,13 +52,14 @@ type Progress = { -readonly [Field in 'through' | 'lastMs' | 'gaps']: JournalSta
 export class Recorder {
   private readonly queue = new ChangeQueue();
   private open: Open | undefined;
-  private writer = new ChangeWriter();
+  private writer: ChangeWriter;
   private waiters: readonly Waiter[] = [];
   private timer: Timer | undefined;
   /** The delay that the timer was set with. */
   private timerMs = 0;
   private running: Promise<void> | undefined;
   private isClosed = false;
+  private unsyncedBytes = 0;
   private counted = new Map<Entity, Place>();
   /** The last revision that was applied. */
   private last: number;
@@ -65,6 +69,7 @@ export class Recorder {
     private readonly collaborators: RecorderCollaborators,
   ) {
     this.last = store.state.through;
+    this.writer = new ChangeWriter(collaborators.mayCompress);
   }
 
   add(changes: AppliedChanges): void {
@@ -174,7 +179,7 @@ export class Recorder {
   /** The changes of a failed batch are lost here. Another server has them. */
   private abandon(revision: number): void {
     this.open = undefined;
-    this.writer = new ChangeWriter();
+    this.writer = new ChangeWriter(this.collaborators.mayCompress);
     this.counted = new Map();
     const { through } = this.store.state;
     if (revision > through) this.store.lose({ from: through + 1, to: revision });
@@ -200,14 +205,23 @@ export class Recorder {
     metrics.changes.inc(writer.length);
     const bytes = state.bytes + writer.finish(batch);
     // Between two commands, so that a block never has changes from before and after it.
-    const isSync = !this.open && this.waiters.some((waiter) => waiter.isSync && waiter.revision <= progress.through);
+    const isSync = !this.open && this.needsSync(progress.through);
+    if (isSync) this.unsyncedBytes = 0;
     return { ...progress, bytes, ...(isSync && { durable: progress.through }) };
+  }
+
+  private needsSync(through: number): boolean {
+    if (this.unsyncedBytes >= UNSYNCED_BYTES_MAX) return true;
+    return this.waiters.some(({ isSync, revision }) => isSync && revision <= through);
   }
 
   /** The next command. Gaps before it are noted. */
   private next(progress: Progress): Open | undefined {
     for (let next = this.queue.take(); next; next = this.queue.take()) {
-      if ('revision' in next) return opened(next, progress);
+      if ('revision' in next) {
+        this.unsyncedBytes += next.bytes;
+        return opened(next, progress);
+      }
       progress.gaps = withGap(progress.gaps, next, progress.lastMs);
       progress.through = next.to;
     }

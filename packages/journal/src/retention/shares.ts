@@ -2,7 +2,7 @@ import type { KeyValue } from '../database/database';
 import { headOf, linesOf, type Line } from '../format/block';
 import { blocksIn, entityIn, placeIn, recordKey } from '../format/keys';
 import { after, comparePlaces, EVERYTHING, startOf, type Place } from '../format/place';
-import { readRecord } from '../format/record';
+import { readRecord, sizeOfRecord } from '../format/record';
 import { shareOf, shareOfLine, type Share } from '../format/share';
 import { BLOCKS, firstBlocks, type Store } from '../store/store';
 
@@ -53,7 +53,7 @@ export class Shares {
   private forgetRecords(records: readonly KeyValue[]): void {
     for (const [key, record] of records) {
       const change = this.isCounted(placeIn(key)) ? readRecord(record, entityIn(key))?.change : undefined;
-      if (change) this.add(shareOf(change), -key.length - record.length);
+      if (change) this.add(shareOf(change), -key.length - sizeOfRecord(record));
     }
   }
 

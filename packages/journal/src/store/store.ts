@@ -2,6 +2,7 @@ import { firstOf, type Batch, type Database, type KeyValue } from '../database/d
 import { blocksIn, placeIn, kindKey, recordKey, serviceKey, STATE_KEY } from '../format/keys';
 import { BlockWriter, headOf, linesOf, type Line } from '../format/block';
 import { EVERYTHING, startOf, type Span } from '../format/place';
+import { sizeOfRecord } from '../format/record';
 import {
   decodeState,
   EMPTY,
@@ -122,7 +123,7 @@ export class Store {
     this.onRemovedRecords?.(records);
     return this.write((batch, { bytes }) => {
       for (const key of [...records.map(([own]) => own), ...otherKeys]) batch.remove(key);
-      const freed = records.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
+      const freed = records.reduce((sum, [key, value]) => sum + key.length + sizeOfRecord(value), 0);
       return { bytes: Math.max(0, bytes - freed) };
     });
   }

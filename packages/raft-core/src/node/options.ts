@@ -28,14 +28,14 @@ export interface RaftNodeOptions {
   readonly trailingLogs: number;
   /**
    * Also take a snapshot when this many bytes of commands were applied, so that large values do not fill the disk.
-   * Default 32 MiB.
+   * It grows to twice the size of the state, but at most threefold. Default 32 MiB.
    */
   readonly snapshotThresholdBytes: number;
   /** Approximate bytes of entries kept after a snapshot. Default 16 MiB. */
   readonly trailingBytes: number;
   /**
    * Commands on disk that are not compacted yet. Above this limit, and above twice the last snapshot, proposals wait
-   * for a snapshot. Default 96 MiB.
+   * for a snapshot. It grows by as much as {@link snapshotThresholdBytes}. Default 96 MiB.
    */
   readonly logBytesMax: number;
   /** Largest command in bytes. Default 1.5 MiB. */

@@ -46,7 +46,18 @@ test.each([20 * MIB, 500 * MIB])(
 
 test('large commands make a snapshot due by their volume', () => {
   expect(commandsUntilDue(0, MIB)).toBe(32);
-  expect(commandsUntilDue(500 * MIB, MIB)).toBe(32);
+  expect(commandsUntilDue(16 * MIB, MIB)).toBe(32);
+});
+
+test('that volume grows to twice the size of the state, within a limit', () => {
+  expect([40, 500].map((size) => commandsUntilDue(size * MIB, MIB))).toEqual([80, 96]);
+});
+
+test.each([0, 40, 48, 500])('with a state of %d MiB, the log has room for the writes during a snapshot', (size) => {
+  const snapshots = snapshotsAfter(size * MIB);
+  const [trailing, meanwhile] = [16, 32];
+  snapshots.volume.applied(LAST, (trailing + commandsUntilDue(size * MIB, MIB) + meanwhile) * MIB);
+  expect(snapshots.logFill).toBeLessThan(1);
 });
 
 test('the log is too long when it is never compacted, and never when it is compacted regularly', () => {

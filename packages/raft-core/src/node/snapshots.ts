@@ -19,6 +19,9 @@ const SMALL_STATE_BYTES = 256 * 1024;
  */
 const LOG_PER_STATE = 4;
 
+/** The threshold for bytes grows with the state up to this factor, so that large writes do not spend most of their time on snapshots. */
+const BYTES_GROWTH_MAX = 3;
+
 export interface SnapshotsCollaborators {
   readonly snapshotStore: SnapshotStore;
   readonly stateMachine: StateMachine;
@@ -64,11 +67,17 @@ export class Snapshots {
   isDue(appliedIndex: LogIndex): boolean {
     if (this.taking || this.stopping.signal.aborted) return false;
     const last = this.latest?.index ?? 0;
-    const { snapshotThreshold, snapshotThresholdBytes } = this.options;
+    const { snapshotThreshold } = this.options;
     const entries = appliedIndex - last;
     const bytes = this.volume.since(last);
-    if (entries >= LOG_PER_STATE * snapshotThreshold || bytes >= snapshotThresholdBytes) return true;
+    if (entries >= LOG_PER_STATE * snapshotThreshold || bytes >= this.dueBytes) return true;
     return entries >= snapshotThreshold && bytes >= this.snapshotBytesMin;
+  }
+
+  /** This volume of commands makes a snapshot due, however few they are. */
+  private get dueBytes(): number {
+    const { snapshotThresholdBytes: least } = this.options;
+    return Math.min(Math.max(least, 2 * this.bytes), BYTES_GROWTH_MAX * least);
   }
 
   /** With less log than this, reading it at start is cheaper than writing the state again. */
@@ -81,7 +90,8 @@ export class Snapshots {
     const { logBytesMax, snapshotThresholdBytes, trailingBytes } = this.options;
     // At least the volume at which a snapshot is due; otherwise proposals and the snapshot would wait for each other.
     const least = 2 * (snapshotThresholdBytes + trailingBytes);
-    return (this.volume.total - this.clearedVolume) / Math.max(logBytesMax, least, 2 * this.bytes);
+    const bytesMax = Math.max(logBytesMax, least, 2 * this.bytes) + this.dueBytes - snapshotThresholdBytes;
+    return (this.volume.total - this.clearedVolume) / bytesMax;
   }
 
   /** The log up to here was deleted from disk. A compaction can end after a later one. */

@@ -1,4 +1,4 @@
-import { LEVEL_MARKS, LEVEL_SETTING, RELEASED_LEVEL, type LevelMark } from '@tribune/model';
+import { COMPRESSION_LEVEL, LEVEL_MARKS, LEVEL_SETTING, RELEASED_LEVEL, type LevelMark } from '@tribune/model';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { LanMembers } from './lan-members';
 
@@ -35,6 +35,9 @@ export function storedLevel(tables: ReadTables): number {
   const missing = LEVEL_MARKS.find((mark) => !hasMark(tables, mark));
   return missing ? missing.level - 1 : RELEASED_LEVEL;
 }
+
+/** Whether no server can be rolled back to a release that does not read compressed values. */
+export const mayCompress = ({ tables }: View): boolean => storedLevel(tables) >= COMPRESSION_LEVEL;
 
 export const hasMark = ({ entries, settings }: ReadTables, { kind, name }: LevelMark): boolean =>
   (kind === undefined ? settings.get(name) : entries.get(kind, name)) !== undefined;

@@ -18,7 +18,7 @@ import { Admission } from './admission/admission';
 import { FairShare } from './admission/fair-share';
 import { MemoryGuard } from './admission/memory-guard';
 import { TenantAdmission } from './admission/tenancy/tenant-admission';
-import { ClusterLevel } from './cluster-level';
+import { ClusterLevel, mayCompress } from './cluster-level';
 import { LeaderGate } from './leader-gate';
 import { ExpectBootstrap, type BootstrapState } from './bootstrap';
 import { serverDuties, type ServerDuties } from './server-duties';
@@ -218,12 +218,13 @@ interface StoreParts {
   readonly collaborators: Pick<RaftServerCollaborators, 'logger'>;
 }
 
-export function storesOf({ options, dataDir, collaborators: { logger } }: StoreParts) {
+export function storesOf({ options, dataDir, collaborators: { logger } }: StoreParts, compresses?: () => boolean) {
   return {
     logStore: new LevelLogStore({
       directory: join(dataDir, 'log'),
       serverId: options.id,
       headFile: headFileIn(options.identityDir ?? dataDir),
+      mayCompress: compresses,
     }),
     snapshotStore: new FileSnapshotStore(join(dataDir, 'snapshots'), logger.child('snapshot')),
   };
@@ -240,7 +241,7 @@ function raftNode(parts: ServerParts): RaftNode {
   return new RaftNode(
     { ...options.raft, id: options.id, address, multiplier: options.raftMultiplier ?? 1 },
     {
-      ...storesOf(parts),
+      ...storesOf(parts, () => mayCompress(parts.replicated.machine.view)),
       ballast: keepsReserve ? new BallastFile(join(parts.dataDir, 'ballast'), BALLAST_BYTES) : undefined,
       transport,
       stateMachine: replicated,

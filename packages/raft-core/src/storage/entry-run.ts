@@ -4,7 +4,16 @@
  * itself (docs/storage.md). Logs of version 1 have one record per value, which is read as a run of one.
  */
 import type { Entry, LogIndex } from '../core/message';
-import { type Link, type LinkedEntry, missing, readRecord, recordBytes, recordEnd, writeRecord } from './log-record';
+import {
+  type Link,
+  type LinkedEntry,
+  missing,
+  readRecord,
+  recordBytes,
+  recordEnd,
+  type StoredEntry,
+  writeRecord,
+} from './log-record';
 
 /** Longer runs save nothing, and increase what is read, and written again after a truncation. */
 const RUN_BYTES_MAX = 64 * 1024;
@@ -17,7 +26,7 @@ export interface Run {
 
 /** Combines contiguous entries to runs. */
 export class RunWriter {
-  write(entries: readonly Entry[], previous: Link, put: (run: Run) => void): Link {
+  write(entries: readonly StoredEntry[], previous: Link, put: (run: Run) => void): Link {
     let link = previous;
     for (let next = 0; next < entries.length;) {
       const run = { first: entries[next]!.index, bytes: Buffer.allocUnsafe(runBytes(entries, next)) };

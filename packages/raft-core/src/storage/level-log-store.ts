@@ -17,7 +17,7 @@ import { entriesOf, type Run, RunWriter, runUpTo } from './entry-run';
 import { HeadFile, newerOf, readHeadFile } from './head-file';
 import { type LevelBatch, LevelDatabase } from './level-database';
 import { decodeHead, encodeHead, type LogHead } from './log-head';
-import { type Link, type LinkedEntry, missing, noLink, recordBytes } from './log-record';
+import { compressedEntry, type Link, type LinkedEntry, missing, noLink, recordBytes } from './log-record';
 import { type LogScan, scanLog } from './log-scan';
 import type { LogBatch, LogStore, RestoredLog } from './log-store';
 import { isUnknownFormat, StorageError } from './storage-error';
@@ -44,6 +44,8 @@ export interface LevelLogStoreOptions {
    * older copy. @default `head` in `directory`
    */
   readonly headFile?: string;
+  /** Whether large entries may be compressed, which older releases cannot read. @default no */
+  readonly mayCompress?: () => boolean;
 }
 
 export class LevelLogStore implements LogStore {
@@ -144,7 +146,8 @@ export class LevelLogStore implements LogStore {
     const before = entries[0] ? entries[0].index - 1 : (reset?.index ?? this.lastIndex);
     const isAtEnd = !reset && before === this.lastIndex;
     const previous = isAtEnd ? this.lastLink : await (reset ? this.removeAll(changes) : this.cutAfter(before, changes));
-    const link = this.runs.write(entries, previous, (run) => changes.put(run));
+    const stored = this.options.mayCompress?.() ? entries.map(compressedEntry) : entries;
+    const link = this.runs.write(stored, previous, (run) => changes.put(run));
     const last = entries.at(-1)?.index ?? before;
     await this.write(changes, {
       serverId: this.head.serverId,

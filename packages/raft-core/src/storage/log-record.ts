@@ -1,7 +1,7 @@
 /**
  * How one entry lies on disk. Big-endian.
  *
- *   0  version u8 = 1
+ *   0  version u8         1, or 2 if the data is compressed with Brotli
  *   1  kind u8            0 command, 1 noop, 2 configuration
  *   2  reserved u16 = 0
  *   4  index u64
@@ -16,10 +16,12 @@
  * JavaScript makes 0.2 and would hold the event loop for 20 ms per batch (measured).
  */
 import { crc32 } from 'node:zlib';
+import { compressed, decompressed } from '@tribune/platform';
 import type { Entry, EntryKind, LogIndex } from '../core/message';
 import { StorageError } from './storage-error';
 
-const RECORD_VERSION = 1;
+const PLAIN = 1;
+const COMPRESSED = 2;
 export const HEADER_BYTES = 32;
 const LENGTH_OFFSET = 20;
 const LINK_OFFSET = 24;
@@ -35,6 +37,17 @@ export interface LinkedEntry {
   readonly link: Link;
 }
 
+/** An entry with its data as it is written. */
+export interface StoredEntry extends Entry {
+  readonly isCompressed?: true;
+}
+
+/** LevelDB writes each byte of the log about three times, which makes large entries wait for the disk. */
+export function compressedEntry(entry: Entry): StoredEntry {
+  const data = compressed(entry.data);
+  return data ? { ...entry, data, isCompressed: true } : entry;
+}
+
 /** The header fields that the checksum covers. */
 const covered = Buffer.alloc(CHECKSUM_OFFSET);
 const fields = new DataView(covered.buffer, covered.byteOffset);
@@ -42,8 +55,9 @@ const fields = new DataView(covered.buffer, covered.byteOffset);
 export const recordBytes = (dataBytes: number): number => HEADER_BYTES + dataBytes;
 
 /** Writes the record at `at`, where there must be enough space. */
-export function writeRecord({ index, term, kind, data }: Entry, previous: Link, into: Buffer, at: number): Link {
-  fields.setUint8(0, RECORD_VERSION);
+export function writeRecord(entry: StoredEntry, previous: Link, into: Buffer, at: number): Link {
+  const { index, term, kind, data } = entry;
+  fields.setUint8(0, entry.isCompressed ? COMPRESSED : PLAIN);
   fields.setUint8(1, KINDS.indexOf(kind));
   fields.setUint32(4, index / 2 ** 32);
   fields.setUint32(8, index);
@@ -67,10 +81,10 @@ export function readRecord(
   const fail = (reason: string): never => damaged(expected.index, reason);
   const end = recordEnd(bytes, at, expected.index);
   const link = bytes.readUInt32BE(at + CHECKSUM_OFFSET);
-  const data = bytes.subarray(at + HEADER_BYTES, end);
-  if (crc32(data, crc32(bytes.subarray(at, at + CHECKSUM_OFFSET))) !== link) fail('its checksum does not match');
+  const stored = bytes.subarray(at + HEADER_BYTES, end);
+  if (crc32(stored, crc32(bytes.subarray(at, at + CHECKSUM_OFFSET))) !== link) fail('its checksum does not match');
   const version = bytes[at]!;
-  if (version !== RECORD_VERSION) {
+  if (version !== PLAIN && version !== COMPRESSED) {
     throw new StorageError({ code: 'RAFT_FORMAT_UNKNOWN', version }, `log entry has unknown version ${version}`);
   }
   const kind = KINDS[bytes[at + 1]!] ?? fail(`its kind ${bytes[at + 1]} is unknown`);
@@ -79,6 +93,7 @@ export function readRecord(
   if (expected.previous !== undefined && expected.previous !== bytes.readUInt32BE(at + LINK_OFFSET)) {
     fail('it follows another predecessor');
   }
+  const data = version === COMPRESSED ? decompressed(stored) : stored;
   return { entry: { index, term: readSafeInteger(bytes, at + 12), kind, data }, link };
 }
 
