@@ -1,4 +1,4 @@
-import { isIPv4 } from 'node:net';
+import { isIP } from 'node:net';
 import {
   Client,
   Metadata,
@@ -65,8 +65,12 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
 }
 
 /** Without a scheme, grpc-js would set up a DNS resolver for each channel, which takes as long as all the rest. */
-const targetOf = (address: string): string =>
-  isIPv4(splitHostPort(address)?.host ?? '') ? `ipv4:${address}` : address;
+function targetOf(address: string): string {
+  const host = splitHostPort(address)?.host ?? '';
+  // The scheme of IPv6 knows no zones.
+  const family = host.includes('%') ? 0 : isIP(host);
+  return family === 0 ? address : `ipv${family}:${address}`;
+}
 
 /** Why a call did not reach its service, in the words of the system; undefined for every other error. */
 export function unreachableReason(thrown: unknown): string | undefined {
