@@ -86,7 +86,15 @@ export {
   type InitialConfig,
 } from './objects/initial-entries';
 export { policyJson, policySummaryJson, roleJson, shownPolicyJson, syntheticJson, tokenJson } from './objects/json';
-export { policyNamed, policyWithId, roleNamed, roleWithId, tokenWithAccessor, tokenWithSecret } from './objects/lookup';
+export {
+  policyNamed,
+  policyWithId,
+  roleNamed,
+  roleWithId,
+  secretWithHash,
+  tokenWithAccessor,
+  tokenWithSecret,
+} from './objects/lookup';
 export { linkedObjects } from './objects/linked-objects';
 export { defaultLinks, namedDefaults, namespaceManagementEntry } from './objects/namespace-objects';
 export { ObjectError } from './objects/object-error';

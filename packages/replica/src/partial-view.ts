@@ -128,6 +128,7 @@ export class PartialView extends BaseView {
     this.permits?.receive(event);
     super.receive(event);
     if (this.revision < before) this.awaited = 0;
+    if (event.kind === 'refused') this.recorder?.refused(event.id);
     if (event.kind !== 'progress') return;
     this.permits?.shown();
     this.recorder?.progressed();

@@ -18,6 +18,13 @@ export function tokenWithAccessor(tables: ReadTables, accessor: string): Found {
   return tables.entries.ofKind(ACL_KINDS.token).find((row) => tokenOf(row).AccessorID.toLowerCase() === id);
 }
 
+/** Returns the secret that has this {@link secretName}: that of a token, or the empty one of anonymous requests. */
+export function secretWithHash({ entries }: ReadTables, hash: string): string | undefined {
+  if (hash === secretName('')) return '';
+  const row = entries.get(ACL_KINDS.token, unscoped(hash));
+  return row && tokenOf(row).SecretID;
+}
+
 export const policyWithId = ({ entries }: ReadTables, id: string): Found =>
   entries.get(ACL_KINDS.policy, unscoped(id.toLowerCase()));
 

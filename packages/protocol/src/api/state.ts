@@ -84,6 +84,8 @@ export type FeedRequest =
     }
   /** Follows the token of a client. Older servers end the stream, so it may be sent only after a `defaultPolicy`. */
   | ({ readonly kind: 'token'; readonly id: number; readonly secret: string } & Sender)
+  /** Asks for `refused` unless the token with this hash has the terms with that one. It has the same precondition as `token`. */
+  | { readonly kind: 'review'; readonly id: number; readonly secretHash: string; readonly termsHash: string }
   /** Ends a subscription, or a token with its subscriptions. */
   | { readonly kind: 'unsubscribe'; readonly id: number }
   /**

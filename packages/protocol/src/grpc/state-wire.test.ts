@@ -61,6 +61,7 @@ describe('state.v1 on the wire', () => {
   it.each<FeedRequest>([
     { kind: 'unsubscribe', id: 4 },
     { kind: 'await', revision: 12 },
+    { kind: 'review', id: 7, secretHash: 'of-secret', termsHash: 'of-terms' },
   ])('keeps a request $kind', (request) => {
     expect(wire.feedRequestFromWire(roundTrip('Feed', 'request', wire.feedRequestToWire(request)))).toEqual(request);
   });

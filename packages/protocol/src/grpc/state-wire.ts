@@ -118,7 +118,9 @@ function topicFromWire(wire: Received<StateProto['Topic']> | null): Topic {
 export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRequest']> {
   if (request.kind === 'unsubscribe') return { unsubscribe: { id: request.id } };
   if (request.kind === 'await') return { awaitRevision: { revision: request.revision } };
-  if (request.kind === 'token') return { followToken: request };
+  if (request.kind === 'token') return { followToken: { ...request, termsHash: '' } };
+  if (request.kind === 'review')
+    return { followToken: { ...request, secret: request.secretHash, node: '', address: '' } };
   if (request.kind === 'fence') return { deferFence: { id: request.id } };
   const { id, topic, fromRevision, history = '', tokenId = 0, lacksTenants } = request;
   return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, knowsTenants: !lacksTenants } };
@@ -131,8 +133,10 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
   }
   if (wire.deferFence) return { kind: 'fence', id: indexFromWire(String(wire.deferFence.id), 'defer_fence.id') };
   if (wire.followToken) {
-    const { id, secret, node, address } = wire.followToken;
-    return { kind: 'token', id, secret, node, address };
+    const { id, secret, node, address, termsHash } = wire.followToken;
+    return termsHash
+      ? { kind: 'review', id, secretHash: secret, termsHash }
+      : { kind: 'token', id, secret, node, address };
   }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
   const { id, topic, fromRevision, history, tokenId, knowsTenants } = wire.subscribe;

@@ -40,9 +40,9 @@ export class RequestAccess {
   }
 
   /** Undefined if the token has just expired, or if this server cannot check tokens yet. */
-  grantOf(token: string): Grant | undefined {
+  grantOf(token: string, isUse = true): Grant | undefined {
     try {
-      return this.control.resolve(token);
+      return this.control.resolve(token, isUse);
     } catch (error) {
       if (!(error instanceof RpcError)) sentenceOf(error);
       return undefined;
@@ -94,7 +94,7 @@ export class RequestAccess {
     const { control, view } = this;
     if (!control.isEnabled) return undefined;
     const { defaultPolicy } = control;
-    return { defaultPolicy, intentionPolicy, view, countsReads, grantOf: (secret) => this.grantOf(secret) };
+    return { defaultPolicy, intentionPolicy, view, countsReads, grantOf: this.grantOf.bind(this) };
   }
 
   /** Undefined: everything. */

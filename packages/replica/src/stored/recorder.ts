@@ -5,6 +5,7 @@ import { displayName, type StoredName } from '@tribune/tenancy';
 import { isOfToken, type Applicant, type TokenTopics } from '../tokens/token-topics';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 import { encodeTopic, isDiscoveryTopic, isVacant } from './stored-rows';
+import { TokenReview } from './token-review';
 
 export interface RecorderOptions {
   /** These services are stored even if nobody asks for them. */
@@ -64,13 +65,16 @@ export class AnswerRecorder {
     sizeMax: RECORDINGS_MAX,
     weightMax: RECORDED_BYTES_MAX,
   });
+  private readonly review: TokenReview | undefined;
   private readonly problems = new Map<StoredName, string | undefined>();
 
   constructor(
     private readonly entries: StoredEntries,
     private readonly options: RecorderOptions,
     private readonly parts: RecorderParts,
-  ) {}
+  ) {
+    this.review = parts.permits && new TokenReview(entries, parts.permits, parts.clock);
+  }
 
   start(): void {
     this.loaded = this.work = this.entries.load();
@@ -102,6 +106,10 @@ export class AnswerRecorder {
     this.work = this.work.then(() => this.entries.delete(tokenKey(secret)));
   }
 
+  refused(id: number): void {
+    this.review?.refused(id);
+  }
+
   isShown(topic: Topic): boolean {
     return this.parts.replica.shows(topic);
   }
@@ -119,6 +127,7 @@ export class AnswerRecorder {
     this.timer = this.parts.clock.setTimer(INTERVAL_MS, () => {
       if (this.isConnected) this.keepNamed(this.hasAsked);
       this.hasAsked = true;
+      this.review?.step();
       void this.flush(false).then(() => this.timer && this.schedule());
     });
   }

@@ -38,8 +38,10 @@ const SKEW_MS = 60_000;
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('base64url');
 
+const TOKEN_PREFIX = 'token/';
+
 /** Tokens are stored under the hashes of their secrets. */
-export const tokenKey = (secret: string): string => `token/${digest(secret)}`;
+export const tokenKey = (secret: string): string => `${TOKEN_PREFIX}${digest(secret)}`;
 /** A response belongs to its token for as long as that has the same permissions. */
 export const responseKey = (secret: string, terms: string, request: string): string =>
   `response/${digest(JSON.stringify([secret, terms, request]))}`;
@@ -73,6 +75,20 @@ export class StoredEntries {
 
   delete(key: string): void {
     if (this.entries.delete(key)) this.unwritten = 'texts';
+  }
+
+  /** Lists the keys of the tokens that no server has confirmed since this time. */
+  tokensBefore(wallMs: number): string[] {
+    const keys: string[] = [];
+    for (const [key, { confirmedMs }] of this.entries)
+      if (key.startsWith(TOKEN_PREFIX) && confirmedMs < wallMs) keys.push(key);
+    return keys;
+  }
+
+  /** Returns the hashes by which a server recognizes a stored token and its permissions. */
+  hashesOf(key: string): { readonly secretHash: string; readonly termsHash: string } | undefined {
+    const entry = this.get(key);
+    return entry && { secretHash: key.slice(TOKEN_PREFIX.length), termsHash: digest(entry.text) };
   }
 
   /** Never rejects. */

@@ -131,6 +131,13 @@ export class TokenTopics implements Permits {
     for (const { secret, granted } of this.tokens.values()) if (granted) yield [secret, granted.text];
   }
 
+  /** Asks whether a token is unchanged, without following it. Returns the id with which the server refuses it otherwise. */
+  review(hashes: { readonly secretHash: string; readonly termsHash: string }): number {
+    const id = this.nextId();
+    this.feed.send({ kind: 'review', id, ...hashes });
+    return id;
+  }
+
   /** Must be called before the replica gets the event. */
   receive(event: FeedEvent): void {
     if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event);

@@ -21,7 +21,7 @@ export class LocalFeed implements FeedStream {
   send(request: FeedRequest): void {
     if (this.closed || request.kind === 'fence') return;
     if (request.kind === 'unsubscribe') return void this.filters.delete(request.id);
-    if (request.kind === 'token') return this.push({ kind: 'refused', id: request.id });
+    if (request.kind === 'token' || request.kind === 'review') return this.push({ kind: 'refused', id: request.id });
     // Progress is sent with every revision; for a past one it is repeated.
     if (request.kind === 'await') return this.push({ kind: 'progress', revision: this.view.revision });
     const { id, topic, fromRevision } = request;

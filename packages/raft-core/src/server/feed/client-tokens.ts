@@ -1,4 +1,12 @@
-import { canReadCatalog, canReadRow, canReadTopicName, type Authorizer, type Grant } from '@tribune/acl';
+import { hash } from 'node:crypto';
+import {
+  canReadCatalog,
+  canReadRow,
+  canReadTopicName,
+  secretWithHash,
+  type Authorizer,
+  type Grant,
+} from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
@@ -10,7 +18,7 @@ export interface TokenSource {
   readonly intentionPolicy?: IntentionPolicy | undefined;
   readonly view: Pick<View, 'tables'>;
   /** Undefined for a token that does not exist. */
-  grantOf(secret: string): Grant | undefined;
+  grantOf(secret: string, isUse?: boolean): Grant | undefined;
   /** Whether a token's reads of a topic count for a rate limit, so that the server must see each of them. */
   countsReads(topic: Topic, grant: Grant): boolean;
 }
@@ -59,6 +67,15 @@ export class ClientTokens {
     grant.usedFrom?.(place);
     this.tokens.set(id, { secret, place, terms, grant, unwatch: this.watch(secret) });
     return { kind: 'granted', id, terms };
+  }
+
+  /** Returns whether a token that the agent has stored is unchanged. That is no use of the token. */
+  confirms({ secretHash, termsHash }: FeedRequest & { kind: 'review' }): boolean {
+    const secret = secretWithHash(this.source.view.tables, secretHash);
+    if (secret === undefined) return false;
+    const terms = this.source.grantOf(secret, false)?.terms?.();
+    // A server that cannot check tokens yet must not cost the agent its answers.
+    return terms === undefined || hash('sha256', terms, 'base64url') === termsHash;
   }
 
   /** False if the id is not that of a token. */

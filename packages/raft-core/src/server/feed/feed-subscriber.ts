@@ -170,6 +170,7 @@ export class FeedSubscriber implements FeedStream {
     if (request.kind === 'await') return this.await(request.revision);
     this.drop(request.id);
     if (request.kind === 'subscribe') yield* this.subscribe(request);
+    if (request.kind === 'review' && !this.tokens?.confirms(request)) yield { kind: 'refused', id: request.id };
     if (request.kind !== 'token') return;
     yield this.tokens?.follow(request) ?? { kind: 'refused', id: request.id };
   }
