@@ -53,6 +53,11 @@ export class PrivateSystemd {
     writeFileSync(join(this.root, path), content, { mode: path.startsWith('/programs/') ? 0o755 : 0o644 });
   }
 
+  /** Returns where this machine has one of its files. */
+  pathOf(path: string): string {
+    return join(this.root, path);
+  }
+
   read(path: string): string {
     return readFileSync(join(this.root, path), 'utf8');
   }

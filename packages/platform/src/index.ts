@@ -24,8 +24,15 @@ export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './
 export { BoundedMap } from './limits/bounded-map';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
-export { boundSockets, forbidAddressReuse } from './network/bound-sockets';
-export { inheritedSockets, passedDescriptors } from './network/inherited-sockets';
+export {
+  boundSockets,
+  copyDescriptor,
+  forbidAddressReuse,
+  sharesPort,
+  type BoundSocket,
+  type SocketName,
+} from './network/bound-sockets';
+export { inheritedSockets, isSocketFor, passedDescriptors, streamName } from './network/inherited-sockets';
 export { listenDualStack, unmappedAddress } from './network/dual-stack';
 export { CAN_SHARE_PORTS } from './network/shared-ports';
 export { takesReservedDescriptor } from './network/spare-descriptors';

@@ -1,16 +1,22 @@
-import { readFileSync } from 'node:fs';
-import { get } from 'node:http';
-import { connect } from 'node:net';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { get, type RequestOptions } from 'node:http';
+import { connect, type NetConnectOpts } from 'node:net';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
+import * as packets from 'dns-packet';
 import { freePorts } from '../../src/agent-process';
 import { ROOT, TRIBUNE } from '../../src/child';
-import { freshResolver } from '../../src/dns-resolver';
 import { PrivateSystemd } from '../../src/private-systemd';
 
 const UNITS = '/etc/systemd/system';
 const TOKEN = '00000000-0000-4000-8000-000000000001';
+const [HTTP_FILE, GRPC_FILE] = ['/var/lib/tribune/http.sock', '/var/lib/tribune/grpc.sock'];
+const ADDRESSES = { http: `127.0.0.1 unix://${HTTP_FILE}`, grpc: `127.0.0.1 unix://${GRPC_FILE}` };
+const WORKERS = { pieces: { 'catalog-api': { instances: 2 }, 'dns-gateway': { instances: 2 } } };
 
 let systemd: PrivateSystemd;
 let ports: Record<'http' | 'dns' | 'grpc' | 'serf_lan' | 'server', number>;
@@ -32,6 +38,7 @@ const configureClient = (settings: object = {}): void =>
   configure('/etc/tribune.d', '127.0.0.1', {
     ...{ node_name: 'client', data_dir: '/var/lib/tribune', retry_join: ['127.0.0.2'] },
     services: [{ name: 'web', check: { tcp: `127.0.0.2:${ports.http}`, interval: '1s' } }],
+    addresses: ADDRESSES,
     ...settings,
   });
 
@@ -54,19 +61,36 @@ beforeAll(async () => {
 });
 afterAll(() => systemd.dispose());
 
+const readAt = (target: RequestOptions): Promise<unknown> =>
+  new Promise((resolve, reject) =>
+    get({ ...target, path: '/v1/health/service/web', agent: false }, (response) =>
+      text(response).then((body) => (response.statusCode === 200 ? resolve(body) : reject(new Error(body))), reject),
+    ).on('error', reject),
+  );
+
+const connectTo = (target: NetConnectOpts): Promise<unknown> =>
+  new Promise((resolve, reject) => {
+    const socket = connect(target, () => resolve(socket.destroy())).on('error', reject);
+  });
+
+/** Node's resolver waits at most five seconds, which is less than workers need to start on a busy machine. */
+async function resolveWeb(): Promise<void> {
+  const socket = createSocket('udp4');
+  const query = packets.encode({ id: 1, questions: [{ type: 'A', name: 'web.service.consul' }] });
+  socket.connect(ports.dns, '127.0.0.1', () => socket.send(query));
+  const received = once(socket, 'message', { signal: AbortSignal.timeout(60_000) });
+  const [response] = (await received.finally(() => socket.close())) as [Buffer];
+  if (!packets.decode(response).answers?.length) throw new Error('no record');
+}
+
 /** Each request has a connection of its own. */
 const PROBES: Record<string, () => Promise<unknown>> = {
-  http: () =>
-    new Promise((resolve, reject) =>
-      get(`http://127.0.0.1:${ports.http}/v1/health/service/web`, { agent: false }, (response) =>
-        response.resume().statusCode === 200 ? resolve(200) : reject(new Error(`status ${response.statusCode}`)),
-      ).on('error', reject),
-    ),
-  dns: () => freshResolver(`127.0.0.1:${ports.dns}`).resolve4('web.service.consul'),
-  grpc: () =>
-    new Promise((resolve, reject) => {
-      const socket = connect(ports.grpc, '127.0.0.1', () => resolve(socket.destroy())).on('error', reject);
-    }),
+  http: () => readAt({ host: '127.0.0.1', port: ports.http }),
+  dns: resolveWeb,
+  dnsByTcp: () => connectTo({ host: '127.0.0.1', port: ports.dns }),
+  grpc: () => connectTo({ host: '127.0.0.1', port: ports.grpc }),
+  httpByFile: () => readAt({ socketPath: systemd.pathOf(HTTP_FILE) }),
+  grpcByFile: () => connectTo({ path: systemd.pathOf(GRPC_FILE) }),
 };
 
 /** Restarts the client agent while clients use it, and returns their errors. */
@@ -87,7 +111,7 @@ async function errorsOfRestart(): Promise<string[]> {
   return errors;
 }
 
-test('a restart refuses no client, and changes nothing that the server sees', async () => {
+async function expectInvisibleRestart(): Promise<void> {
   await api('127.0.0.1', '/session/create', { method: 'PUT' });
   const seen = (): Promise<string[]> =>
     Promise.all(['/session/list', '/health/service/web'].map((path) => atServer(path)));
@@ -96,6 +120,41 @@ test('a restart refuses no client, and changes nothing that the server sees', as
   expect(await errorsOfRestart()).toEqual([]);
   expect(await seen()).toEqual(before);
   expect(await property('NFileDescriptorStore')).toBe('0');
+}
+
+test('a restart refuses no client, and changes nothing that the server sees', expectInvisibleRestart);
+
+test('so it is without RestartKillSignal, which systemd before 244 lacks', async () => {
+  const overrideWith = async (settings: string): Promise<void> => {
+    systemd.write(`${UNITS}/tribune.service.d/signal.conf`, `[Service]\n${settings}\n`);
+    await systemd.systemctl('daemon-reload');
+  };
+  await overrideWith('RestartKillSignal=SIGTERM');
+  await expectInvisibleRestart();
+  await systemd.systemctl('stop', 'tribune');
+  await eventually('the removal', async () => (await atServer('/catalog/node/client')).trim() === 'null');
+  await overrideWith('');
+  await systemd.systemctl('start', 'tribune');
+  await eventually('the instance', isHealthy);
+});
+
+test.each([
+  ['workers', WORKERS],
+  ['workers at a wildcard', { ...WORKERS, addresses: { ...ADDRESSES, dns: '0.0.0.0' } }],
+  ['a process for each component', { layout: 'processes' }],
+])('the sockets of %s are held, whether the agent has opened or inherited them', async (_case, settings) => {
+  await systemd.systemctl('reset-failed');
+  // The server has the former port at its own address.
+  ports = { ...ports, dns: (await freePorts(1))[0] };
+  configureClient(settings);
+  await systemd.systemctl('kill', '--signal=KILL', '--kill-who=main', 'tribune');
+  await systemd.systemctl('restart', 'tribune');
+  await eventually('the agent', () => PROBES.http());
+  await systemd.systemctl('reset-failed');
+  expect([...(await errorsOfRestart()), ...(await errorsOfRestart())]).toEqual([]);
+  configureClient({ ...settings, pieces: undefined, layout: undefined });
+  expect(await errorsOfRestart()).toEqual([]);
+  expect(await property('NRestarts')).toBe('0');
 });
 
 test('a restart can change the address, also to a wildcard, whose sockets are held, too', async () => {
@@ -104,7 +163,7 @@ test('a restart can change the address, also to a wildcard, whose sockets are he
   ports = { ...ports, dns: (await freePorts(1))[0] };
   configureClient();
   await systemd.systemctl('restart', 'tribune');
-  configureClient({ addresses: { dns: '0.0.0.0' } });
+  configureClient({ addresses: { ...ADDRESSES, dns: '0.0.0.0' } });
   await systemd.systemctl('restart', 'tribune');
   expect(await errorsOfRestart()).toEqual([]);
   expect(await property('NRestarts')).toBe('0');
@@ -114,6 +173,7 @@ test('a stop leaves the cluster, and closes the ports', async () => {
   await systemd.systemctl('stop', 'tribune');
   await eventually('the removal', async () => (await atServer('/catalog/node/client')).trim() === 'null');
   await expect(PROBES.http()).rejects.toThrow('ECONNREFUSED');
+  expect([HTTP_FILE, GRPC_FILE].filter((path) => existsSync(systemd.pathOf(path)))).toEqual([]);
 });
 
 test('the agent takes the sockets of a socket unit, and names unused ones', async () => {
@@ -127,16 +187,23 @@ test('the agent takes the sockets of a socket unit, and names unused ones', asyn
   await PROBES.grpc();
   await eventually('the instance', isHealthy);
   expect(await errorsOfRestart()).toEqual([]);
+  configureClient(WORKERS);
+  expect(await errorsOfRestart()).toEqual([]);
   expect(systemd.read('/var/log/client')).toContain(`the agent does not listen at 127.0.0.1:${unused}/tcp`);
 });
 
-test('the watchdog restarts an agent that hangs, and no other', async () => {
+test('the watchdog restarts an agent that hangs or has a worker that does, and no other', async () => {
+  configureClient(WORKERS);
+  await systemd.systemctl('reset-failed');
   systemd.write(`${UNITS}/tribune.service.d/watchdog.conf`, '[Service]\nWatchdogSec=5\n');
   await systemd.systemctl('daemon-reload');
   await systemd.systemctl('restart', 'tribune');
   await sleep(7_000);
   expect(await property('NRestarts')).toBe('0');
-  await systemd.systemctl('kill', '--signal=STOP', 'tribune');
+  await systemd.systemctl('kill', '--signal=STOP', '--kill-who=main', 'tribune');
   await eventually('the restart', async () => (await property('NRestarts')) === '1');
   await eventually('the next agent', async () => (await property('ActiveState')) === 'active');
+  await systemd.systemctl('kill', '--signal=STOP', 'tribune');
+  await systemd.systemctl('kill', '--signal=CONT', '--kill-who=main', 'tribune');
+  await eventually('the second restart', async () => (await property('NRestarts')) === '2');
 });

@@ -232,12 +232,12 @@ export class HttpServer implements Startable {
     Object.assign(server, { httpAllowHalfOpen: true });
     if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
     server.on('connection', (socket) => this.keepReserve(socket));
-    if ('path' in address && !isShared) await unlink(address.path).catch(() => undefined);
-    const bind = (target: object): Promise<unknown> =>
-      once(server.listen({ ...target, backlog: BACKLOG }), 'listening');
-    await ('path' in address
-      ? bind(address)
-      : listenDualStack(address.host, (host) => bind(inheritedSockets.listenTarget(host, address.port))));
+    const bind = async (at: HttpListener['address']): Promise<unknown> => {
+      const target = inheritedSockets.listenTarget(at);
+      if ('path' in target && !isShared) await unlink(target.path).catch(() => undefined);
+      return once(server.listen({ ...target, backlog: BACKLOG }), 'listening');
+    };
+    await ('path' in address ? bind(address) : listenDualStack(address.host, (host) => bind({ ...address, host })));
     server.on('error', (error) => this.logger.error('http server failed', { error }));
     return server;
   }

@@ -42,7 +42,7 @@ export class TcpListener implements Startable {
   async start(): Promise<void> {
     if (this.server) return;
     const server = createServer({ allowHalfOpen: true, pauseOnConnect: false }, (socket) => this.accept(socket));
-    server.listen(inheritedSockets.listenTarget(this.host, this.requestedPort));
+    server.listen(inheritedSockets.listenTarget({ host: this.host, port: this.requestedPort }));
     await once(server, 'listening');
     server.on('error', () => undefined);
     this.server = server;

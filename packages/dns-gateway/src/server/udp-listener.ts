@@ -38,13 +38,13 @@ export class UdpListener implements Startable {
 
   async start(): Promise<void> {
     if (this.socket) return;
-    const inherited = inheritedSockets.take('udp', this.host, this.requestedPort);
+    const inherited = inheritedSockets.take({ protocol: 'udp', host: this.host, port: this.requestedPort });
     const type = isIPv4(inherited?.host ?? this.host) ? 'udp4' : 'udp6';
     // Addresses are literals always; Node's own look-up would cost a turn of the event loop per response.
     const options: SocketOptions = { type, lookup: (name, _options, done) => done(null, name, 0) };
     const socket = createSocket(this.sharesPort ? { ...options, ...SHARED } : options);
     const listening = once(socket, 'listening');
-    socket.bind(inherited ? { fd: inherited.fd } : { port: this.requestedPort, address: this.host });
+    socket.bind(inherited ? { fd: inherited.fd, exclusive: true } : { port: this.requestedPort, address: this.host });
     try {
       await listening;
     } catch (thrown) {

@@ -1,5 +1,13 @@
 import type { RemoteInfo } from 'node:dgram';
-import { CAN_SHARE_PORTS, messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
+import {
+  CAN_SHARE_PORTS,
+  inheritedSockets,
+  messageOf,
+  type Clock,
+  type Logger,
+  type Startable,
+  type Timer,
+} from '@tribune/platform';
 import { localAddresses, LOOPBACK_ALIASES } from './local-addresses';
 import type { Answering } from './answering';
 import { UdpListener } from './udp-listener';
@@ -50,7 +58,8 @@ export class WildcardListener implements Startable {
   async start(): Promise<void> {
     if (this.isRunning) return;
     const { handler, sharesPort } = this.collaborators;
-    if (sharesPort && !CAN_SHARE_PORTS) return this.startWithoutCommon();
+    const inherited = inheritedSockets.find({ protocol: 'udp', host: this.host, port: this.requestedPort });
+    if (sharesPort && !CAN_SHARE_PORTS && !inherited) return this.startWithoutCommon();
     const answering: Answering = {
       handle: (packet, transport, address) => {
         this.lookWithin(LOOK_AFTER_QUERY_MS);

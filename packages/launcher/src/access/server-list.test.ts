@@ -1,4 +1,4 @@
-import { seededRandom } from '@tribune/platform';
+import { seededRandom, sleep } from '@tribune/platform';
 import type { Member } from '@tribune/model';
 import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
@@ -134,4 +134,24 @@ test("an agent that has joined only Consul's servers says so", async () => {
   await clock.elapse(5_000);
   list.stop();
   expect(logger.records).toMatchObject([{ message: expect.stringContaining('servers of this datacenter run Consul') }]);
+});
+
+test.each([
+  ['a server is known', [snapshot(member('a'))], 200],
+  ['gossip has had time to rejoin', [snapshot()], 1_000],
+  ['gossip has been away for seconds', [], 3_000],
+])('the list is settled when %s', async (_case, events, expectedMs) => {
+  const [clock, logger] = [new SimClock(), new RecordingLogger()];
+  const watch = async function* (): AsyncIterable<MembershipEvent> {
+    await sleep(clock, 200);
+    yield* events;
+  };
+  const membership = { watch } as unknown as MembershipApi;
+  const list = new ServerList('dc1', { membership, clock, random: seededRandom(1), logger });
+  const beganMs = clock.monotonicMs();
+  list.start();
+  const settledMs = list.whenSettled(1_000).then(() => clock.monotonicMs() - beganMs);
+  await clock.elapse(5_000);
+  list.stop();
+  expect(Math.abs((await settledMs) - expectedMs)).toBeLessThanOrEqual(10);
 });

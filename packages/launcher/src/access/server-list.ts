@@ -6,6 +6,7 @@ import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribu
 const RETRY_MS = 500;
 /** Joining takes less. */
 const UNKNOWN_MS = 3_000;
+const POLL_MS = 10;
 const NONE_KNOWN =
   'no server is known: give this agent the address of one (retry_join), or make it the first server (server = true, bootstrap_expect = 1)';
 const ONLY_CONSUL =
@@ -15,6 +16,7 @@ const ONLY_CONSUL =
 export class ServerList {
   /** The agent has run for longer than joining takes. */
   hasWaited = false;
+  private hasMembers = false;
   private readonly order: ServerRotation;
   /** Names of the servers that say so. */
   private readonly controlled = new Set<string>();
@@ -68,6 +70,14 @@ export class ServerList {
     void this.warnIfAlone();
   }
 
+  /** Resolves when a server is known, or when gossip knows none after `rejoinMs`. It waits only a few seconds for gossip itself. */
+  async whenSettled(rejoinMs: number): Promise<void> {
+    const { clock } = this.collaborators;
+    const endMs = clock.monotonicMs() + rejoinMs;
+    const isSettled = (): boolean => this.addresses().length > 0 || (this.hasMembers && clock.monotonicMs() >= endMs);
+    while (!isSettled() && !this.hasWaited) await sleep(clock, POLL_MS);
+  }
+
   stop(): void {
     this.stopping.abort();
   }
@@ -110,6 +120,7 @@ export class ServerList {
 
   private update(event: Exclude<MembershipEvent, { readonly kind: 'userEvent' }>): void {
     if (event.kind === 'snapshot') {
+      this.hasMembers = true;
       this.order.clear();
       this.joinedMs.clear();
       this.controlled.clear();

@@ -213,6 +213,10 @@ export class Agent {
     if (serfWan) void this.join('wan', { ...joinWan, addresses });
   }
 
+  get processes(): Composition['processes'] {
+    return this.composition.processes;
+  }
+
   listening(): Listening {
     return this.composition.listening();
   }
@@ -240,7 +244,7 @@ export class Agent {
       if (!outcome.ok) throw new Error(outcome.reason);
       const running = takenOver(this.config, next);
       this.composition.reloadSettings(running);
-      const problems = (await this.composition.reloadProcesses?.(running)) ?? [];
+      const problems = (await this.processes?.reload(running)) ?? [];
       if (problems.length > 0) throw new Error(problems.join('\n'));
       await this.watches.replace(next.watches);
       await this.announceLevel(next.keys.max_cluster_level);

@@ -18,6 +18,7 @@ import { watchedFiles } from './auto-reload';
 import { banner } from './banner';
 import { composeAgent } from './compose-agent';
 import { TenancyOffError } from '../composition/tenancy-off';
+import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
@@ -34,6 +35,8 @@ type StartedUp = (options: HeapOptions) => void;
 const LEAVE_TIMEOUT_MS = 15_000;
 /** Limit for announcing a restart. */
 const ANNOUNCE_TIMEOUT_MS = 5_000;
+/** Limit for a response of the agent's processes before a restart. */
+const PROCESSES_TIMEOUT_MS = 2_000;
 /** Limit for an orderly stop. */
 const STOP_TIMEOUT_MS = 5_000;
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
@@ -59,6 +62,8 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     return await next.untilStopped(sockets, run.hasStarted ? () => undefined : startedUp);
   } catch (error) {
     return print(process.stderr, errorText(error), 1);
+  } finally {
+    sockets.removeFiles();
   }
 }
 
@@ -144,6 +149,8 @@ class Run {
     if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
     for (const warning of [...config.warnings, ...hostWarnings()]) logger.warn(warning);
+    // Other agents should turn to another server at once, not wait for this one.
+    sockets.keep(clientSockets(config, config.pieces.here));
     const agent = new Agent(
       config,
       identity,
@@ -153,7 +160,7 @@ class Run {
     );
     const admin = this.adminServers(agent, metrics);
     if (config.keys.auto_reload_config) this.watcher = this.configWatcher(agent);
-    const watchdog = systemdWatchdog(process.env, systemClock, logger);
+    const watchdog = systemdWatchdog(process.env, systemClock, logger, agent.processes?.respond);
     const signals = followSignals({
       stop: (signal) => this.onSignal(signal, agent),
       restart: () => void this.restart(agent, sockets, markPath),
@@ -239,7 +246,12 @@ class Run {
     this.serverWithoutTenancy = undefined;
     markRestart(dataPath, systemClock.wallMs(), this.logger);
     await within(ANNOUNCE_TIMEOUT_MS, agent.announceRestart());
-    sockets.store(clientPorts(this.config), this.logger);
+    const { processes } = agent;
+    await sockets.store(
+      async (...copy) => processes && within(PROCESSES_TIMEOUT_MS, processes.copySockets(...copy)),
+      this.logger,
+    );
+    if (processes) await within(PROCESSES_TIMEOUT_MS, processes.stopAccepting());
     this.end(0);
   }
 
@@ -253,10 +265,6 @@ class Run {
     setTimeout(() => this.end(0), ANSWER_GRACE_MS);
   }
 }
-
-/** Other agents use further ports. They should turn to another server at once, not wait for this one. */
-const clientPorts = ({ http, https, grpc, grpcTls, dns }: AgentConfig): readonly number[] =>
-  [...http, ...https, ...grpc, ...grpcTls, ...dns].flatMap((address) => ('port' in address ? address.port : []));
 
 /** Whether `work` was done in time; it goes on in any case. */
 async function within(limitMs: number, work: Promise<void>): Promise<boolean> {

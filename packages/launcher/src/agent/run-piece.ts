@@ -1,7 +1,9 @@
 import type { AgentConfig } from '@tribune/config';
 import {
+  boundSockets,
   createLogger,
   endProcess,
+  inheritedSockets,
   messageOf,
   Metrics,
   systemClock,
@@ -59,6 +61,7 @@ class PieceRun {
     const { theirs } = this.channel;
     try {
       const order = await theirs.order();
+      for (const fd of order.sockets) inheritedSockets.add(fd);
       const { log } = order.config;
       const logger = createLogger({ level: log.level, format: log.json ? 'json' : 'text', module: 'agent' });
       this.config = order.config;
@@ -127,6 +130,8 @@ class PieceRun {
       },
       setToken: (...token) => this.agent?.setToken(...token),
       useIssued: (issued) => this.agent?.useIssued(issued),
+      respond: () => undefined,
+      sockets: boundSockets,
       readings: (names) => this.metrics.readOwn(names),
       logged: (...line) => this.owner?.logged(...line),
       spent: (spent) => this.owner?.spentElsewhere(spent),

@@ -1,6 +1,6 @@
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
-import type { Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
+import type { BoundSocket, Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
 import type { AgentTokenName, ControlApi, ProgramMetrics } from '@tribune/protocol';
 import type { AgentIdentity } from '../options/identity';
 
@@ -10,6 +10,8 @@ export interface WorkerAssignment {
   readonly identity: AgentIdentity;
   /** That of the agent, if servers issue it. */
   readonly issued: IssuedCertificate | undefined;
+  /** The descriptors of the open sockets that the process has got. */
+  readonly sockets: readonly number[];
 }
 
 /** Listeners whose connections are counted for each client address. */
@@ -55,6 +57,9 @@ export interface PieceCalls {
   reload(config: AgentConfig): Promise<readonly string[]>;
   setToken(name: AgentTokenName, secret: string): void;
   useIssued(issued: IssuedCertificate): void;
+  /** Returns unless the event loop hangs. */
+  respond(): void;
+  sockets(): readonly BoundSocket[];
   /** Metrics of this process. */
   readings(names?: readonly string[]): Promise<readonly MetricReading[]>;
   logged(follower: number, record: LogRecord): void;

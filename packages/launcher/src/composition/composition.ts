@@ -5,7 +5,7 @@ import type { ClientLimits } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
-import type { Clock, LogSource, Metrics, Random, Telemetry } from '@tribune/platform';
+import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName, Telemetry } from '@tribune/platform';
 import type {
   AgentApi,
   AuthorityApi,
@@ -70,8 +70,8 @@ export interface Composition {
   secret(): string;
   /** @param config what is in force from now on */
   reloadSettings(config: AgentConfig): void;
-  /** Has the processes that this one has started take over a configuration. Returns the problems that prevented it. */
-  reloadProcesses?(config: AgentConfig): Promise<readonly string[]>;
+  /** Absent unless this process has started others for its pieces. */
+  readonly processes?: PieceProcesses;
   /** Has pieces elsewhere, which other programs have started, read their files again. Returns the problems that prevented it. */
   reloadElsewhere(): Promise<readonly string[]>;
   /** Gives them a token. */
@@ -129,4 +129,15 @@ export interface Listening {
   readonly serverRpc: number;
   /** Where the first piece of this process serves the others. */
   readonly pieces: number;
+}
+
+export interface PieceProcesses {
+  /** Has them take over a configuration. Returns the problems that prevented it. */
+  reload(config: AgentConfig): Promise<readonly string[]>;
+  /** Resolves when the event loop of each has had a turn. */
+  readonly respond: () => Promise<void>;
+  /** Accepts no further connection for them, and resolves when they have those that were on their way. */
+  stopAccepting(): Promise<void>;
+  /** Gives this process descriptors of their sockets with these names, as far as that is possible. */
+  copySockets(names: readonly SocketName[], copied: (socket: BoundSocket) => void): Promise<void>;
 }

@@ -52,3 +52,18 @@ test('feeds the watchdog three times in each period, unless it is that of anothe
   await clock.elapse(30_000);
   expect(logger.records).toHaveLength(3);
 });
+
+test('does not feed the watchdog while a process of the agent does not respond', async () => {
+  const [clock, logger] = [new SimClock(), new RecordingLogger()];
+  // Each message to this socket is a warning.
+  const env = { NOTIFY_SOCKET: join(folder, 'none'), WATCHDOG_USEC: '30000000' };
+  const responses = [Promise.resolve(), new Promise<void>(() => undefined)];
+  const watchdog = systemdWatchdog(env, clock, logger, () => responses.shift()!);
+  await watchdog.start();
+  await clock.elapse(20_000);
+  await watchdog.stop();
+  expect(logger.records.map(({ message }) => message)).toEqual([
+    'systemd notification failed',
+    expect.stringContaining('does not respond'),
+  ]);
+});

@@ -1,11 +1,15 @@
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import {
   boundSockets,
   inheritedSockets,
   joinHostPort,
   messageOf,
   passedDescriptors,
+  type BoundSocket,
   type Clock,
   type Logger,
+  type SocketName,
   type Startable,
   type Timer,
 } from '@tribune/platform';
@@ -41,35 +45,55 @@ export function notifySystemd(
   }
 }
 
-/** Feeds the watchdog of a unit with `WatchdogSec`. The messages end when the event loop hangs. */
-export function systemdWatchdog(env: NodeJS.ProcessEnv, clock: Clock, logger: Logger): Startable {
+/** Feeds the watchdog of a unit with `WatchdogSec`. The messages end when the event loop hangs, or `respond` does not resolve. */
+export function systemdWatchdog(
+  env: NodeJS.ProcessEnv,
+  clock: Clock,
+  logger: Logger,
+  respond?: () => Promise<void>,
+): Startable {
   const { NOTIFY_SOCKET, WATCHDOG_USEC, WATCHDOG_PID = String(process.pid) } = env;
   const intervalMs = Number(WATCHDOG_USEC) / 1000 / PINGS_PER_PERIOD;
   let timer: Timer | undefined;
-  const ping = (): void => {
+  let isWaiting = false;
+  const ping = async (): Promise<void> => {
+    timer = clock.setTimer(intervalMs, () => void ping());
+    if (isWaiting) return logger.warn('a process of the agent does not respond, so systemd will restart the agent');
+    isWaiting = true;
+    await respond?.();
+    isWaiting = false;
     notifySystemd(NOTIFY_SOCKET, logger, 'WATCHDOG=1');
-    timer = clock.setTimer(intervalMs, ping);
   };
   return {
     async start() {
-      if (intervalMs > 0 && Number(WATCHDOG_PID) === process.pid) ping();
+      if (intervalMs > 0 && Number(WATCHDOG_PID) === process.pid) await ping();
     },
     stop: async () => timer?.cancel(),
   };
 }
+
+const shown = ({ protocol, host, port }: SocketName): string =>
+  protocol === 'unix' ? host : `${joinHostPort(host, port)}/${protocol}`;
+
+/** The hosts do not count, since DNS has a socket for each address of a wildcard. */
+const portOf = ({ protocol, host, port }: SocketName): string =>
+  protocol === 'unix' ? resolve(host) : `${port}/${protocol}`;
+
+type CopySockets = (names: readonly SocketName[], copied: (socket: BoundSocket) => void) => Promise<unknown>;
 
 /** The sockets that systemd holds while no agent runs, so that clients wait instead of being refused. */
 export class SystemdSockets {
   /** A socket unit has passed these descriptors, and keeps them. */
   private readonly ofUnit = new Set<number>();
   private readonly problems: string[] = [];
+  private names: readonly SocketName[] = [];
 
   /** Takes the sockets that systemd has passed. Those of the previous agent then end with this one, also if it fails to start. */
   constructor(private readonly env: NodeJS.ProcessEnv) {
     const fds = passedDescriptors(env);
     const names = env.LISTEN_FDNAMES?.split(':') ?? [];
     for (const [at, fd] of fds.entries()) {
-      if (!inheritedSockets.add(fd)) this.problems.push(`descriptor ${fd} is neither a TCP listener nor a UDP socket`);
+      if (!inheritedSockets.add(fd)) this.problems.push(`descriptor ${fd} is no socket that clients can reach`);
       else if (names[at] !== STORE_NAME) this.ofUnit.add(fd);
     }
     if (fds.length === 0 || !names.includes(STORE_NAME)) return;
@@ -77,21 +101,39 @@ export class SystemdSockets {
     notifySystemd(env.NOTIFY_SOCKET, logger, `FDSTOREREMOVE=1\nFDNAME=${STORE_NAME}`);
   }
 
+  /** Says which sockets a restart must keep. Nothing may listen at them yet. */
+  keep(names: readonly SocketName[]): void {
+    if (!this.env.NOTIFY_SOCKET) return;
+    this.names = names;
+    inheritedSockets.lasting = names.filter(({ protocol }) => protocol === 'unix');
+  }
+
   /** Closes the sockets that the started agent does not listen on. */
   closeUnused(logger: Logger): void {
-    for (const { fd, protocol, host, port } of inheritedSockets.closeUnused())
-      if (this.ofUnit.delete(fd))
-        this.problems.push(`the agent does not listen at ${joinHostPort(host, port)}/${protocol}`);
+    for (const socket of inheritedSockets.closeUnused())
+      if (this.ofUnit.delete(socket.fd)) this.problems.push(`the agent does not listen at ${shown(socket)}`);
     for (const reason of this.problems.splice(0)) logger.warn('a socket from systemd is not used', { reason });
   }
 
-  /** Leaves the sockets with these ports to systemd, which passes them to the next agent. */
-  store(ports: readonly number[], logger: Logger): void {
-    if (!this.env.NOTIFY_SOCKET) return;
-    const sockets = boundSockets();
-    const held = new Set(sockets.flatMap(({ fd, port }) => (this.ofUnit.has(fd) ? port : [])));
-    const fds = sockets.flatMap(({ fd, port }) => (ports.includes(port) && !held.has(port) ? fd : []));
+  /** Leaves the sockets to systemd, which passes them to the next agent. `copy` gets those that only other processes have. */
+  async store(copy: CopySockets, logger: Logger): Promise<void> {
+    if (this.names.length === 0) return;
+    const sockets = [...boundSockets()];
+    const missing = (): SocketName[] =>
+      this.names.filter((name) => !sockets.some((one) => portOf(one) === portOf(name)));
+    if (missing().length > 0) await copy(missing(), (socket) => sockets.push(socket));
+    for (const name of missing()) logger.warn('systemd cannot hold a socket', { address: shown(name) });
+    const ports = new Set(this.names.map(portOf));
+    for (const socket of sockets) if (this.ofUnit.has(socket.fd)) ports.delete(portOf(socket));
+    const fds = sockets.flatMap((socket) => (ports.has(portOf(socket)) ? socket.fd : []));
     while (fds.length > 0)
       notifySystemd(this.env.NOTIFY_SOCKET, logger, `FDSTORE=1\nFDNAME=${STORE_NAME}`, fds.splice(0, FDS_PER_MESSAGE));
+    inheritedSockets.lasting = [];
+  }
+
+  /** Removes the files of the Unix sockets that systemd does not hold. */
+  removeFiles(): void {
+    for (const socket of inheritedSockets.lasting.flatMap((name) => inheritedSockets.find(name) ?? []))
+      if (!this.ofUnit.has(socket.fd)) rmSync(socket.host, { force: true });
   }
 }

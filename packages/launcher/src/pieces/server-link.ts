@@ -14,6 +14,9 @@ import { ProxyRoute } from '../xds/proxy-route';
 import type { StatePiece } from './piece';
 import { withRecentStatus } from './recent-status';
 
+/** After a restart, gossip needs far less than this to find its former members. */
+const REJOIN_MS = 1_000;
+
 /**
  * The state on a client agent: it writes to the servers that gossip shows, and keeps copies only of what is read here. With access control,
  * the copies are of what the tokens of its clients may read, and servers answer the rest. Each process has a link of its own.
@@ -61,6 +64,9 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     async start() {
       servers.start();
       await view.start();
+      // Clients may wait at the sockets already, and would be told that there is no server.
+      if (identity.restartMs !== undefined) await servers.whenSettled(REJOIN_MS);
+      else if (input.owner) await servers.whenSettled(0);
     },
     async stop() {
       await view.stop();

@@ -3,16 +3,29 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig, PieceName } from '@tribune/config';
-import { mergedReadings, messageOf, TokenBucket, type MetricReading } from '@tribune/platform';
+import {
+  copyDescriptor,
+  inheritedSockets,
+  isSocketFor,
+  mergedReadings,
+  messageOf,
+  sharesPort,
+  TokenBucket,
+  type BoundSocket,
+  type MetricReading,
+  type SocketName,
+} from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
 import { auditFiles } from '../host/audit-files';
-import type { Composition, CompositionInput } from '../composition/composition';
+import { clientSockets } from '../host/client-sockets';
+import type { Composition, CompositionInput, PieceProcesses } from '../composition/composition';
 import { rpcRateOf } from '../options/rpc-rate';
 import { makeSocketFolder } from '../host/temporary-folder';
 import { connectPieces } from '../pieces/connect-pieces';
 import { agentCalls } from './agent-calls';
 import { LogFollowers } from './log-followers';
 import { PieceProcess } from './piece-process';
+import { closeSharedListeners } from './shared-listeners';
 import type { ConnectionCounts, ConnectionKind } from '../channel/process-calls';
 import { CountedConnections } from '../channel/shared-connections';
 
@@ -25,7 +38,7 @@ export function composeProcesses(input: CompositionInput): Composition {
   input.tokens.follow((name) => processes.setToken(name));
   return {
     ...composition,
-    reloadProcesses: (config) => processes.reload(config),
+    processes,
     close() {
       composition.close();
       processes.close();
@@ -33,7 +46,7 @@ export function composeProcesses(input: CompositionInput): Composition {
   };
 }
 
-class AgentProcesses {
+class AgentProcesses implements PieceProcesses {
   /** The configuration of this process. */
   readonly own: AgentConfig;
   private readonly folder: string;
@@ -93,6 +106,27 @@ class AgentProcesses {
     return [...new Set(problems.flatMap((some) => some ?? []))];
   }
 
+  readonly respond = async (): Promise<void> => {
+    await Promise.allSettled(this.all.flatMap(({ calls }) => calls?.respond() ?? []));
+  };
+
+  async stopAccepting(): Promise<void> {
+    closeSharedListeners();
+    await this.respond();
+  }
+
+  async copySockets(names: readonly SocketName[], copied: (socket: BoundSocket) => void): Promise<void> {
+    const wanted = new Set(names);
+    const copyFrom = async ({ pid, calls }: PieceProcess): Promise<void> => {
+      for (const socket of (await calls?.sockets()) ?? []) {
+        const name = [...wanted].find((one) => isSocketFor(socket, one));
+        const fd = name && copyDescriptor(pid!, socket.fd);
+        if (fd !== undefined && wanted.delete(name!)) copied({ ...socket, fd });
+      }
+    };
+    await Promise.allSettled(this.all.map(copyFrom));
+  }
+
   setToken(name: AgentTokenName): void {
     const secret = this.input.tokens.secretOf(name);
     for (const one of this.all) one.tell('setToken', name, secret);
@@ -131,12 +165,13 @@ class AgentProcesses {
     const process: PieceProcess = new PieceProcess(
       {
         ...{ piece: name, worker, log },
+        sockets: () => this.inheritedBy(name, worker),
         // Left by an earlier process; gRPC cannot bind to an existing socket file. Those of several processes belong to this one.
         starting: () => count === 1 && rmSync(join(this.folder, `${name}.sock`), { force: true }),
         calls: agentCalls(this.input, this.audit, {
           order: () => {
             for (const report of counted.reports()) process.tell('connections', ...report);
-            return { config: this.configOf(process), identity, issued: security.issued };
+            return { config: this.configOf(process), identity, issued: security.issued, sockets: process.sockets };
           },
           connections,
           spent: (spent) => this.charge(spent, process),
@@ -155,11 +190,20 @@ class AgentProcesses {
     return process;
   }
 
+  /**
+   * Returns the descriptors of the sockets from systemd that a process gets. Several processes get their connections from this one.
+   * Only the first of them gets a UDP socket if the others can bind their own, since a packet wakes all that read its socket.
+   */
+  private inheritedBy(piece: PieceName, { count, index }: PieceProcess['worker']): readonly number[] {
+    const names = clientSockets(this.own, [piece]).filter(({ protocol }) => count === 1 || protocol === 'udp');
+    const fds = names.flatMap((name) => inheritedSockets.claim(name)?.fd ?? []);
+    return fds.filter((fd) => index === 0 || !sharesPort(fd));
+  }
+
   /** Of an agent that was killed. Several processes cannot tell them from their own. */
   private removeLeftSockets(): void {
-    const { http, https, grpc, grpcTls } = this.own;
-    for (const address of [...http, ...https, ...grpc, ...grpcTls])
-      if ('path' in address) rmSync(address.path, { force: true });
+    for (const name of clientSockets(this.own, ['catalog-api']))
+      if (name.protocol === 'unix' && !inheritedSockets.find(name)) rmSync(name.host, { force: true });
   }
 
   /** The same for all, except for what belongs to the process. Tokens that were set by the API count, too. */

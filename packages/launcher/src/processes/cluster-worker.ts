@@ -1,9 +1,10 @@
 import type { ChildProcess, IOType } from 'node:child_process';
 import type { Cluster } from 'node:cluster';
+import { shareListeners } from './shared-listeners';
 
 export interface WorkerOptions {
   readonly serialization: 'advanced';
-  readonly stdio: (IOType | 'ipc')[];
+  readonly stdio: (IOType | 'ipc' | number)[];
   readonly execArgv: string[];
   readonly env: NodeJS.ProcessEnv;
 }
@@ -29,6 +30,7 @@ export function forkWorker(exec: string, args: string[], { env, ...options }: Wo
   // The worker repeats the errors of its process, which the caller follows.
   const worker = cluster.fork(env).on('error', () => undefined).process;
   closeUnacknowledgedConnections(worker);
+  shareListeners(worker);
   // Node omits this event if the worker dies while a connection is in transit, and would go on giving it connections of other ports.
   worker.once('close', () => worker.emit('disconnect'));
   return worker;

@@ -1,4 +1,4 @@
-import { fork, type ChildProcess, type IOType } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,7 +9,7 @@ import type { Component } from '../components/component';
 import type { AgentCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
 import { childEnvironment } from '../host/child-environment';
-import { forkWorker } from './cluster-worker';
+import { forkWorker, type WorkerOptions } from './cluster-worker';
 
 export interface PieceProcessOptions {
   readonly piece: PieceName;
@@ -19,6 +19,8 @@ export interface PieceProcessOptions {
   readonly calls: Omit<AgentCalls, 'started' | 'failed'>;
   /** Gets its log. @default standard output, directly */
   readonly log?: NodeJS.WritableStream;
+  /** Returns the descriptors of the open sockets that it gets at its start. @default none */
+  readonly sockets?: () => readonly number[];
   /** Called before each start, and after each end. */
   readonly starting?: () => void;
   readonly ended?: () => void;
@@ -35,6 +37,8 @@ export class PieceProcess implements Component {
   readonly name: string;
   readonly piece: PieceName;
   readonly worker: PieceProcessOptions['worker'];
+  /** The descriptors that the sockets from this process have in the current one. */
+  sockets: readonly number[] = [];
   private child: ChildProcess | undefined;
   private channel: ProcessChannel<PieceCalls> | undefined;
 
@@ -113,7 +117,8 @@ export class PieceProcess implements Component {
 
   private spawn(): ChildProcess {
     const { piece, worker, log } = this.options;
-    const stdio: (IOType | 'ipc')[] = ['ignore', log ? 'pipe' : 'inherit', 'inherit', 'ipc'];
+    const stdio: WorkerOptions['stdio'] = ['ignore', log ? 'pipe' : 'inherit', 'inherit', 'ipc'];
+    this.sockets = (this.options.sockets?.() ?? []).map((fd) => stdio.push(fd) - 1);
     // Plain JSON would lose what is infinite or undefined in the configuration.
     const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: childEnvironment() };
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the pieces in order.

@@ -1,6 +1,7 @@
-import { closeSync } from 'node:fs';
+import { closeSync, existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { libc } from '../child/libc';
-import { boundSocket, canonicalHost, type BoundSocket } from './bound-sockets';
+import { boundSocket, canonicalHost, openUnixListener, type BoundSocket, type SocketName } from './bound-sockets';
 
 const [F_SETFD, F_DUPFD_CLOEXEC] = [2, 1030];
 /** systemd passes its sockets from this descriptor on. */
@@ -21,41 +22,75 @@ export function passDescriptorsOn(env: NodeJS.ProcessEnv): void {
 
 const isWildcard = (host: string): boolean => host === '::' || host === '0.0.0.0';
 
+const overlaps = (a: SocketName, b: SocketName): boolean =>
+  a.protocol === b.protocol && a.port === b.port && (isWildcard(a.host) || isWildcard(b.host));
+
+type StreamAddress = { readonly host: string; readonly port: number } | { readonly path: string };
+
+/** Returns the name of the socket that accepts connections at an address. */
+export const streamName = (address: StreamAddress): SocketName =>
+  'path' in address ? { protocol: 'unix', host: address.path, port: 0 } : { protocol: 'tcp', ...address };
+
+/** Returns whether a listener for `name` can use this socket. */
+export function isSocketFor(socket: SocketName, { protocol, host, port }: SocketName): boolean {
+  if (socket.protocol !== protocol || socket.port !== port) return false;
+  if (protocol === 'unix') return resolve(socket.host) === resolve(host);
+  return isWildcard(host) ? isWildcard(socket.host) : socket.host === canonicalHost(host);
+}
+
 /** The sockets that were open when the process started, with clients waiting at them. Listeners look here before they bind. */
 class InheritedSockets {
+  /** The next process is to inherit these Unix sockets, so they are opened here: Node would remove their files. */
+  lasting: readonly SocketName[] = [];
   private readonly sockets = new Set<BoundSocket>();
   private readonly used = new Set<BoundSocket>();
 
   /** Returns false if the descriptor is no socket that a listener could use. */
   add(fd: number): boolean {
     const socket = boundSocket(fd);
-    if (socket) this.sockets.add(socket);
-    return socket !== undefined;
+    if (!socket) return false;
+    // The file of a Unix socket is gone after systemd has removed a runtime directory.
+    const isReachable = socket.protocol !== 'unix' || existsSync(socket.host);
+    if (isReachable) this.sockets.add(socket);
+    else closeSync(fd);
+    return isReachable;
+  }
+
+  find(name: SocketName): BoundSocket | undefined {
+    return [...this.sockets].find((one) => isSocketFor(one, name));
   }
 
   /**
-   * Returns the socket for an address with a descriptor of its own, so that a listener can close it and start again. If there is
-   * none, this closes the unused ones that would keep the listener from binding the address.
+   * Returns the socket for an address, which stays open as long as this process. If there is none, this closes the unused ones
+   * that would keep a listener from binding the address.
    */
-  take(protocol: BoundSocket['protocol'], host: string, port: number): BoundSocket | undefined {
-    const ofPort = [...this.sockets].filter((one) => one.protocol === protocol && one.port === port);
-    const isMeant = (one: BoundSocket): boolean =>
-      isWildcard(host) ? isWildcard(one.host) : one.host === canonicalHost(host);
-    const found = ofPort.find(isMeant);
-    if (!found) return void this.close(ofPort.filter((one) => isWildcard(host) || isWildcard(one.host)));
-    this.used.add(found);
-    return { ...found, fd: fcntl(found.fd, F_DUPFD_CLOEXEC) };
+  claim(name: SocketName): BoundSocket | undefined {
+    const found = this.find(name) ?? this.open(name);
+    if (found) this.used.add(found);
+    else this.close([...this.sockets].filter((one) => overlaps(one, name)));
+    return found;
   }
 
-  /** Returns what a TCP server must be given to listen at an address. */
-  listenTarget(host: string, port: number): { readonly fd: number } | { readonly host: string; readonly port: number } {
-    const socket = this.take('tcp', host, port);
-    return socket ? { fd: socket.fd } : { host, port };
+  /** The same with a descriptor of its own, so that a listener can close it and start again. */
+  take(name: SocketName): BoundSocket | undefined {
+    const found = this.claim(name);
+    return found && { ...found, fd: fcntl(found.fd, F_DUPFD_CLOEXEC) };
+  }
+
+  /** Returns what a server must be given to listen at an address. */
+  listenTarget(address: StreamAddress): { readonly fd: number } | StreamAddress {
+    const socket = this.take(streamName(address));
+    return socket ? { fd: socket.fd } : address;
   }
 
   /** Closes the sockets that no listener has taken, and returns them. */
   closeUnused(): readonly BoundSocket[] {
     return this.close([...this.sockets]);
+  }
+
+  private open(name: SocketName): BoundSocket | undefined {
+    const fd = this.lasting.some((one) => isSocketFor(one, name)) ? openUnixListener(name.host) : undefined;
+    return fd !== undefined && this.add(fd) ? this.find(name) : undefined;
   }
 
   private close(sockets: readonly BoundSocket[]): readonly BoundSocket[] {

@@ -23,10 +23,13 @@ export async function listenAt(
   accept: (socket: Socket) => void,
 ): Promise<PortListeners> {
   if (address.startsWith('unix:'))
-    return { port: 1, listeners: [await listen({ path: address.slice('unix:'.length) }, accept)] };
+    return {
+      port: 1,
+      listeners: [await listen(inheritedSockets.listenTarget({ path: address.slice('unix:'.length) }), accept)],
+    };
   const target = splitHostPort(address);
   // This listener does not share its port, so it fails if another agent already has it.
-  const exclusive = await listen({ ...(target && inheritedSockets.listenTarget(target.host, target.port)) }, accept);
+  const exclusive = await listen({ ...(target && inheritedSockets.listenTarget(target)) }, accept);
   const { port } = exclusive.address() as AddressInfo;
   if (count === 1 || !CAN_SHARE_PORTS) return { port, listeners: [exclusive] };
   exclusive.close();
