@@ -35,9 +35,9 @@ server:
 # An agent on each node, for applications that register services and checks. They reach the one on their node as `tribune-client`.
 client:
   enabled: false
-  # A directory on each node for the agent's data, such as /var/lib/tribune. With it, an upgrade keeps the node's registrations,
-  # sessions and stored answers. The namespace must allow hostPath volumes. If it is empty, each new pod is a new agent.
-  dataHostPath: ""
+  # true: an upgrade does not keep the node's registrations and sessions, and the pods get no access to the Kubernetes API.
+  # Whoever installs the chart then needs no permission to create a Role.
+  ephemeral: false
   config: {}
   tolerations: []
   resources:

@@ -24,7 +24,7 @@ const OVERLAYS = ['base', 'overlays/development', 'overlays/production'];
 /** Values that enable all options of the chart. */
 const ALL_VALUES = [
   'client.enabled=true',
-  'client.dataHostPath=/var/lib/tribune',
+  'client.ephemeral=true',
   'client.tolerations[0].operator=Exists',
   'configSecret=gossip',
   'dns.coredns=true',

@@ -40,8 +40,8 @@ securityContext:
 # A server may have to read a large log first.
 startupProbe:
   httpGet: { path: /healthz, port: http }
-  periodSeconds: 5
-  failureThreshold: 120
+  periodSeconds: 1
+  failureThreshold: 600
 livenessProbe:
   httpGet: { path: /healthz, port: http }
   periodSeconds: 10

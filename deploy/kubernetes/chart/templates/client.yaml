@@ -4,9 +4,14 @@
 {{- $config := dict "server" false "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
 {{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
-{{- $keepsData := .Values.client.dataHostPath }}
+{{- $keepsData := not .Values.client.ephemeral }}
 {{- if $keepsData }}
-# The hook before a pod's end reads the DaemonSet, and nothing else.
+# A pod that is replaced leaves its data directory here for a few seconds. The pods can use no other Secret.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}-handover
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -18,6 +23,7 @@ metadata:
   name: {{ $name }}
 rules:
   - { apiGroups: [apps], resources: [daemonsets], resourceNames: [{{ $name }}], verbs: [get] }
+  - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-handover], verbs: [get, patch] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -25,7 +31,7 @@ metadata:
   name: {{ $name }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
 subjects:
-  - { kind: ServiceAccount, name: {{ $name }}, namespace: {{ .Release.Namespace }} }
+  - { kind: ServiceAccount, name: {{ $name }} }
 ---
 {{- end }}
 apiVersion: v1
@@ -82,23 +88,17 @@ spec:
       {{- end }}
       {{- if $keepsData }}
       serviceAccountName: {{ $name }}
-      # Kubernetes creates the directory for root.
-      initContainers:
-        - name: own-data
-          image: {{ include "tribune.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          command: [chown, "1000:1000", /tribune/data]
-          securityContext:
-            runAsNonRoot: false
-            runAsUser: 0
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL], add: [CHOWN] }
-          volumeMounts:
-            - { name: data, mountPath: /tribune/data }
       {{- end }}
       containers:
         - name: agent
+          {{- if $keepsData }}
+          command:
+            - sh
+            - -c
+            - |
+              {{- .Files.Get "files/run-client.sh" | trim | nindent 14 }}
+            - run-client.sh
+          {{- end }}
           args:
             - agent
             - -node=$(NODE_NAME)
@@ -115,21 +115,18 @@ spec:
             - name: TEMPLATE_GENERATION
               valueFrom:
                 fieldRef: { fieldPath: "metadata.labels['pod-template-generation']" }
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - name: DAEMON_SET
+              value: {{ $name }}
+            - name: HANDOVER
+              value: |
+                {{- .Files.Get "files/handover.js" | trim | nindent 16 }}
             {{- end }}
           {{- include "tribune.container" . | nindent 10 }}
           {{- if $keepsData }}
             - { name: api, mountPath: /tribune/api, readOnly: true }
-          lifecycle:
-            preStop:
-              exec:
-                command:
-                  - node
-                  - -e
-                  - |
-                    {{- .Files.Get "files/pre-stop.js" | trim | nindent 20 }}
-                  - /tribune/api
-                  - /apis/apps/v1/namespaces/{{ .Release.Namespace }}/daemonsets/{{ $name }}
-                  - "1"
           {{- end }}
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
@@ -147,11 +144,7 @@ spec:
             sources:
               - serviceAccountToken: { path: token }
               - configMap: { name: kube-root-ca.crt }
-        - name: data
-          hostPath: { path: {{ $keepsData | quote }}, type: DirectoryOrCreate }
-        {{- else }}
-        # Applications register again when their agent is new.
+        {{- end }}
         - name: data
           emptyDir: {}
-        {{- end }}
 {{- end }}

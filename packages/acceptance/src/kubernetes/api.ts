@@ -26,9 +26,9 @@ export class KubernetesApi {
     return this.ask('PATCH', path, fields, 'application/merge-patch+json');
   }
 
-  /** At once, without waiting for what runs. */
-  delete(path: string): Promise<unknown> {
-    return this.ask('DELETE', `${path}?gracePeriodSeconds=0`);
+  /** By default it does not wait for what runs. */
+  delete(path: string, graceSeconds = 0): Promise<unknown> {
+    return this.ask('DELETE', `${path}?gracePeriodSeconds=${graceSeconds}`);
   }
 
   close(): void {

@@ -16,7 +16,7 @@ const DAY_MS = 86_400_000;
 /** Those that the chart and its services need. */
 const CONTROLLERS = [
   ...['serviceaccount', 'serviceaccount-token', 'namespace', 'endpoints', 'endpointslice', 'deployment', 'replicaset'],
-  ...['statefulset', 'job', 'garbage-collector', 'root-ca-certificate-publisher'],
+  ...['statefulset', 'daemonset', 'job', 'garbage-collector', 'root-ca-certificate-publisher'],
 ].map((name) => `${name}-controller`);
 
 /** An API server of Kubernetes with its controllers, at one place. Pods need a {@link Kubelet}. */

@@ -48,6 +48,7 @@ export class Images {
           ...Object.fromEntries([...scripts, ...names]),
           [LIBRARY]: BUNDLE,
           [NODE]: process.execPath,
+          [`${BIN}/node`]: this.script('node', NODE),
           '/consul/config': this.emptyFolder(),
           '/tribune/config': this.emptyFolder(),
         };

@@ -60,6 +60,8 @@ export class Kubelet {
   private async work(): Promise<void> {
     const labels = { 'topology.kubernetes.io/region': 'eu', 'topology.kubernetes.io/zone': 'eu-1' };
     await this.cluster.api.create('/api/v1/nodes', { metadata: { name: NODE, labels } });
+    // A new node counts as not ready, and would get no pod of a DaemonSet.
+    await this.cluster.api.change(`/api/v1/nodes/${NODE}`, { spec: { taints: null } });
     while (!this.isStopping) {
       await this.look().catch((error: unknown) => (this.problem = String(error)));
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));

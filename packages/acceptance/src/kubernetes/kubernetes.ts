@@ -4,7 +4,7 @@ import type { KubernetesApi } from './api';
 import { KubernetesCluster } from './cluster';
 import { Images } from './images';
 import { Kubelet } from './kubelet';
-import type { Secret } from './manifests';
+import type { Pod, Secret } from './manifests';
 import type { Network } from './network';
 import type { RunningPod } from './running-pod';
 
@@ -35,6 +35,16 @@ export class Kubernetes {
 
   pod(name: string): RunningPod {
     return this.kubelet.pod(name);
+  }
+
+  /** Returns the pod with this label that is ready, if there is one. */
+  async readyPod(namespace: string, label: string): Promise<RunningPod | undefined> {
+    const { items } = await this.api.get<{ readonly items: readonly Pod[] }>(
+      `/api/v1/namespaces/${namespace}/pods?labelSelector=${label}`,
+    );
+    const pods = items.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : this.pod(metadata.name)));
+    for (const pod of pods) if (await pod.isReady()) return pod;
+    return undefined;
   }
 
   /** Its values as texts. */

@@ -42,6 +42,7 @@ export interface Container {
   readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[];
   readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string; readonly subPath?: string }[];
   readonly readinessProbe?: Probe;
+  readonly lifecycle?: { readonly preStop?: Pick<Probe, 'exec'> };
   readonly securityContext?: SecurityContext;
   readonly restartPolicy?: 'Always';
 }

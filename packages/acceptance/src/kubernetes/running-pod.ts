@@ -80,11 +80,20 @@ export class RunningPod {
   /** `SIGKILL`: as in a crash. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     this.isStopping = true;
+    if (signal === 'SIGTERM') await Promise.all(this.pod.spec.containers.map((container) => this.preStop(container)));
     const all = [...this.processes.values()];
     for (const process of all) signalTo(process, signal);
     const timer = setTimeout(() => all.forEach((process) => process.kill('SIGKILL')), GRACE_MS);
     await Promise.all(all.map((process) => process.exitCode ?? process.signalCode ?? once(process, 'exit')));
     clearTimeout(timer);
+  }
+
+  /** Runs the hook of a container in its namespaces. As in Kubernetes, a failure does not keep the container from stopping. */
+  private async preStop({ name, lifecycle }: Container): Promise<void> {
+    const [process, command] = [this.processes.get(name), lifecycle?.preStop?.exec?.command];
+    if (!process || !command) return;
+    const enter = [`--target=${containerOf(process)}`, '--mount', '--net', '--pid', '--root'];
+    await once(spawn('nsenter', [...enter, ...command], { stdio: 'ignore', timeout: GRACE_MS }), 'exit');
   }
 
   /** Starts a container again as the policy says. True if it has ended well. */
@@ -158,10 +167,12 @@ const inRun = (path: string): string => path.replace(/^\/var\/run\//, '/run/');
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 
 /** `unshare` passes no signals on: its only child is the container. */
-function signalTo({ pid }: ChildProcess, signal: NodeJS.Signals): void {
+const containerOf = ({ pid }: ChildProcess): number =>
+  parseInt(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'));
+
+function signalTo(unshare: ChildProcess, signal: NodeJS.Signals): void {
   try {
-    const [child] = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ');
-    process.kill(Number(child), signal);
+    process.kill(containerOf(unshare), signal);
   } catch {
     // It has ended.
   }

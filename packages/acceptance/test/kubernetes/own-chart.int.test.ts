@@ -1,7 +1,7 @@
 import { HttpClient } from '../../src/http';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import { Network } from '../../src/kubernetes/network';
-import { OWN_CHART } from '../../src/kubernetes/own-chart';
+import { OWN_CHART, serverCertificate } from '../../src/kubernetes/own-chart';
 
 const SERVERS = ['tribune-server-0', 'tribune-server-1', 'tribune-server-2'];
 
@@ -28,4 +28,77 @@ test('three servers keep their data when all of them come back with new addresse
   };
   await kubernetes.until('the new servers', isBack);
   expect((await http().send('GET', '/v1/kv/color?raw')).text).toBe('blue');
+});
+
+describe('with client agents, TLS and ACLs, in a namespace that enforces the restricted Pod Security level', () => {
+  const TOKEN = '00000000-0000-4000-8000-000000000001';
+  const ACL = ['enabled=true', 'default_policy=deny', `tokens.initial_management=${TOKEN}`, `tokens.agent=${TOKEN}`];
+  const VALUES = [
+    ...['server.replicas=1', 'client.enabled=true', 'tls.enabled=true'],
+    ...['server', 'client'].flatMap((role) => ACL.map((value) => `${role}.config.acl.${value}`)),
+  ];
+  const SEEN = ['/session/list', '/kv/lock', '/health/checks/web', '/health/node/node1'];
+
+  /** Waits for the pod of this role that is ready, and has another address than `former`. */
+  async function addressOf(role: 'server' | 'client', former?: string): Promise<string> {
+    let address: string | undefined;
+    await kubernetes.until(`the ${role}`, async () => {
+      address = (await kubernetes.readyPod('tribune', `app.kubernetes.io/component=${role}`))?.place.advertise;
+      return address !== undefined && address !== former;
+    });
+    return address!;
+  }
+
+  async function ask(host: string, path: string, body?: object): Promise<string> {
+    const init = body && { method: 'PUT', body: JSON.stringify(body) };
+    const response = await fetch(`http://${host}:8500/v1${path}`, { ...init, headers: { 'X-Consul-Token': TOKEN } });
+    return response.ok ? response.text() : Promise.reject(new Error(await response.text()));
+  }
+
+  const upgrade = (...values: string[]): Promise<void> =>
+    kubernetes.helm('upgrade', 'tribune', { chart: OWN_CHART, values: [...VALUES, ...values] });
+
+  test('an upgrade keeps locks, instances and checks, and the deletion of a pod makes its agent leave', async () => {
+    const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+    await kubernetes.api.create('/api/v1/namespaces', { metadata: { name: 'tribune', labels } });
+    await kubernetes.addSecret('tribune', 'tribune-tls', await serverCertificate());
+    await kubernetes.helm('install', 'tribune', { chart: OWN_CHART, values: [...VALUES, 'client.ephemeral=true'] });
+    const first = await addressOf('client');
+    await upgrade();
+    let [server, client] = [await addressOf('server'), await addressOf('client', first)];
+    const Check = { TTL: '1h', Status: 'passing' };
+    await ask(client, '/agent/service/register', { Name: 'web', Address: '10.1.0.1', Check });
+    await kubernetes.until('the instance', async () =>
+      (await ask(server, '/health/service/web?passing')).includes('serfHealth'),
+    );
+    for (const [host, key] of [
+      [client, 'lock'],
+      [server, 'lock/server'],
+    ] as const) {
+      const { ID } = JSON.parse(await ask(host, '/session/create', {})) as { ID: string };
+      await ask(host, `/kv/${key}?acquire=${ID}`, {});
+    }
+    const seen = (): Promise<string[]> => Promise.all(SEEN.map((path) => ask(server, path)));
+    const before = await seen();
+
+    await upgrade('client.config.log_level=debug');
+    client = await addressOf('client', client);
+    await kubernetes.until('the new address', async () =>
+      (await ask(server, '/catalog/node/node1')).includes(`"${client}"`),
+    );
+    expect(await ask(client, '/agent/services')).toContain('10.1.0.1');
+    expect(await seen()).toEqual(before);
+    expect(await kubernetes.api.get('/api/v1/namespaces/tribune/secrets/tribune-client-handover')).not.toHaveProperty(
+      'data',
+    );
+    await upgrade('client.config.log_level=debug', 'server.config.log_level=debug');
+    server = await addressOf('server', server);
+    await kubernetes.until('the return of the client', async () => (await ask(client, '/kv/lock')) !== '');
+    expect(await seen()).toEqual(before);
+
+    const { pod } = (await kubernetes.readyPod('tribune', 'app.kubernetes.io/component=client'))!;
+    await kubernetes.api.delete(`/api/v1/namespaces/tribune/pods/${pod.metadata.name}`, 30);
+    await kubernetes.until('the leave', async () => !(await ask(server, '/session/list')).includes('node1'));
+    expect((await ask(await addressOf('client', client), '/agent/services')).trim()).toBe('{}');
+  });
 });
