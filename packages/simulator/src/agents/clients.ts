@@ -1,6 +1,7 @@
 import type * as Dgram from 'node:dgram';
 import type * as Http from 'node:http';
 import type * as Grpc from '@grpc/grpc-js';
+import { joinHostPort } from '@tribune/platform';
 import type * as Protocol from '@tribune/protocol';
 import * as dns from 'dns-packet';
 import type { SimProcess } from '../machine/process';
@@ -168,7 +169,7 @@ export class Clients {
     this.stubs.set(exited, stubs);
     if (!stubs.has(service)) {
       const { openClient } = this.own.require<typeof Protocol>(require.resolve('@tribune/protocol'));
-      stubs.set(service, openClient<Stub>(service, { address: `${address}:${ports.grpc}`, security: 'plain' }));
+      stubs.set(service, openClient<Stub>(service, { address: joinHostPort(address, ports.grpc), security: 'plain' }));
     }
     return stubs.get(service)!;
   }

@@ -25,6 +25,8 @@ export interface ClusterOptions {
   readonly isBare?: boolean;
   /** The agents use TLS among themselves, and client agents get their certificates from the servers. @default false */
   readonly hasTls?: boolean;
+  /** The agents' machines have IPv6 addresses, and no others. @default false */
+  readonly isIpv6?: boolean;
   /** Further configuration of all agents. */
   readonly settings?: object;
   /** Gets the logs of all agents, and the faults. */
@@ -46,7 +48,8 @@ export class Cluster extends Deployment<SimAgent> {
   ) {
     super(timeline);
     this.network = new Network(timeline);
-    const places = [...placesOf(options.servers ?? 3, true), ...placesOf(options.clientAgents ?? 2, false)];
+    const { servers = 3, clientAgents = 2, isIpv6 = false } = options;
+    const places = [...placesOf(servers, true, isIpv6), ...placesOf(clientAgents, false, isIpv6)];
     this.agents = places.map((_, place) => this.agentOf(places, place));
     this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
     this.clients = new Clients(this.applications);
@@ -140,10 +143,10 @@ export class Cluster extends Deployment<SimAgent> {
   }
 }
 
-const placesOf = (count: number, isServer: boolean): AgentPlace[] =>
+const placesOf = (count: number, isServer: boolean, isIpv6: boolean): AgentPlace[] =>
   Array.from({ length: count }, (_, at) => ({
     name: `${isServer ? 'server' : 'client'}-${at + 1}`,
-    address: `10.0.${isServer ? 0 : 1}.${at + 1}`,
+    address: isIpv6 ? `fd00::${isServer ? 1 : 2}:${at + 1}` : `10.0.${isServer ? 0 : 1}.${at + 1}`,
     isServer,
   }));
 

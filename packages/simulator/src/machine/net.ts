@@ -28,7 +28,7 @@ class TcpServer extends EventEmitter {
   }
 
   listen(target: Target | number | string, ...rest: unknown[]): this {
-    const { port, path, reusePort } = targetOf(target);
+    const { port, host, path, reusePort } = targetOf(target);
     const listening = rest.find((one): one is () => void => typeof one === 'function');
     const { owner, allowHalfOpen } = this;
     const { network, address } = owner.machine;
@@ -36,7 +36,7 @@ class TcpServer extends EventEmitter {
     const acceptor: Acceptor = { owner, allowHalfOpen, accept: (socket) => void this.emit('connection', socket) };
     if (listening) this.once('listening', listening);
     try {
-      const unbind = network.tcp.bind({ address, port: path ?? number }, acceptor, reusePort);
+      const unbind = network.tcp.bind({ address, host, port: path ?? number }, acceptor, reusePort);
       bindings.set(this, { address: path ?? { address, port: number, family: 'IPv4' }, unbind });
       owner.atExit(unbind);
       process.nextTick(() => this.emit('listening'));

@@ -1,3 +1,4 @@
+import { isIPv4, isIPv6 } from 'node:net';
 import { systemError } from './errors';
 import type { Machine } from './machine';
 import type { Timeline } from './timeline';
@@ -6,24 +7,27 @@ import type { Timeline } from './timeline';
 export interface Endpoint {
   readonly address: string;
   readonly port: number | string;
+  /** The address as a listener or its client has named it. Only its family counts. */
+  readonly host?: string | null | undefined;
 }
 
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** What is bound to the ports of one protocol. */
 export class Ports<T> {
-  private readonly bound = new Map<string, T>();
+  private readonly bound = new Map<string, { readonly listener: T; readonly isOnlyIpv4: boolean }>();
 
-  at({ address, port }: Endpoint): T | undefined {
-    return this.bound.get(`${address}:${port}`);
+  at({ address, port, host }: Endpoint): T | undefined {
+    const found = this.bound.get(`${address}:${port}`);
+    return found?.isOnlyIpv4 && isIPv6(host ?? '') ? undefined : found?.listener;
   }
 
   /** Returns what frees the port. Of the listeners that share one, the first gets everything. */
-  bind({ address, port }: Endpoint, listener: T, isShared = false): () => void {
+  bind({ address, port, host }: Endpoint, listener: T, isShared = false): () => void {
     const key = `${address}:${port}`;
-    if (!this.bound.has(key)) this.bound.set(key, listener);
+    if (!this.bound.has(key)) this.bound.set(key, { listener, isOnlyIpv4: isIPv4(host ?? '') });
     else if (!isShared) throw systemError('EADDRINUSE', 'listen', key);
-    return () => void (this.bound.get(key) === listener && this.bound.delete(key));
+    return () => void (this.bound.get(key)?.listener === listener && this.bound.delete(key));
   }
 }
 
@@ -39,13 +43,14 @@ export class Network {
 
   constructor(private readonly timeline: Timeline) {}
 
-  attach(machine: Machine): void {
-    this.machines.set(machine.address, machine);
+  /** A machine can be reached at further addresses, but sends only from its own. */
+  attach(machine: Machine, address = machine.address): void {
+    this.machines.set(address, machine);
   }
 
   /** The machine that `from` reaches at an address, if there is one. */
   machineAt(address: string, from: Machine): Machine | undefined {
-    return /^(127\.|localhost$|0\.0\.0\.0$)/.test(address) ? from : this.machines.get(address);
+    return /^(127\.|localhost$|0\.0\.0\.0$|::1?$)/.test(address) ? from : this.machines.get(address);
   }
 
   /** Ports are never used twice, so a late packet cannot reach a new socket. */

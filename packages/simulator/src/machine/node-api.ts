@@ -85,7 +85,9 @@ function processOf(owner: SimProcess, uptimeMs: () => number): object {
 
 function osOf({ machine }: SimProcess): object {
   const { address, name } = machine;
-  const eth0 = [{ address, family: 'IPv4', internal: false, netmask: '255.0.0.0', cidr: `${address}/8`, mac: '' }];
+  const eth0 = [
+    { address, family: `IPv${isIP(address)}`, internal: false, netmask: '255.0.0.0', cidr: `${address}/8`, mac: '' },
+  ];
   const facts = {
     ...{ hostname: name, platform: 'linux', arch: 'x64', release: '6.0.0', tmpdir: '/tmp', homedir: '/tmp' },
     ...{ totalmem: MEMORY_BYTES, freemem: MEMORY_BYTES / 2, availableParallelism: 1, cpus: [] },

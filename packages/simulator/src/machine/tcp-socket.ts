@@ -63,7 +63,7 @@ export class TcpSocket extends Duplex {
     this.connecting = true;
     const isAnswered = (): boolean =>
       !!target && machine.network.carries(machine, target) && machine.network.carries(target, machine);
-    this.persist(RETRY.synMs, RETRY.synLimitMs, isAnswered, () => this.reach(target!, port));
+    this.persist(RETRY.synMs, RETRY.synLimitMs, isAnswered, () => this.reach(target!, port, host));
     return this;
   }
 
@@ -113,9 +113,9 @@ export class TcpSocket extends Duplex {
     this.hasSentFin = true;
   }
 
-  private reach(target: Machine, port: number | string): void {
+  private reach(target: Machine, port: number | string, host: string): void {
     if (this.destroyed || !this.owner.isAlive) return;
-    const acceptor = target.network.tcp.at({ address: target.address, port }) as Acceptor | undefined;
+    const acceptor = target.network.tcp.at({ address: target.address, port, host }) as Acceptor | undefined;
     if (!acceptor?.owner.isAlive)
       return this.break(systemError('ECONNREFUSED', 'connect', `${target.address}:${port}`));
     const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen);

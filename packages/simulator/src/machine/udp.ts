@@ -14,9 +14,9 @@ export class UdpSocket extends EventEmitter {
     super();
   }
 
-  bind({ port }: { readonly port?: number } = {}): this {
+  bind({ port, address }: { readonly port?: number; readonly address?: string } = {}): this {
     try {
-      this.take(port);
+      this.take(port, address);
       process.nextTick(() => this.emit('listening'));
     } catch (error) {
       process.nextTick(() => this.emit('error', error));
@@ -39,7 +39,7 @@ export class UdpSocket extends EventEmitter {
     if (!target || !network.carries(machine, target)) return;
     const [copy, from] = [Buffer.from(packet), { ...this.address(), size: packet.length }];
     timeline.after(network.latencyMs(), () => {
-      const receiver = network.udp.at({ address: target.address, port }) as UdpSocket | undefined;
+      const receiver = network.udp.at({ address: target.address, port, host }) as UdpSocket | undefined;
       receiver?.owner.enter(() => receiver.unbind && receiver.emit('message', copy, from));
     });
   }
@@ -61,10 +61,10 @@ export class UdpSocket extends EventEmitter {
     return this;
   }
 
-  private take(wanted = 0): void {
+  private take(wanted = 0, host?: string): void {
     const { network, address } = this.owner.machine;
     this.port = wanted || network.freePort();
-    const free = network.udp.bind({ address, port: this.port }, this, this.sharesPort);
+    const free = network.udp.bind({ address, host, port: this.port }, this, this.sharesPort);
     const forget = this.owner.atExit(free);
     this.unbind = () => {
       forget();

@@ -4,7 +4,7 @@ import type { SimAgent } from '../agent';
 import { tlsFilesOf } from '../certificates';
 import type { Cluster } from '../cluster';
 import { NAMESPACE, secretOf, TOKENS } from '../settings';
-import { DAY_MS, filesOf, restartWith, type Drill } from './drill';
+import { DAY_MS, filesOf, restartWith, shipped, type Drill } from './drill';
 
 const SMALL_TLS = { servers: 1, clientAgents: 1, hasTls: true, isBare: true } as const;
 const EXPIRY = /^tribune_launcher_certificate_source_expiry_timestamp_seconds\{.*source="(\w+)".*\} (\d+)/gm;
@@ -72,6 +72,45 @@ export const certificateExpiry: Drill = {
       one.process.signal('SIGHUP');
     }
     await writesAgain(cluster, server);
+  },
+};
+
+const ALERT = /alert: (\w+)\s+expr: (\w+)\{source(!?)="(\w+)"\} - time\(\) < (\d+) \* (\d+)$/gm;
+
+/** Evaluates the shipped alerts about an agent's certificates at this time. Returns those that fire, each with its source. */
+async function alertsAt(cluster: Cluster, agent: SimAgent, wallMs: number): Promise<string[]> {
+  const metrics = await page(cluster, agent, '/metrics');
+  const firing = [...shipped('monitoring/alerts.yaml').matchAll(ALERT)].flatMap(
+    ([, alert, metric, not, named, count, unit]) =>
+      [...metrics.matchAll(new RegExp(`^${metric}\\{.*source="(\\w+)".*\\} (\\d+)`, 'gm'))]
+        .filter(([, source]) => (source === named) !== (not === '!'))
+        .filter(([, , seconds]) => Number(seconds) - wallMs / 1000 < Number(count) * Number(unit))
+        .map(([, source]) => `${alert} ${source}`),
+  );
+  return [...new Set(firing)];
+}
+
+/** A shipped alert fires before any certificate of an agent expires, and none fires while they are valid and get renewed. */
+export const certificateAlerts: Drill = {
+  cluster: SMALL_TLS,
+  async run(cluster) {
+    const { agents, applications, timeline } = cluster;
+    for (const agent of agents)
+      for (const [source, expiryMs] of Object.entries(await expiries(cluster, agent))) {
+        const [alert, noticeMs] =
+          source === 'issued'
+            ? ['TribuneCertificateNotRenewed', DAY_MS / 4]
+            : ['TribuneCertificateExpires', 7 * DAY_MS];
+        ok(
+          (await alertsAt(cluster, agent, expiryMs - noticeMs)).includes(`${alert} ${source}`),
+          `no alert for ${source} of ${agent.name}`,
+        );
+      }
+    for (let hours = 0; hours < 96; hours += 12) {
+      for (const agent of agents) deepStrictEqual(await alertsAt(cluster, agent, cluster.wallMs), []);
+      await Promise.all([...agents, applications].map(({ machine }) => machine.suspend(DAY_MS / 2)));
+      await timeline.sleep(35_000);
+    }
   },
 };
 

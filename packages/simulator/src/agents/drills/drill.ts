@@ -1,4 +1,6 @@
 import type * as Files from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { SimAgent } from '../agent';
 import type { Cluster, ClusterOptions } from '../cluster';
 
@@ -9,6 +11,9 @@ export interface Drill {
 }
 
 export const DAY_MS = 86_400_000;
+
+/** Returns the text of a file in `deploy/`. */
+export const shipped = (path: string): string => readFileSync(join(__dirname, '../../../../../deploy', path), 'utf8');
 
 /** The disk of an agent that is running. */
 export const filesOf = (agent: SimAgent): typeof Files => agent.process.require<typeof Files>('node:fs');

@@ -1,7 +1,11 @@
 import { runDrill } from '../outside-jest';
 
 // `npm run sim -- drills` also runs the others, whose promises have quick tests in their own packages.
-test.each(['invisibleRestart', 'visibleShutdown', 'storedAnswers', 'deniedAnswers', 'agedAnswers'] as const)(
-  'the drill %s passes',
-  (name) => runDrill(name, { seed: 1 }),
-);
+test.each([
+  'invisibleRestart',
+  'visibleShutdown',
+  'storedAnswers',
+  'revokedAnswers',
+  'deniedAnswers',
+  'agedAnswers',
+] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

@@ -1,5 +1,6 @@
 import { deepStrictEqual, equal, match, ok } from 'node:assert';
 import type { SimAgent } from '../agent';
+import type { Cluster } from '../cluster';
 import { DAY_MS, type Drill } from './drill';
 
 /** `advertise_addr_ipv6` only tags an IPv4 agent, whose node stays healthy. */
@@ -11,6 +12,54 @@ export const taggedAddress: Drill = {
     deepStrictEqual(await cluster.json(server, 'GET /health/state/critical'), []);
     deepStrictEqual((await cluster.clients.resolve(server, `${agent.name}.node.consul`)).addresses, [agent.address]);
     match((await cluster.ask(server, `GET /catalog/node/${agent.name}`)).text, /"lan_ipv6": ?"fd00::7"/);
+  },
+};
+
+/** Checks that an agent responds at this address by HTTP, gRPC and DNS. */
+async function expectService({ clients }: Cluster, agent: SimAgent, address: string): Promise<void> {
+  const there = Object.create(agent, { address: { value: address } }) as SimAgent;
+  equal((await clients.http(there, { path: '/catalog/nodes', token: '' })).status, 200, `HTTP fails at ${address}`);
+  const { code, text } = await clients.call(there, {
+    service: 'grpc.health.v1.Health',
+    method: 'check',
+    token: '',
+    request: {},
+  });
+  equal(code, 0, `gRPC fails at ${address}: ${text}`);
+  equal((await clients.resolve(there, `${agent.name}.node.consul`)).code, 'NOERROR', `DNS fails at ${address}`);
+  clients.disconnect(there);
+}
+
+const allPassing = (cluster: Cluster): Promise<void> =>
+  cluster.until(
+    'all nodes',
+    async () =>
+      (await cluster.json<unknown[]>(cluster.agents[0]!, 'GET /health/state/passing')).length === cluster.agents.length,
+  );
+
+/** `0.0.0.0` accepts clients of both families. */
+export const dualStack: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    await allPassing(cluster);
+    for (const [at, agent] of cluster.agents.entries()) {
+      const second = `fd00::${at + 1}`;
+      cluster.network.attach(agent.machine, second);
+      for (const address of [agent.address, second]) await expectService(cluster, agent, address);
+    }
+  },
+};
+
+/** A cluster with TLS works on machines that have only IPv6, also after the loss of a server. */
+export const onlyIpv6: Drill = {
+  cluster: { clientAgents: 1, isBare: true, hasTls: true, isIpv6: true },
+  async run(cluster) {
+    const agent = cluster.clientAgents[0]!;
+    await allPassing(cluster);
+    for (const one of cluster.agents) await expectService(cluster, one, one.address);
+    const leader = await cluster.json<string>(agent, 'GET /status/leader');
+    cluster.servers.find(({ address }) => leader === `[${address}]:8300`)!.machine.losePower();
+    await cluster.until('a write', async () => (await cluster.ask(agent, 'PUT /kv/a')).status === 200);
   },
 };
 

@@ -1,13 +1,15 @@
 import { withCluster, type ClusterOptions } from '../cluster';
-import { certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
-import { loneServer, oldGossip, taggedAddress } from './hosts';
-import { agedAnswers, deniedAnswers, storedAnswers } from './outages';
-import { invisibleRestart, visibleShutdown } from './restarts';
+import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
+import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
+import { agedAnswers, deniedAnswers, revokedAnswers, storedAnswers } from './outages';
+import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 
 /** The manual refers to the drills by these names. */
 const DRILLS = {
-  ...{ invisibleRestart, visibleShutdown, storedAnswers, deniedAnswers, agedAnswers },
-  ...{ certificateRenewal, certificateExpiry, tokenFiles, taggedAddress, loneServer, oldGossip },
+  ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
+  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers },
+  ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
+  ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
 };
 
 export type DrillName = keyof typeof DRILLS;

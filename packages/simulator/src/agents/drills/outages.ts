@@ -135,6 +135,30 @@ function expectNoSecrets(agent: SimAgent, secrets: readonly string[]): void {
   );
 }
 
+/** A token that is deleted or changed while it is not in use loses its stored answers within a minute. The others keep theirs. */
+export const revokedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1 },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const path = `/health/service/by-http?stale&ns=${NAMESPACE}`;
+    const [changed, kept] = [secretOf(23), TOKENS.application];
+    const tokenPath = (secret: string): string => `/acl/token/${accessorOf(secret)}?ns=${NAMESPACE}`;
+    await register(cluster, ['by-http'], NAMESPACE);
+    for (const secret of [DELETED, changed]) await cluster.json(server, 'PUT /acl/token', applicationToken(secret));
+    for (const token of [DELETED, changed, kept]) await cluster.insist({ path, token }, agent);
+    // The next process knows only the hashes of their secrets.
+    await agent.stop('SIGQUIT');
+    agent.start();
+    await cluster.timeline.sleep(cluster.timeline.between(1_000, 30_000));
+    await cluster.json(server, `DELETE ${tokenPath(DELETED)}`);
+    await cluster.json(server, `PUT ${tokenPath(changed)}`, { Policies: [] });
+    await cluster.timeline.sleep(45_000);
+    await blackOut(cluster, agent);
+    for (const token of [DELETED, changed]) await expectHttp(cluster, agent, token, path, 500);
+    await expectHttp(cluster, agent, kept, path, ADDRESS);
+  },
+};
+
 /** With `down_policy = "deny"`, stored answers end with `token_ttl`. */
 export const deniedAnswers: Drill = {
   cluster: { servers: 1, clientAgents: 1 },

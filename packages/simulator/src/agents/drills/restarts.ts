@@ -1,12 +1,17 @@
 import { deepStrictEqual, match, ok } from 'node:assert';
 import type * as Http from 'node:http';
-import type { SimAgent } from '../agent';
+import { dirname, join } from 'node:path';
+import { Machine } from '../../machine/machine';
+import { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
-import { APPLICATIONS_ADDRESS, NAMESPACE } from '../settings';
-import { restartWith, type Drill } from './drill';
+import { APPLICATIONS_ADDRESS, DATA_DIR, NAMESPACE, TOKENS } from '../settings';
+import { filesOf, restartWith, shipped, timed, type Drill } from './drill';
 
 const FLAKY_PORT = 8081;
 const TTL_S = 20;
+/** Code takes no virtual time. Loading it takes about the other half of the promised second. */
+const PAUSE_MS_MAX = 500;
+const DATAGRAMS = join(dirname(require.resolve('@tribune/launcher')), 'host/unix-datagram.js');
 
 /** The rows have their indexes, so even a change that is undone shows. */
 const SEEN = [
@@ -94,5 +99,115 @@ export const visibleShutdown: Drill = {
     await cluster.until('the leave', async () => !(await read('/catalog/nodes')).includes(leaving.name), 2_000);
     await cluster.until('the end of all sessions', async () => (await read('/session/list')).trim() === '[]', 75_000);
     match(await read(`/health/node/${lost.name}`), /critical/);
+  },
+};
+
+/** A client that waits where systemd would hold its connection gets no error from a restart, and waits only briefly. */
+export const shortPause: Drill = {
+  cluster: { clientAgents: 1, hasTls: true },
+  async run(cluster) {
+    const { timeline, clients } = cluster;
+    const agent = cluster.clientAgents[0]!;
+    const request = { path: '/health/service/local', token: TOKENS.application };
+    await cluster.insist(request, agent);
+    await timeline.sleep(timeline.between(1_000, 10_000));
+    const restart = agent.stop('SIGQUIT').then(async () => {
+      // The new process could listen before it has rejoined.
+      for (const server of cluster.servers) server.process.pause();
+      agent.start();
+      await timeline.sleep(timeline.between(50, 150));
+      for (const server of cluster.servers) server.process.resume();
+    });
+    const read = async (): Promise<void> => {
+      const { status, text } = await clients.http(agent, request);
+      if (status === 0) return timeline.sleep(10).then(read);
+      ok(status === 200 && text.includes(agent.address), `a read gets ${status} ${text.slice(0, 200)}`);
+    };
+    for (const endMs = timeline.nowMs + 3_000; timeline.nowMs < endMs; await timeline.sleep(50)) {
+      const [, tookMs] = await timed(cluster, read());
+      ok(tookMs <= PAUSE_MS_MAX, `a read takes ${tookMs} ms`);
+    }
+    await restart;
+  },
+};
+
+/** Lists the files below a directory of an agent's disk, each with its content. */
+function filesBelow(files: ReturnType<typeof filesOf>, directory: string): (readonly [string, Buffer])[] {
+  return files.readdirSync(directory).flatMap((name) => {
+    const path = join(directory, name);
+    return files.statSync(path).isDirectory() ? filesBelow(files, path) : [[path, files.readFileSync(path)] as const];
+  });
+}
+
+/** A client agent that returns with a copy of its files at another address, as in a new pod, changes only its node's address. */
+export const movedRestart: Drill = {
+  cluster: { servers: 1, hasTls: true },
+  async run(cluster) {
+    const { timeline, network } = cluster;
+    const [agent, witness] = cluster.clientAgents as [SimAgent, SimAgent];
+    const address = '10.0.3.1';
+    const seen = (): Promise<unknown[]> =>
+      Promise.all(
+        ['/session/list', '/kv/?recurse', '/health/state/any?ns=*'].map((path) => cluster.json(witness, `GET ${path}`)),
+      );
+    await cluster.json(agent, 'PUT /agent/check/register', { Name: 'beat', TTL: '10m', Status: 'passing' });
+    await lockAt(cluster, agent);
+    await timeline.sleep(12_000);
+    const before = await seen();
+    await agent.stop('SIGQUIT');
+    const moved = new SimAgent(new Machine(agent.name, address, timeline, network), false, {
+      ...agent.settings,
+      bind_addr: address,
+    });
+    const [from, to] = [agent, moved].map(({ machine }) =>
+      machine.spawn().require<ReturnType<typeof filesOf>>('node:fs'),
+    );
+    for (const [path, content] of filesBelow(from!, DATA_DIR)) {
+      to!.mkdirSync(dirname(path), { recursive: true });
+      to!.writeFileSync(path, content);
+    }
+    agent.machine.losePower();
+    await timeline.sleep(timeline.between(1_000, 45_000));
+    moved.files = agent.files;
+    moved.start();
+    try {
+      await timeline.sleep(15_000);
+      match((await cluster.ask(witness, `GET /catalog/node/${agent.name}`)).text, /"Address": ?"10\.0\.3\.1"/);
+      deepStrictEqual([moved.failures, await seen()], [[], before]);
+    } finally {
+      moved.machine.losePower();
+    }
+  },
+};
+
+/** The watchdog of the shipped unit gets its messages in time, also without servers, and none while the event loop hangs. */
+export const watchdog: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    const { timeline } = cluster;
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const limitMs = Number(/^WatchdogSec=(\d+)$/m.exec(shipped('systemd/tribune.service'))![1]) * 1000;
+    let fedMs = -Infinity;
+    class UnixDatagram {
+      send(message: Buffer): void {
+        if (String(message) === 'WATCHDOG=1') fedMs = timeline.nowMs;
+      }
+      close(): void {}
+    }
+    server.machine.losePower();
+    await agent.stop('SIGQUIT');
+    agent.start();
+    Object.assign(agent.process.require<NodeJS.Process>('node:process').env, {
+      NOTIFY_SOCKET: '@systemd',
+      WATCHDOG_USEC: `${limitMs * 1000}`,
+    });
+    Object.assign(agent.process.require<object>(DATAGRAMS), { UnixDatagram });
+    for (let seconds = timeline.between(60, 90); seconds > 0; seconds--) {
+      await timeline.sleep(1_000);
+      ok(timeline.nowMs - fedMs < limitMs / 2, 'a running agent does not feed the watchdog');
+    }
+    agent.process.pause();
+    await timeline.sleep(limitMs);
+    ok(timeline.nowMs - fedMs >= limitMs, 'a hung agent feeds the watchdog');
   },
 };
