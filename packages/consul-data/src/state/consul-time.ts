@@ -8,7 +8,7 @@ const EPOCH_S = 62_135_596_800n;
 export const textOrTime = (bytes: Buffer): string => (isTime(bytes) ? timeText(bytes) : bytes.toString());
 
 const isTime = (bytes: Buffer): boolean =>
-  bytes.length === TIME_BYTES && bytes[0] === 1 && bytes.readBigInt64BE(1) < 1n << 40n;
+  bytes.length === TIME_BYTES && bytes[0] === 1 && bytes.readBigUInt64BE(1) < 1n << 40n;
 
 function timeText(bytes: Buffer): string {
   const offset = bytes.readInt16BE(13);
