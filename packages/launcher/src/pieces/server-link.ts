@@ -74,7 +74,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     },
   };
   const data = { state, journal, authority, view, otherFeeds, isViewPartial: () => servers.hasAccessControl };
-  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer);
+  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer, agentCount);
   const serverCount = (): number => servers.addresses().length;
   const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(

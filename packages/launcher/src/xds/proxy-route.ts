@@ -15,11 +15,12 @@ export class ProxyRoute {
     private readonly servers: () => readonly string[],
     security: Security,
     feedServer = new FeedServer(),
+    agentCount?: () => number,
   ) {
     const isAvoided = (address: string): number => Number(address === this.avoided);
     const ordered = (): readonly string[] =>
       feedServer.first(servers()).toSorted((a, b) => isAvoided(a) - isAvoided(b));
-    this.channel = new ServersChannel({ servers: ordered, security });
+    this.channel = new ServersChannel({ servers: ordered, security, agentCount });
     feedServer.follow((_, wasLeaderless) => wasLeaderless && this.reconnect(''));
   }
 

@@ -1,4 +1,4 @@
-import { silentLogger } from '@tribune/platform';
+import { silentLogger, systemClock } from '@tribune/platform';
 import type { KvApi } from '../api/kv';
 import { kvService } from '../grpc/kv-service';
 import { GrpcServer } from '../grpc/server';
@@ -56,7 +56,7 @@ it('calls leave a server without a leader that the feed does not use, if that of
   const servers = both.map(({ port }) => `127.0.0.1:${port}`);
   const feedServer = new FeedServer();
   let nowMs = 0;
-  const clock = { monotonicMs: () => (nowMs += 5_000) };
+  const clock = { ...systemClock, monotonicMs: () => (nowMs += 5_000) };
   const client = connectPublicApi({ servers: () => servers, security: 'plain', feedServer, clock });
   const serverInUse = async () => {
     for (let i = 0; i < 10; i++) await client.kvFor(() => '').get('k');

@@ -1,11 +1,12 @@
 import { isIPv6 } from 'node:net';
-import { connectivityState, type Client } from '@grpc/grpc-js';
-import { splitHostPort, systemClock, type Clock, type Security } from '@tribune/platform';
+import { connectivityState, type ChannelOptions, type Client } from '@grpc/grpc-js';
+import { splitHostPort, systemClock, type Clock, type Security, type Timer } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import { openClient } from '../grpc/channel';
+import { DISCOVERY_SERVICE } from '../grpc/load-service';
 import type { FeedServer } from './feed-server';
 import { leaderlessPeer } from './leader-probe';
-import { CLIENT_KEEPALIVE } from './server-choice';
+import { CLIENT_KEEPALIVE, patienceAmong } from './server-choice';
 
 export interface ServersChannelOptions {
   /** `host:port` of the servers, in the order in which they are to be used. */
@@ -13,12 +14,37 @@ export interface ServersChannelOptions {
   readonly security: Security;
   /** New connections try this server first, and the open one is closed when the feed has left a server without a leader. */
   readonly feedServer?: FeedServer;
+  /** The number of agents in the datacenter. @default 0 */
+  readonly agentCount?: (() => number) | undefined;
   /** @default the system's */
   readonly clock?: Clock;
 }
 
 /** While calls are made, the connection's server is asked this often whether it has a leader. */
 const PROBE_MS = 5_000;
+/**
+ * Linux repeats a connection request after 1, 3 and 7 s, and its later pauses outlast the end of a partition by up to a minute. The
+ * call that began the attempt has failed by this time, with an error that says more.
+ */
+const CONNECT_MS = 11_000;
+
+/** A server that loses power closes no connection, so these options keep its dead connection from failing a later call. */
+const CHANNEL_OPTIONS: ChannelOptions = {
+  'grpc.keepalive_permit_without_calls': 1,
+  'grpc.client_idle_timeout_ms': 60_000,
+  // A proxy's stream changes nothing, so it is sent again if it fails before its first response.
+  'grpc.service_config': JSON.stringify({
+    methodConfig: [
+      {
+        name: [{ service: DISCOVERY_SERVICE }],
+        retryPolicy: {
+          ...{ maxAttempts: 2, retryableStatusCodes: ['UNAVAILABLE'] },
+          ...{ initialBackoff: '0.05s', maxBackoff: '0.05s', backoffMultiplier: 1 },
+        },
+      },
+    ],
+  }),
+};
 
 /** One connection for all calls. When its server goes away, gRPC connects to the next one. */
 export class ServersChannel {
@@ -45,8 +71,10 @@ export class ServersChannel {
     }
     current?.client.close();
     const { security } = this.options;
-    const client = openClient('tribune.catalog.v1.Catalog', { address: target, security, keepalive: CLIENT_KEEPALIVE });
+    const settings = { address: target, security, keepalive: CLIENT_KEEPALIVE, options: CHANNEL_OPTIONS };
+    const client = openClient('tribune.catalog.v1.Catalog', settings);
     this.current = { target, client };
+    this.limitConnecting(client);
     return client;
   }
 
@@ -58,6 +86,19 @@ export class ServersChannel {
 
   close(): void {
     this.current?.client.close();
+  }
+
+  /** Closes the client whenever it has tried to connect for too long. That fails its waiting calls, and the next call begins anew. */
+  private limitConnecting(client: Client, running?: Timer): void {
+    const { agentCount, clock = systemClock } = this.options;
+    const channel = client.getChannel();
+    const state = channel.getConnectivityState(false);
+    let limit: Timer | undefined;
+    if (state === connectivityState.CONNECTING || state === connectivityState.TRANSIENT_FAILURE)
+      limit = running ?? clock.setTimer(CONNECT_MS + patienceAmong(agentCount?.() ?? 0), () => this.reconnect());
+    else running?.cancel();
+    if (state !== connectivityState.SHUTDOWN)
+      channel.watchConnectivityState(state, Infinity, () => this.limitConnecting(client, limit));
   }
 
   private isProbeDue(): boolean {

@@ -31,6 +31,8 @@ export interface ChannelSettings {
   readonly messageBytesMax?: number;
   /** Of another client, which is used instead of a new one. Only that client closes it. */
   readonly channel?: ReturnType<Client['getChannel']>;
+  /** Further options of grpc-js. */
+  readonly options?: ChannelOptions;
 }
 
 /** Reconnects within a second (gRPC's default back-off of up to two minutes is far too slow for a control plane). */
@@ -55,6 +57,7 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
   return new Constructor(targetOf(address), credentials, {
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,
+    ...settings.options,
     ...(settings.authority !== undefined && { 'grpc.default_authority': settings.authority }),
     ...(messageBytesMax !== undefined && { 'grpc.max_receive_message_length': messageBytesMax }),
     ...(keepalive && {
