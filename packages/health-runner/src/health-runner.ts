@@ -109,9 +109,10 @@ export class HealthRunner implements AgentApi, Startable {
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
     const { adopt } = this.overrides;
+    const { viewOfToken = () => undefined } = collaborators;
     this.aliases = new AliasWatcher(this.storedName, {
       ...{ local, adopt, view, clock, random, logger, report },
-      viewOfToken: collaborators.viewOfToken ?? (() => undefined),
+      viewOfToken,
       tokenOf: (checkId) => this.syncTokens.of(local.check(checkId)!),
     });
     const reroute = (serviceId: StoredName): void => this.registry.reroute(serviceId);
@@ -136,6 +137,7 @@ export class HealthRunner implements AgentApi, Startable {
       local,
       registrar: this.registrar,
       store: this.store.tenants,
+      viewOfToken,
       state,
       view,
       clock,
@@ -266,7 +268,7 @@ export class HealthRunner implements AgentApi, Startable {
     { replaceExistingChecks, origin }: { readonly replaceExistingChecks: boolean; readonly origin?: Origin },
   ): Promise<AgentOutcome> {
     return this.asked(serviceSubject(definition.service.id), origin, () =>
-      this.formerTenants.register(definition.service.id, () =>
+      this.formerTenants.registerService(definition.service.id, () =>
         this.registrar.registerService(definition, { replaceExistingChecks, fromFile: false }),
       ),
     );

@@ -98,6 +98,12 @@ describe('the registrations of a namespace', () => {
   const create = (ID: string) =>
     agent.state.apply({ type: 'entry-set', kind: NAMESPACE, name: 'team', value: JSON.stringify({ ID }) });
   const registered = async () => (await agent.runner.services()).map(({ service }) => readable(service.id));
+  const startWith = async (ID: string, dataDir: string): Promise<void> => {
+    agent = new RunnerFixture({ dataDir });
+    await enable();
+    create(ID);
+    await agent.start();
+  };
 
   test('outlast its deletion, and end when another namespace takes its name', async () => {
     agent = await new RunnerFixture({ services: [serviceDefinitionIn(team, service({ name: 'file' }))] }).start();
@@ -115,20 +121,32 @@ describe('the registrations of a namespace', () => {
   });
 
   test.each([
+    ['first', ['team/late', 'team/web']],
+    ['second', ['team/late']],
+  ])('that no server has confirmed outlast a restart, while the ID becomes %s', async (id, expected) => {
+    const dataDir = await mkdtemp(join(tmpdir(), 'agent-'));
+    await startWith('first', dataDir);
+    await register(team, WEB);
+    jest.spyOn(agent.state, 'readFence').mockReturnValue({ kind: 'noLeader' });
+    await register(team, { name: 'late' });
+    await agent.stop();
+    await startWith(id, dataDir);
+    expect((await registered()).sort()).toEqual(expected);
+    create('third');
+    expect(await registered()).toEqual([]);
+    await agent.runner.stop();
+    await rm(dataDir, { recursive: true });
+  });
+
+  test.each([
     ['first', ['team/web']],
     ['second', []],
   ])('of an agent that was down, while the ID became %s', async (id, expected) => {
     const dataDir = await mkdtemp(join(tmpdir(), 'agent-'));
-    const startWith = async (ID: string): Promise<void> => {
-      agent = new RunnerFixture({ dataDir });
-      await enable();
-      create(ID);
-      await agent.start();
-    };
-    await startWith('first');
+    await startWith('first', dataDir);
     await register(team, WEB);
     await agent.stop();
-    await startWith(id);
+    await startWith(id, dataDir);
     expect(await registered()).toEqual(expected);
     await agent.runner.syncNow();
     expect(agent.catalogServices().map(readable)).toEqual(expected);

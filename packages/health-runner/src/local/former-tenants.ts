@@ -2,7 +2,9 @@ import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { TENANT_KINDS, tenantIdOf, type View } from '@tribune/state-store';
 import { isQualified, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
+import type { ViewOfToken } from '../checks/alias/token-views';
 import type { AgentStore } from '../persistence/agent-store';
+import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
 import type { Registrar } from './registrar';
 
@@ -12,6 +14,7 @@ export interface FormerTenantsCollaborators {
   readonly store: AgentStore['tenants'];
   readonly state: Pick<StateApi, 'readFence'>;
   readonly view: View;
+  readonly viewOfToken: ViewOfToken;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -24,13 +27,17 @@ const RETRY_MS = 1_000;
 
 /**
  * Removes what a tenant has registered by the API, once another tenant has taken its name. A deletion alone removes nothing, because
- * it can be undone. Definitions in files are those of the agent's operator, and stay.
+ * it can be undone. Definitions in files are those of the agent's operator, and stay. A service that was registered while no server
+ * confirmed its tenant can belong to either, so it is removed only if its token has been deleted.
  */
 export class FormerTenants {
   /** The IDs of the tenants with registrations, by the prefix of their names. An ID is undefined until it has been read. */
   private readonly ids = new Map<StoredName, string | undefined>();
+  /** These services were registered after the last confirmation of the IDs, and without one of their own. */
+  private readonly unconfirmed = new Set<StoredName>();
   private running = new AbortController();
   private isWatching = false;
+  private isRetrying = false;
   private hasTopics = false;
   private verifying: Promise<void> | undefined;
   private registering = 0;
@@ -44,8 +51,10 @@ export class FormerTenants {
     if (prefixes.size === 0) return;
     const stored = await this.collaborators.store.load();
     for (const prefix of [...prefixes, ...stored.keys()]) this.ids.set(prefix, stored.get(prefix)?.id);
+    for (const { unconfirmed = [] } of stored.values()) for (const id of unconfirmed) this.unconfirmed.add(id);
     this.watch();
     void this.verify();
+    void this.retryUntilConfirmed();
   }
 
   stop(): void {
@@ -55,12 +64,13 @@ export class FormerTenants {
   /** Resolves when no known registration is that of a former tenant, or the servers do not tell. Undefined if there is no wait. */
   settled(): Promise<void> | undefined {
     if (this.verifying || this.ids.size === 0 || this.collaborators.view.disconnectedMs > 0) return this.verifying;
-    return !this.hasTopics || this.changed().length > 0 ? this.verify() : undefined;
+    if (!this.hasTopics || this.changed().length > 0) void this.verify();
+    return this.verifying;
   }
 
   /** Runs a registration with this stored name, so that it counts as one of the tenant that has the name now. */
-  async register<T>(name: StoredName, work: () => Promise<T>): Promise<T> {
-    if (!isQualified(name)) return work();
+  async register<T>(name: StoredName, work: (isConfirmed: boolean) => Promise<T>): Promise<T> {
+    if (!isQualified(name)) return work(true);
     const prefix = qualifyLike(name, '');
     this.registering++;
     try {
@@ -70,11 +80,39 @@ export class FormerTenants {
         await this.collaborators.store.remove(prefix);
       }
       this.watch();
-      if (this.collaborators.view.disconnectedMs === 0) await this.verify();
-      return await work();
+      return await work(this.collaborators.view.disconnectedMs === 0 && (await this.verify()));
     } finally {
       if (--this.registering === 0) await this.forgetUnused();
     }
+  }
+
+  registerService<T>(id: StoredName, work: () => Promise<T>): Promise<T> {
+    return this.register(id, async (isConfirmed) => {
+      const prefix = qualifyLike(id, '');
+      if (this.ids.get(prefix) !== undefined && !(isConfirmed && this.isVisible(id))) {
+        this.unconfirmed.add(id);
+        void this.retryUntilConfirmed();
+        await this.save(prefix);
+      }
+      return work();
+    });
+  }
+
+  private async retryUntilConfirmed(): Promise<void> {
+    if (this.isRetrying) return;
+    const { view, clock } = this.collaborators;
+    const { signal } = this.running;
+    for (this.isRetrying = true; this.unconfirmed.size > 0 && !signal.aborted;) {
+      await sleep(clock, RETRY_MS, signal);
+      const canConfirm = view.disconnectedMs === 0 && [...this.unconfirmed].some((id) => this.isVisible(id));
+      if (canConfirm && !signal.aborted) await this.confirm();
+    }
+    this.isRetrying = false;
+  }
+
+  /** Returns whether the tenant of a name exists, and the agent may read it. */
+  private isVisible(name: StoredName): boolean {
+    return tenantIdOf(this.collaborators.view.tables, tenantOf(name)) !== undefined;
   }
 
   private watch(): void {
@@ -108,36 +146,82 @@ export class FormerTenants {
     });
   }
 
-  private verify(): Promise<void> {
-    const { clock, logger } = this.collaborators;
+  /** Returns whether the IDs were confirmed in time. */
+  private async verify(): Promise<boolean> {
     const waiting = new AbortController();
-    const done = this.replaceIds().catch((error: unknown) =>
-      logger.debug('the tenants of the registrations cannot be read', { error: messageOf(error) }),
-    );
-    const verifying = Promise.race([done, sleep(clock, CONFIRM_MS, waiting.signal)]).then(() => {
+    const outcome = Promise.race([this.confirm(), sleep(this.collaborators.clock, CONFIRM_MS, waiting.signal)]);
+    const verifying = outcome.then(() => {
       waiting.abort();
       if (this.verifying === verifying) this.verifying = undefined;
     });
-    return (this.verifying = verifying);
+    this.verifying = verifying;
+    return (await outcome) === true;
   }
 
-  /** An outdated view can show an earlier tenant, so only a current one decides. */
-  private async replaceIds(): Promise<void> {
-    const { view, state, store } = this.collaborators;
+  private async confirm(): Promise<boolean> {
+    const { view, logger } = this.collaborators;
+    try {
+      return await view.withTopics(TOPICS, () => this.replaceIds());
+    } catch (error) {
+      logger.debug('the tenants of the registrations cannot be read', { error: messageOf(error) });
+      return false;
+    }
+  }
+
+  /** An outdated view can show an earlier tenant, so only a current one decides. Returns whether there was one. */
+  private async replaceIds(): Promise<boolean> {
+    const { view, state } = this.collaborators;
     const { signal } = this.running;
-    await view.withTopics(TOPICS, async () => {
-      const fence = await state.readFence();
-      if (fence.kind !== 'confirmed') return;
-      await view.atLeast(fence.revision);
-      if (signal.aborted) return;
-      const replacements = this.changed().map(async ([prefix, id]) => {
-        const isReplaced = this.ids.get(prefix) !== undefined;
-        this.ids.set(prefix, id);
-        if (isReplaced) await this.remove(prefix);
-        await store.put(prefix, { id });
-      });
-      await Promise.all(replacements);
+    const earlier = [...this.unconfirmed];
+    const fence = await state.readFence();
+    if (fence.kind !== 'confirmed') return false;
+    await view.atLeast(fence.revision);
+    const deleted = this.changed().length > 0 ? await this.deletedTokens() : [];
+    if (signal.aborted) return false;
+    const replacements = this.changed().map(async ([prefix, id]) => {
+      const isReplaced = this.ids.get(prefix) !== undefined;
+      this.ids.set(prefix, id);
+      if (isReplaced) await this.remove(prefix, deleted);
+      await this.save(prefix);
     });
+    const confirmed = earlier.filter((id) => this.isVisible(id));
+    for (const id of confirmed) this.unconfirmed.delete(id);
+    await Promise.all(replacements);
+    await Promise.all([...new Set(confirmed.map((id) => qualifyLike(id, '')))].map((prefix) => this.save(prefix)));
+    return true;
+  }
+
+  private async save(prefix: StoredName): Promise<void> {
+    const id = this.ids.get(prefix);
+    const unconfirmed = [...this.unconfirmed].filter((service) => service.startsWith(prefix));
+    if (id !== undefined)
+      await this.collaborators.store.put(prefix, unconfirmed.length > 0 ? { id, unconfirmed } : { id });
+  }
+
+  private isUnconfirmed(record: LocalServiceRecord | LocalCheckRecord): boolean {
+    const unconfirmed: ReadonlySet<string> = this.unconfirmed;
+    const service = 'serviceId' in record ? this.collaborators.local.service(record.serviceId) : record;
+    return service !== undefined && [service.id, service.sidecarOf].some((id) => unconfirmed.has(id));
+  }
+
+  /** Returns the tokens of unconfirmed registrations that the servers no longer know. Rejects if they do not tell. */
+  private async deletedTokens(): Promise<readonly string[]> {
+    const { local } = this.collaborators;
+    const records = [...local.services(), ...local.checks()].filter((record) => this.isUnconfirmed(record));
+    const deleted: string[] = [];
+    for (const token of new Set(records.map((record) => record.token)))
+      if (token !== '' && (await this.isRefused(token))) deleted.push(token);
+    return deleted;
+  }
+
+  private isRefused(token: string): Promise<boolean> {
+    let view: ReturnType<ViewOfToken>;
+    return new Promise<boolean>((resolve, reject) => {
+      view = this.collaborators.viewOfToken(token, () => resolve(true));
+      if (!view) return resolve(false);
+      void view.start();
+      Promise.resolve(view.withTopics(TOPICS, () => false)).then(resolve, reject);
+    }).finally(() => view?.stop());
   }
 
   /** An earlier version that updates a partition drops its ID, which does not make it another one. */
@@ -148,10 +232,12 @@ export class FormerTenants {
     });
   }
 
-  private async remove(prefix: string): Promise<void> {
+  private async remove(prefix: string, deletedTokens: readonly string[]): Promise<void> {
     const { local, registrar, logger } = this.collaborators;
-    const isFormer = ({ id, fromFile }: { readonly id: string; readonly fromFile: boolean }): boolean =>
-      !fromFile && id.startsWith(prefix);
+    const isFormer = (record: LocalServiceRecord | LocalCheckRecord): boolean =>
+      !record.fromFile &&
+      record.id.startsWith(prefix) &&
+      (!this.isUnconfirmed(record) || deletedTokens.includes(record.token));
     const services = local.services().filter(isFormer);
     for (const { id } of services) logger.info('removed a service of a deleted tenant', { service: id });
     await Promise.all([
@@ -170,6 +256,7 @@ export class FormerTenants {
 
   private async forgetUnused(): Promise<void> {
     const used = this.prefixesInUse();
+    for (const id of this.unconfirmed) if (!this.collaborators.local.service(id)) this.unconfirmed.delete(id);
     const unused = [...this.ids.keys()].filter((prefix) => !used.has(prefix));
     for (const prefix of unused) this.ids.delete(prefix);
     await Promise.all(unused.map((prefix) => this.collaborators.store.remove(prefix)));

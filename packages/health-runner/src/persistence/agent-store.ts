@@ -45,6 +45,12 @@ export interface StoredResults {
   readonly results: Readonly<Record<string, StoredResult>>;
 }
 
+export interface StoredTenant {
+  readonly id: string;
+  /** These services were registered while no server confirmed the ID. */
+  readonly unconfirmed?: readonly StoredName[];
+}
+
 /**
  * Stores registrations of the API for a restart: `services/`, `checks/`, `checks/state/` and `checks/results/` in the data directory.
  * The files have the same names as a Consul agent's, and each program reads those of the other.
@@ -55,7 +61,7 @@ export interface AgentStore {
   readonly ttls: RecordStore<StoredTtl>;
   readonly results: RecordStore<StoredResults>;
   /** The directory `tenants/` has the IDs of the tenants that made the registrations, by the prefix of their names. */
-  readonly tenants: RecordStore<{ readonly id: string }>;
+  readonly tenants: RecordStore<StoredTenant>;
 }
 
 export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'putSoon' | 'remove' | 'load' | 'settled'>;

@@ -127,9 +127,8 @@ const DISASTERS = {
   }),
   'new-servers': rebuild(async (cluster, workload) => {
     await createTenants(cluster);
-    // Until an agent knows the new namespace, it takes a registration for one of the former, and removes it later.
-    await reconnection(cluster);
     for (const agent of cluster.agents) await registerLocalService(cluster, agent);
+    await reconnection(cluster);
     for (const subject of SUBJECTS)
       await cluster.until(`a new ${subject}`, async () => !!(await writeNext(workload, subject)));
   }),
