@@ -49,7 +49,8 @@ export class SimAgent implements Agent {
   }
 
   get resources(): Resources {
-    return { timers: this.process.timerCount, sockets: this.process.socketCount };
+    const { timerCount: timers, socketCount: sockets, collections } = this.process;
+    return { timers, sockets, entries: collections.count() };
   }
 
   get exited(): AbortSignal {

@@ -1,6 +1,8 @@
+import { collectGarbage } from '../machine/collections';
 import type { Agent, Deployment } from './deployment';
-import { History } from './history';
+import { History, type Resources } from './history';
 import { takeCensus } from './workloads/census';
+import { fireEvent } from './workloads/events';
 import { fetchLeaf } from './workloads/leaves';
 import { compareIndexes, greetRestart, readAny } from './workloads/reads';
 import { useRegisters } from './workloads/registers';
@@ -28,34 +30,40 @@ export async function exercise(cluster: Deployment, disturb: (workload: Workload
   for (const subject of SUBJECTS)
     if (!(await writeNext(workload, subject))) throw new Error(`cannot write the ${subject}`);
   await timeline.sleep(SETTLING_MS);
-  const before = agents.map(({ resources }) => resources);
+  const before = resourcesOf(agents);
   const applications = Promise.all(startApplications(workload));
   await disturb(workload);
   history.recoveredMs = timeline.nowMs + RECOVERY_MS;
   await timeline.sleep(AFTERMATH_MS);
   await workload.rest(RECOVERY_MS - AFTERMATH_MS);
-  await timeline.sleep(OBSERVATION_MS);
+  await Promise.all([timeline.sleep(OBSERVATION_MS), timeline.sleep(1).then(() => fireEvent(workload))]);
   for (const agent of agents) await Promise.all([takeCensus(workload, agent), fetchLeaf(workload, agent)]);
   workload.end();
   await applications;
   await revokeDnsToken(workload);
   for (const agent of agents) clients.disconnect(agent);
   await timeline.sleep(IDLE_MS);
-  agents.forEach(({ name, resources }, at) =>
-    history.resources.push({ agent: name, before: before[at]!, after: resources }),
+  resourcesOf(agents).forEach((after, at) =>
+    history.resources.push({ agent: agents[at]!.name, before: before[at]!, after }),
   );
   return history;
+}
+
+export function resourcesOf(agents: readonly Agent[]): Resources[] {
+  collectGarbage();
+  return agents.map(({ resources }) => resources);
 }
 
 /** Each agent has readers of its own, so that one that hangs does not keep them from the others. */
 function startApplications(workload: Workload): Promise<void>[] {
   return [
-    ...SUBJECTS.map((subject) => workload.repeat(4_000, () => writeNext(workload, subject))),
+    ...SUBJECTS.map((subject) => workload.repeat(5_000, () => writeNext(workload, subject))),
     ...[1, 2, 3].map((client) => useRegisters(workload, client)),
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
     rotateTokens(workload),
     useBriefTokens(workload),
     workload.repeat(1_500, () => compareIndexes(workload)),
+    workload.repeat(15_000, () => fireEvent(workload)),
     ...workload.cluster.agents.flatMap((agent) => [
       ...times(agent.isServer ? 1 : 3, () => workload.repeat(2_000, () => readAny(workload, agent))),
       ...times(agent.isServer ? 3 : 6, () => workload.repeat(2_500, () => subscribeToAny(workload, agent))),

@@ -103,7 +103,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
 };
 
 /** Runs `work` while simulated agents have the fault again. No file is changed. */
-export async function withFormerFault<T>({ edits }: FormerFault, work: () => Promise<T>): Promise<T> {
+export async function withFormerFault<T>({ edits }: Pick<FormerFault, 'edits'>, work: () => Promise<T>): Promise<T> {
   const undos = edits.map(([path, text, replacement]) =>
     editModule(resolve(PACKAGES, path), (code) => {
       if (!code.includes(text)) throw new Error(`${path} no longer contains ${text}: adapt former-faults.ts`);

@@ -2,9 +2,9 @@ import type { KvOperation } from '../checkers/kv-history';
 
 /**
  * Something that one writer keeps changing, each time to a higher version: a key's value, the address of an instance in
- * the catalog, or a configuration entry.
+ * the catalog, a configuration entry, an intention, or a prepared query.
  */
-export type Subject = 'key' | 'service' | 'entry';
+export type Subject = 'key' | 'service' | 'entry' | 'intention' | 'query';
 
 export interface Write {
   readonly subject: Subject;
@@ -88,7 +88,7 @@ export interface Tenure {
 
 /** What an agent said about the cluster in a default read. */
 export interface Census {
-  readonly kind: 'voters' | 'members' | 'servers' | 'instances' | 'passing instances';
+  readonly kind: 'voters' | 'members' | 'servers' | 'instances' | 'passing instances' | 'receivers of an event';
   readonly agent: string;
   readonly sentMs: number;
   readonly receivedMs: number;
@@ -128,6 +128,8 @@ export interface Resources {
   /** Those of a real process are unknown. */
   readonly timers?: number;
   readonly sockets: number;
+  /** The entries of its Maps, Sets and arrays, by the line that created them. Those of a real process are unknown. */
+  readonly entries?: Readonly<Record<string, number>>;
 }
 
 /** Everything that the applications of one run did and saw. The checkers know nothing else. */

@@ -2,3 +2,5 @@ export { withCluster, type Cluster, type ClusterOptions } from './cluster';
 export { DATA_DIR, NAMESPACE, TOKENS } from './settings';
 export { simulateAgents, type AgentsResult, type AgentsRun } from './simulate-agents';
 export { runDrill } from './drills';
+export { resourcesOf } from './exercise';
+export { withFormerFault } from './former-faults';

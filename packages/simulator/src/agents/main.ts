@@ -3,12 +3,14 @@ import { parseArgs } from 'node:util';
 import { DISASTER_NAMES } from './disasters';
 import { FAULT_NAMES } from './faults';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
+import { SearchJournal, type Searched } from './journal';
 import { simulateAgents, type AgentsRun } from './simulate-agents';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
 
 const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its own mix of faults
 sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
+    --journal file                   notes each seed, and skips those that it has: an interrupted search continues
     --seconds 120                    how long faults are injected
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
@@ -22,6 +24,7 @@ const OPTIONS = {
   seconds: text,
   faults: text,
   calibrate: text,
+  journal: text,
   log: { type: 'boolean' },
 } as const;
 
@@ -40,8 +43,13 @@ async function main(): Promise<void> {
   if (count > SEEDS_PER_PROCESS) return searchInBatches(first, first + count);
   const faults = values.faults?.split(',').map(faultName);
   const shared = { seconds: integer('seconds', values.seconds), faults, print: values.log ? say : undefined };
+  const journal = new SearchJournal(values.journal);
   let bad = 0;
-  for (let seed = first; seed < first + count; seed++) if (!(await passes({ seed, ...shared }))) bad++;
+  for (let seed = first; seed < first + count; seed++) {
+    const { problems } = journal.find(seed) ?? (await search({ seed, ...shared }, journal));
+    for (const problem of problems) say(`  ${problem}`);
+    if (problems.length > 0) bad++;
+  }
   say(JSON.stringify({ first, seeds: count, bad }));
   process.exitCode = bad === 0 ? 0 : 1;
 }
@@ -72,11 +80,14 @@ async function calibrate(chosen: string, first: number, count: number): Promise<
   }
 }
 
-async function passes(run: AgentsRun): Promise<boolean> {
+async function search(run: AgentsRun, journal: SearchJournal): Promise<Searched> {
+  const before = process.cpuUsage();
   const { problems, trace } = await simulateAgents(run);
+  const { user, system } = process.cpuUsage(before);
+  const searched = { seed: run.seed, problems, cpuSeconds: Math.round((user + system) / 1e6) };
+  journal.add(searched);
   say(`seed ${run.seed} ${problems.length === 0 ? 'passed' : 'FAILED'}${trace ? `, trace ${trace}` : ''}`);
-  for (const problem of problems) say(`  ${problem}`);
-  return problems.length === 0;
+  return searched;
 }
 
 function integer(what: string, given: string | undefined): number | undefined {

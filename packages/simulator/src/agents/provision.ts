@@ -5,7 +5,7 @@ const OTHER_NAMESPACE = 'other';
 
 const APPLICATION_RULES = `
   key_prefix "" { policy = "write" }
-  service_prefix "" { policy = "write" }
+  service_prefix "" { policy = "write" intentions = "write" }
   session_prefix "" { policy = "write" }
   node_prefix "" { policy = "read" }`;
 

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
-import { runInThisContext } from 'node:vm';
+import { Script } from 'node:vm';
+import { TRACK, withTracking } from './collections';
 
 /** The globals through which a module could reach real time, randomness, the network or the real process. */
 const GLOBALS = [
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
   ...['Date', 'performance', 'AbortSignal', 'Math', 'crypto', 'process', 'fetch'],
+  TRACK,
 ] as const;
 
 export interface NodeApi {
@@ -20,10 +22,11 @@ interface Module {
 }
 
 type Body = (exports: unknown, require: unknown, module: Module, filename: string, dirname: string) => void;
+type BodyWith = (globals: NodeApi['globals']) => Body;
 
 /** All processes share the compiled code of a file, but each runs it. */
 interface Source {
-  readonly bodyWith: (globals: NodeApi['globals']) => Body;
+  readonly script: Script;
   readonly require: NodeJS.Require;
   readonly resolved: Map<string, string>;
 }
@@ -40,6 +43,8 @@ export function editModule(path: string, edit: (code: string) => string): () => 
 }
 
 const codeOf = (path: string): string => edited.get(path) ?? readFileSync(path, 'utf8');
+
+const nameOf = (path: string): string => path.replace(/.*\/(node_modules|packages)\//, '');
 
 /** Of the libraries, only grpc-js has timers and sockets. The others only compute, so one copy serves all processes. */
 const isShared = (path: string): boolean =>
@@ -64,7 +69,8 @@ export class ModuleRegistry {
     const load = (name: string): unknown =>
       name === 'level' ? this.api.module(name) : this.load(resolve(source, name));
     const ownRequire = Object.assign(load, { resolve: source.require.resolve });
-    source.bodyWith(this.api.globals).call(module.exports, module.exports, ownRequire, module, path, dirname(path));
+    const bodyWith = source.script.runInThisContext() as BodyWith;
+    bodyWith(this.api.globals).call(module.exports, module.exports, ownRequire, module, path, dirname(path));
     return module;
   }
 }
@@ -77,8 +83,8 @@ function resolve({ resolved, require }: Source, name: string): string {
 function sourceOf(path: string): Source {
   if (!sources.has(path)) {
     const head = `({ ${GLOBALS.join()} }) => function (exports, require, module, __filename, __dirname) {`;
-    const bodyWith = runInThisContext(`${head}${codeOf(path)}\n}`, path) as Source['bodyWith'];
-    sources.set(path, { bodyWith, require: createRequire(path), resolved: new Map() });
+    const script = new Script(`${head}${withTracking(codeOf(path), nameOf(path))}\n}`, path);
+    sources.set(path, { script, require: createRequire(path), resolved: new Map() });
   }
   return sources.get(path)!;
 }

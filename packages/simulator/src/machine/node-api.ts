@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { constants } from 'node:os';
 import { Transform, Writable } from 'node:stream';
 import * as zlib from 'node:zlib';
+import { TRACK } from './collections';
 import { cryptoOf } from './crypto';
 import { only } from './errors';
 import { fileModulesOf } from './fs';
@@ -39,6 +40,7 @@ export function nodeApiOf(owner: SimProcess): NodeApi {
   return {
     globals: {
       ...{ ...timers, ...clocks, process: ownProcess, fetch: undefined, crypto: undefined },
+      [TRACK]: owner.collections.track,
       Math: Object.create(Math, { random: { value: owner.timeline.random.next } }),
     },
     module: (name) => (UNCHANGED.has(name) ? require(`node:${name}`) : (modules[name] ?? only(name))),

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Timer } from '@tribune/platform';
+import { Collections } from './collections';
 import type { Machine } from './machine';
 import { ModuleRegistry } from './module-registry';
 import { nodeApiOf } from './node-api';
@@ -11,6 +12,7 @@ const LINES_MAX = 200;
 export class SimProcess implements Actor {
   readonly timeline: Timeline;
   readonly signals = new EventEmitter();
+  readonly collections = new Collections();
   /** The error that nothing caught, and that therefore ended the process. */
   uncaught: { readonly error: unknown } | undefined;
   /** The last lines that it has printed. */

@@ -38,6 +38,10 @@ const voters = (nodes: string[], sentMs: number) => ({
   nodes,
 });
 const held = (timers: number) => ({ agent: 'a', before: { timers: 50, sockets: 5 }, after: { timers, sockets: 5 } });
+const kept = (place: string, count: number) => ({
+  ...held(50),
+  after: { timers: 50, sockets: 5, entries: { [place]: count } },
+});
 
 /** Version 1 is written at 10 ms and version 2 at 110 ms. A token is deleted at 60 ms. The faults are over at 100 s. */
 function findingsOf(add: (history: History) => unknown): string[] {
@@ -101,6 +105,7 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['completeRestores', 'a read of what was undone', (h) => restored(h).readings.push(reading(2, 201))],
   ['linearizableReads', 'a loss before the backup', (h) => restored(h, 111).readings.push(reading(1, 201))],
   ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(61))],
+  ['noLeaks', 'entries that pile up', (h) => h.resources.push(kept('replica/dist/base-view.js:9', 65))],
   ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],
   ['convergence', 'a lagging read after it', (h) => h.readings.push(reading(1, 100_001, stale))],
 ];
@@ -120,7 +125,11 @@ test('what the manual allows is no finding', () => {
     h.tenures.push(tenure(0, { endedMs: 101 }), tenure(101, { unlockedMs: 110 }), tenure(111));
     h.outages.push({ agent: 'b', kind: 'lost disk', fromMs: 10, toMs: 30 });
     h.censuses.push(voters(['a'], 20), voters(['b', 'a'], 100_001));
-    h.resources.push(held(60));
+    h.resources.push(
+      held(60),
+      kept('replica/dist/base-view.js:9', 64),
+      kept('raft-core/dist/core/entry-cache.js:8', 900),
+    );
   });
   expect(findings).toEqual([]);
 });

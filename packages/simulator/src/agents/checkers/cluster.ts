@@ -2,12 +2,37 @@ import type { Census, History, Outage, Resources, Tenure } from '../history';
 import { seconds, type Checker } from './findings';
 
 /** What is counted at an idle agent, and how much more of it the agent may keep than at its start. */
-const HELD = {
+interface Held {
+  readonly count: (resources: Resources) => number;
+  readonly slack: number;
+}
+
+const HELD: Record<string, Held> = {
   // An agent opens up to four connections to a server at their first use, and keeps them. One server can get those of all four others.
   sockets: { count: ({ sockets }: Resources) => sockets, slack: 16 },
   // Each connection has a timer for its keepalives. A few others belong to cached reads.
   timers: { count: ({ timers, sockets }: Resources) => (timers === undefined ? 0 : timers - sockets), slack: 10 },
 };
+
+/** One line of code may keep this many more entries than at the start. Some are created at their first use, such as gRPC's handlers. */
+const ENTRIES_SLACK = 64;
+
+/** The collections of these modules fill up to a bound of their own, which a run does not reach. */
+const BOUNDED = [
+  // These are caches, or parts of what caches hold.
+  ...['platform/dist/limits/bounded-map', 'http-api/dist/json/go-json', 'acl/dist/decisions/rule-table'],
+  ...['mesh/dist/results', 'client-limits/dist/fairness/account'],
+  // These hold the latest changes.
+  ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
+  ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
+  ...[
+    'state-store/dist/transaction/transaction',
+    'catalog-api/dist/watch/recent-changes',
+    'catalog-api/dist/watch/service-changes',
+  ],
+  // These have an entry for each route and status.
+  ...['platform/dist/metrics/', 'catalog-api/dist/http/request-metrics'],
+];
 
 /** The leader replaces the node of a lost disk, with its instances, within this time. */
 const REGISTRATION_MS = 60_000;
@@ -74,13 +99,19 @@ export const validCertificates: Checker = function* ({ leaves, recoveredMs }) {
       yield `at ${seconds(sentMs)}, the certificate at ${agent} is ${state}`;
 };
 
-/** After the workloads have ended, an agent's timers and sockets return to the level that its role had before. */
+/** After the workloads have ended, an agent's timers, sockets and memory return to the level that its role had before. */
 export const noLeaks: Checker = function* ({ resources, servers }) {
-  for (const { agent, after } of resources)
-    for (const [kind, { count, slack }] of Object.entries(HELD)) {
-      // Any server can have become the leader.
-      const alike = resources.filter((one) => servers.includes(one.agent) === servers.includes(agent));
+  for (const { agent, after } of resources) {
+    // Any server can have become the leader.
+    const alike = resources.filter((one) => servers.includes(one.agent) === servers.includes(agent));
+    for (const [kind, { count, slack }] of [...Object.entries(HELD), ...unboundedIn(after)]) {
       const surplus = count(after) - Math.max(...alike.map(({ before }) => count(before)));
       if (surplus > slack) yield `${agent} has ${surplus} more ${kind} than at its start`;
     }
+  }
 };
+
+const unboundedIn = ({ entries = {} }: Resources): (readonly [string, Held])[] =>
+  Object.keys(entries)
+    .filter((place) => !BOUNDED.some((module) => place.startsWith(module)))
+    .map((place) => [`entries of ${place}`, { count: (one) => one.entries?.[place] ?? 0, slack: ENTRIES_SLACK }]);

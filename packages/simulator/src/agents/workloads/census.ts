@@ -9,11 +9,13 @@ interface Question {
   nodesIn(body: never, agents: readonly Agent[]): readonly string[];
 }
 
+type Kind = Exclude<Census['kind'], 'receivers of an event'>;
+
 const ALIVE = 1;
 
 const instanceNodes = (rows: { Node: { Node: string } }[]): string[] => rows.map(({ Node }) => Node.Node);
 
-const QUESTIONS: Record<Census['kind'], Question> = {
+const QUESTIONS: Record<Kind, Question> = {
   voters: {
     ...{ path: '/operator/raft/configuration', token: TOKENS.operator },
     // A server with a new disk is not the voter that had its name and address.
@@ -32,7 +34,7 @@ const QUESTIONS: Record<Census['kind'], Question> = {
   'passing instances': { path: `/health/service/${LOCAL_SERVICE}?passing`, nodesIn: instanceNodes },
 };
 
-export async function count(workload: Workload, agent: Agent, kind: Census['kind']): Promise<void> {
+export async function count(workload: Workload, agent: Agent, kind: Kind): Promise<void> {
   const { path, token, nodesIn } = QUESTIONS[kind];
   const sentMs = workload.nowMs;
   const { status, text } = await workload.http(agent, { path, token });
@@ -42,5 +44,5 @@ export async function count(workload: Workload, agent: Agent, kind: Census['kind
 
 /** Asks an agent for the voters, the members, and the instances of the servers and of the agents' service. */
 export async function takeCensus(workload: Workload, agent: Agent): Promise<void> {
-  for (const kind of Object.keys(QUESTIONS) as Census['kind'][]) await count(workload, agent, kind);
+  for (const kind of Object.keys(QUESTIONS) as Kind[]) await count(workload, agent, kind);
 }

@@ -2,7 +2,7 @@ import type { Agent } from '../deployment';
 import type { Call } from '../clients';
 import type { Outcome, Subject } from '../history';
 import { TOKENS } from '../settings';
-import { CATALOG, DNS_NAME, KEY, KV, outcomeOfCall, outcomeOfHttp, versionIn } from './subjects';
+import { CATALOG, DNS_NAME, INTENTION, KEY, KV, outcomeOfCall, outcomeOfHttp, versionIn } from './subjects';
 import type { Workload } from './workload';
 
 interface Read {
@@ -22,6 +22,8 @@ export const HTTP_PATHS: readonly (readonly [Subject, string])[] = [
   ['service', '/catalog/service/web?ns=shop'],
   ['service', '/catalog/node-services/external?ns=shop'],
   ['entry', '/config/service-defaults/billing?ns=shop'],
+  ['intention', '/config/service-intentions/billing?ns=shop'],
+  ['intention', '/connect/intentions/match?by=destination&name=shop/billing&ns=shop'],
 ];
 
 const httpRead = (subject: Subject, path: string, body?: object): Read => ({
@@ -43,13 +45,15 @@ const grpcReads = (subject: Subject, service: Call['service'], method: string, f
     },
   }));
 
-const DNS_READ: Read = {
-  ...{ subject: 'service', via: 'DNS', isLinearizable: false, token: TOKENS.dns },
+const dnsRead = (name: string): Read => ({
+  ...{ subject: 'service', via: `DNS ${name}`, isLinearizable: false, token: TOKENS.dns },
   async send({ clients }, agent) {
-    const { code, addresses } = await clients.resolve(agent, DNS_NAME);
+    const { code, addresses } = await clients.resolve(agent, name);
     return { outcome: code === 'NOERROR' || code === 'NXDOMAIN' ? versionIn(addresses.join()) : 'failed', text: code };
   },
-};
+});
+
+const DNS_READ = dnsRead(DNS_NAME);
 
 /** It names no namespace, so that of its token applies. */
 const READ_BY_TOKEN = httpRead('key', `/kv/${KEY}`);
@@ -62,7 +66,12 @@ const READS: readonly Read[] = [
   ...grpcReads('key', KV, 'Get', { key: KEY }),
   ...grpcReads('key', KV, 'List', { prefix: 'config/' }),
   ...grpcReads('service', CATALOG, 'Instances', { service: 'web' }),
-  ...[DNS_READ, DNS_READ, DNS_READ, DNS_READ],
+  ...[DNS_READ, DNS_READ, DNS_READ, DNS_READ, dnsRead('web.query.consul')],
+  // As in Consul, this response has no index, so it is no blocking query.
+  httpRead('intention', `${INTENTION}&ns=shop`),
+  httpRead('service', '/query/web/execute'),
+  httpRead('service', '/query/web/execute?stale'),
+  { ...httpRead('query', '/query'), token: TOKENS.operator },
 ];
 
 async function perform(workload: Workload, agent: Agent, read: Read): Promise<void> {
@@ -91,9 +100,16 @@ export const readByDns = (workload: Workload, agent: Agent): Promise<void> => pe
 /** Their rows never change, but their indexes are those of whole tables. */
 const CONSTANT_PATHS = ['/kv/missing', '/health/service/missing', '/catalog/node/missing', '/health/node/external'];
 
-/** Reads the same constant rows at one agent after another, so that their indexes can be compared. */
+/** These show no version. Their indexes, refusals and failures are checked. */
+const LIST_PATHS = [
+  ...['/catalog/services', '/catalog/nodes', '/health/state/any', '/health/services', '/coordinate/nodes'],
+  ...['/kv/?keys', '/session/list', '/lease/list', '/config/service-defaults', '/discovery-chain/web'],
+  ...['/connect/intentions', '/connect/ca/roots', '/events?limit=5', '/search?q=web'],
+];
+
+/** Sends the same read to one agent after another, so that their indexes can be compared. */
 export async function compareIndexes(workload: Workload): Promise<void> {
-  const path = workload.timeline.pick(CONSTANT_PATHS);
+  const path = workload.timeline.pick(workload.timeline.pick([CONSTANT_PATHS, LIST_PATHS]));
   for (let count = 0; count < 3; count++) await workload.http(workload.anyAgent(), { path });
 }
 

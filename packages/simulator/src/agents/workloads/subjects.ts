@@ -9,6 +9,8 @@ export const KV = 'tribune.kv.v1.KV';
 export const CATALOG = 'tribune.catalog.v1.Catalog';
 export const DNS_NAME = `web.service.${NAMESPACE}.ns.consul`;
 
+export const INTENTION = `/connect/intentions/exact?source=${NAMESPACE}/web&destination=${NAMESPACE}/billing`;
+
 const GRPC_DENIALS = new Set([7, 16]);
 
 /** Each version is written as an address, so that it can be recognized in the responses of every interface. */
@@ -48,6 +50,38 @@ const putByGrpc: Writer = async ({ clients }, agent, text) => {
   return (await clients.call(agent, { service: KV, method: 'Put', token: TOKENS.application, request })).code === 0;
 };
 
+/** Plans a directory at one agent, and applies that plan at another. */
+const apply =
+  (name: string, directoryOf: (text: string) => object, token: string = TOKENS.application): Writer =>
+  async (workload, agent, text) => {
+    const body = directoryOf(text);
+    const plan = await workload.http(workload.anyAgent(), { method: 'POST', path: `/plan/${name}`, body, token });
+    if (plan.status !== 200) return false;
+    const { ID } = JSON.parse(plan.text) as { ID: string };
+    return put(`/apply/${name}?plan=${ID}`, () => body, token)(workload, agent, text);
+  };
+
+/** Writes the key, changes only its flags, and undoes that change. An undo that went back too far would bring an earlier version. */
+const putAndUndo: Writer = async (workload, agent, text) => {
+  for (const flags of [0, 1])
+    if (!(await put(`/kv/${KEY}?flags=${flags}`, () => text)(workload, agent, text))) return false;
+  const read = await workload.http(agent, { path: `/kv/${KEY}` });
+  const [row] =
+    read.status === 200 ? (JSON.parse(read.text) as { Value: string; Flags: number; ModifyIndex: number }[]) : [];
+  if (row?.Value !== btoa(text) || row.Flags !== 1) return false;
+  return put(`/kv/${KEY}?undo=${row.ModifyIndex}`, () => '')(workload, workload.anyAgent(), text);
+};
+
+const defaults = (version: string): object => ({ Kind: 'service-defaults', Name: 'billing', Meta: { version } });
+
+/** The first query finds the service, and the second carries the version. */
+const queries = (version: string): object => ({
+  Queries: [
+    { Name: 'web', Service: { Service: 'web', Namespace: NAMESPACE } },
+    { Name: 'tagged', Service: { Service: 'billing', Tags: [version] } },
+  ],
+});
+
 const registration = (Address: string): object => ({
   ...{ Node: 'external', Address: '10.0.8.1' },
   Service: { Service: 'web', Namespace: NAMESPACE, Address, Port: 80, Connect: { Native: true } },
@@ -58,9 +92,13 @@ const WRITERS: Record<Subject, readonly Writer[]> = {
     put(`/kv/${KEY}`, (text) => text),
     put('/txn', (text) => [{ KV: { Verb: 'set', Key: KEY, Value: btoa(text) } }]),
     putByGrpc,
+    apply('keys', (text) => ({ Keys: [{ Key: KEY, Value: btoa(text) }] })),
+    putAndUndo,
   ],
   service: [put('/catalog/register', registration, TOKENS.operator)],
-  entry: [put('/config', (version) => ({ Kind: 'service-defaults', Name: 'billing', Meta: { version } }))],
+  entry: [put('/config', defaults), apply('entries', (text) => ({ ConfigEntries: [defaults(text)] }))],
+  intention: [put(INTENTION, (Description) => ({ Action: 'allow', Description }))],
+  query: [apply('queries', queries, TOKENS.operator)],
 };
 
 export const SUBJECTS = Object.keys(WRITERS) as readonly Subject[];
