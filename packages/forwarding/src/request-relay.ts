@@ -1,5 +1,5 @@
 import type { Agent, IncomingMessage, ServerResponse } from 'node:http';
-import { messageOf } from '@tribune/platform';
+import { every, foregroundClock, messageOf, type Timer } from '@tribune/platform';
 import { announcesBody, endBody, headerText, headerValue, inviteBody } from '@tribune/platform/http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
@@ -102,8 +102,8 @@ export class RequestRelay {
   /** The agent notices silent servers long before a request to them has timed out. */
   private giveCopyOnceAway(relayed: RelayedRequest, copy: OutageCopy): void {
     if (relayed.response.closed) return;
-    const timer = setInterval(() => copy.isPreferred() && this.giveCopy(relayed), OUTAGE_CHECK_MS);
-    relayed.response.once('close', () => clearInterval(timer));
+    const timer = every(foregroundClock, OUTAGE_CHECK_MS, () => copy.isPreferred() && this.giveCopy(relayed));
+    relayed.response.once('close', () => timer.cancel());
   }
 
   /** False if there is none. */
@@ -224,16 +224,16 @@ export class RequestRelay {
     this.writeHead(response, answer, passedOn(answer.rawHeaders));
     // What streams sends its headers first.
     if (answer.headers['content-length'] === undefined) response.flushHeaders();
-    let stalled: NodeJS.Timeout | undefined;
-    answer.on('pause', () => (stalled ??= setTimeout(() => response.destroy(), this.options.stalledMs)));
+    let stalled: Timer | undefined;
+    answer.on('pause', () => (stalled ??= foregroundClock.setTimer(this.options.stalledMs, () => response.destroy())));
     answer.on('resume', () => {
-      clearTimeout(stalled);
+      stalled?.cancel();
       stalled = undefined;
     });
     // Not `pipeline`, which costs a tenth of a small read.
     answer.pipe(response);
     answer.once('close', () => {
-      clearTimeout(stalled);
+      stalled?.cancel();
       if (!answer.complete) response.destroy();
     });
     answer.on('error', () => undefined);

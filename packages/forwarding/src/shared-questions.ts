@@ -1,5 +1,5 @@
 import type { Agent, IncomingMessage } from 'node:http';
-import { readLimited } from '@tribune/platform';
+import { readLimited, systemClock } from '@tribune/platform';
 import type { HttpError } from '@tribune/platform/http-error';
 import { askServer, type Question } from './ask-server';
 import type { KeptAnswer } from './outage-copy';
@@ -41,7 +41,7 @@ export class SharedQuestions {
 
   /** Questions with the same key have the same answer. The result ends the wait, and with the last one the question. */
   join(key: string, question: Question, waiter: Waiter): () => void {
-    const sinceMs = performance.now();
+    const sinceMs = systemClock.monotonicMs();
     const shared = this.byKey.get(key) ?? this.ask(key, question);
     const place: Place = { waiter, sinceMs, shared };
     shared.places.add(place);
@@ -54,7 +54,7 @@ export class SharedQuestions {
   }
 
   private ask(key: string, question: Question): Shared {
-    const shared: Shared = { places: new Set(), sentMs: performance.now(), cancel: () => undefined };
+    const shared: Shared = { places: new Set(), sentMs: systemClock.monotonicMs(), cancel: () => undefined };
     this.byKey.set(key, shared);
     const tell = (places: readonly Place[], each: (waiter: Waiter) => void): void => {
       this.forget(key, shared);
@@ -97,7 +97,7 @@ export class SharedQuestions {
 }
 
 const mayMissWrites = ({ sinceMs }: Place, { sentMs }: Shared): boolean =>
-  sinceMs > sentMs && performance.now() - sinceMs < ON_ITS_WAY_MS;
+  sinceMs > sentMs && systemClock.monotonicMs() - sinceMs < ON_ITS_WAY_MS;
 
 /** Undefined if it is too long, or if its end is missing. */
 export const bodyOf = (answer: IncomingMessage, bytesMax: number): Promise<Buffer | undefined> =>

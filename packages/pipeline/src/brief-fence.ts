@@ -1,3 +1,4 @@
+import { systemClock } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 
@@ -23,13 +24,13 @@ export class BriefFence {
   private limit(attempt: Promise<unknown>): Promise<void> {
     return new Promise((resolve) => {
       let isOverdue = false;
-      const timer = setTimeout(() => {
+      const timer = systemClock.setTimer(WAIT_MS, () => {
         isOverdue = true;
         this.overdue++;
         resolve();
-      }, WAIT_MS).unref();
+      });
       const end = (): void => {
-        clearTimeout(timer);
+        timer.cancel();
         if (isOverdue) this.overdue--;
         resolve();
       };

@@ -1,4 +1,4 @@
-import type { Clock } from '@tribune/platform';
+import { systemClock, type Clock } from '@tribune/platform';
 import type { LeaderStatus, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { Freshness } from './read';
@@ -50,9 +50,9 @@ export class SharedStatus {
   private limit(status: Promise<Contact>): Promise<Contact> {
     const sinceMs = this.clock.monotonicMs();
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => resolve(this.silence((this.overdueSinceMs = sinceMs))), WAIT_MS).unref();
+      const timer = systemClock.setTimer(WAIT_MS, () => resolve(this.silence((this.overdueSinceMs = sinceMs))));
       const end = (): void => {
-        clearTimeout(timer);
+        timer.cancel();
         this.limited = this.overdueSinceMs = undefined;
       };
       status.then(end, end);

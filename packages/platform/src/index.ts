@@ -3,7 +3,16 @@
  * `assert`, `BoundedMap`, `CodedError` and `seededRandom` from here.
  * @packageDocumentation
  */
-export { sleep, systemClock, untilBeat, type Clock, type Timer } from './clock/clock';
+export {
+  every,
+  foregroundClock,
+  sleep,
+  systemClock,
+  timeoutSignal,
+  untilBeat,
+  type Clock,
+  type Timer,
+} from './clock/clock';
 export { Stopwatch } from './clock/stopwatch';
 export { timeLimit, withTimeLimit } from './clock/time-limit';
 export { firstEvent } from './event-loop/first-event';

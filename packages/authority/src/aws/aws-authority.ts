@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { certificatesIn } from '@tribune/platform';
+import { certificatesIn, systemClock } from '@tribune/platform';
 import { environmentOf } from '@tribune/platform/aws';
 import { newAuthorityKey, pathLengthOf, requestFor } from '@tribune/platform/x509';
 import {
@@ -49,7 +49,7 @@ export async function awsAuthority(config: Config, names: RootNames): Promise<Re
   const pathLength = described.Type === 'ROOT' ? Math.min(3, pathLengthOf(chain[0]!) - 1) : 0;
   const template = `SubordinateCACertificate_PathLen${pathLength}`;
   const untilMs = Date.parse(new X509Certificate(chain[0]!).validTo);
-  const ttlMs = Math.min(settings.intermediateTtlMs, untilMs - Date.now() - DAY_MS);
+  const ttlMs = Math.min(settings.intermediateTtlMs, untilMs - systemClock.wallMs() - DAY_MS);
   const certificate = await sign(pca, { csr, template, ttlMs, described });
   return { privateKey, certificate: [certificate, ...chain.slice(0, -1)].join(''), root };
 }

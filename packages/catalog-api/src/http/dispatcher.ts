@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { passedBy } from '@tribune/forwarding';
 import { Forward, Waiting, type Pipeline } from '@tribune/pipeline';
-import type { Logger } from '@tribune/platform';
+import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
 import type { TenancySwitch } from '@tribune/replica';
@@ -162,7 +162,7 @@ export class Dispatcher {
       endpoint,
       layout,
       isBlocking: query.has('index'),
-      startedMs: performance.now(),
+      startedMs: systemClock.monotonicMs(),
       end: audit?.begin(auditedRequest(request, path, query), caller),
     };
     if (!given) return this.responses.answer(exchange, text(500, ''));

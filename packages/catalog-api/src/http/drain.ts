@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { systemClock } from '@tribune/platform';
 import { announcesBody } from '@tribune/platform/http';
 
 /** After an early answer, the rest of the body is read and dropped up to this size. */
@@ -24,14 +25,13 @@ export function dropUnreadBody(request: IncomingMessage, response: ServerRespons
 function drain(request: IncomingMessage, response: ServerResponse): void {
   let left = DRAIN_BYTES_MAX;
   const { socket } = request;
-  const timer = setTimeout(() => socket.destroy(), DRAIN_MS);
-  timer.unref();
+  const timer = systemClock.setTimer(DRAIN_MS, () => socket.destroy());
   request.on('data', (chunk: Buffer) => {
     left -= chunk.length;
     if (left < 0) request.pause();
   });
   request.on('error', () => undefined);
-  const finish = (): void => clearTimeout(timer);
+  const finish = (): void => timer.cancel();
   request.on('end', finish);
   request.on('close', finish);
   response.on('error', () => undefined);
@@ -46,8 +46,7 @@ function drain(request: IncomingMessage, response: ServerResponse): void {
 function closeAfterAnswer({ socket }: IncomingMessage): void {
   socket.destroySoon = () => {
     socket.end();
-    const timer = setTimeout(() => socket.destroy(), DRAIN_MS);
-    timer.unref();
-    socket.once('close', () => clearTimeout(timer));
+    const timer = systemClock.setTimer(DRAIN_MS, () => socket.destroy());
+    socket.once('close', () => timer.cancel());
   };
 }

@@ -1,5 +1,5 @@
 import { STATUS_CODES, type ServerResponse } from 'node:http';
-import { ownedBuffer } from '@tribune/platform';
+import { ownedBuffer, systemClock } from '@tribune/platform';
 import { arePlain, validHeaders } from '@tribune/platform/http';
 import { HttpResponse } from './http-response';
 
@@ -36,7 +36,7 @@ export class EncodedAnswer {
 
   /** Returns the whole response for a connection that stays open. */
   private encoded(): Buffer {
-    const now = Date.now();
+    const now = systemClock.wallMs();
     const second = Math.trunc(now / 1000);
     if (!this.bytes || second !== this.second) {
       this.bytes = ownedBuffer(Buffer.concat([Buffer.from(this.head(now)), Buffer.from(this.body as string)]));

@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { systemClock } from '@tribune/platform';
 
 /** An answer has this time after the client's FIN. It is longer than the wait for a leader. */
 const ANSWER_MS = 10_000;
@@ -16,8 +17,8 @@ export function closeWhenAnswered(socket: Socket): void {
   const response = (socket as { readonly _httpMessage?: ServerResponse | null })._httpMessage;
   const isAwaited = response?.req.complete && !response.headersSent && !BLOCKING.test(response.req.url ?? '');
   if (!isAwaited) return closeAtOnce(socket);
-  const limit = setTimeout(() => response.writableEnded || socket.destroy(), ANSWER_MS).unref();
-  socket.once('close', () => clearTimeout(limit));
+  const limit = systemClock.setTimer(ANSWER_MS, () => response.writableEnded || socket.destroy());
+  socket.once('close', () => limit.cancel());
   probe(socket, response);
 }
 
@@ -28,15 +29,15 @@ export function closeWhenAnswered(socket: Socket): void {
 function probe(socket: Socket, response: ServerResponse): void {
   const write = socket.write.bind(socket) as (...given: unknown[]) => boolean;
   let sent = 0;
-  let timer = setTimeout(sendNext, PROBE_MS).unref();
+  let timer = systemClock.setTimer(PROBE_MS, sendNext);
   function sendNext(): void {
     if (!socket.writable || response.headersSent) return;
     write(FIRST_CHARACTERS[sent++]);
-    if (sent < FIRST_CHARACTERS.length) timer = setTimeout(sendNext, PROBE_MS << sent).unref();
+    if (sent < FIRST_CHARACTERS.length) timer = systemClock.setTimer(PROBE_MS << sent, sendNext);
   }
   socket.write = (data: string | Uint8Array, ...rest: unknown[]): boolean => {
     if (data.length === 0) return write(data, ...rest);
-    clearTimeout(timer);
+    timer.cancel();
     socket.write = write;
     return write(typeof data === 'string' ? data.slice(sent) : data.subarray(sent), ...rest);
   };

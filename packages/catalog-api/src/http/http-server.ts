@@ -6,8 +6,10 @@ import { Server as NetServer, type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import {
+  foregroundClock,
   inheritedSockets,
   listenDualStack,
+  systemClock,
   takesReservedDescriptor,
   type Logger,
   type Security,
@@ -165,11 +167,11 @@ export class HttpServer implements Startable {
     ]);
     this.batch.flush();
     unpark();
-    const idle = setTimeout(() => this.closeIdle(servers), IDLE_SHUTDOWN_MS);
-    const all = setTimeout(() => this.sockets.forEach((socket) => socket.destroy()), SHUTDOWN_MS);
+    const idle = foregroundClock.setTimer(IDLE_SHUTDOWN_MS, () => this.closeIdle(servers));
+    const all = foregroundClock.setTimer(SHUTDOWN_MS, () => this.sockets.forEach((socket) => socket.destroy()));
     await closed;
-    clearTimeout(idle);
-    clearTimeout(all);
+    idle.cancel();
+    all.cancel();
     // Stops its timers.
     for (const server of servers) server.close();
     this.isStopping = false;
@@ -262,8 +264,8 @@ export class HttpServer implements Startable {
   private keepReserve(socket: Socket): void {
     if (!takesReservedDescriptor(socket)) return;
     socket.destroy();
-    if (performance.now() - this.shortageToldMs < SHORTAGE_LOG_MS) return;
-    this.shortageToldMs = performance.now();
+    if (systemClock.monotonicMs() - this.shortageToldMs < SHORTAGE_LOG_MS) return;
+    this.shortageToldMs = systemClock.monotonicMs();
     this.logger.error('refusing HTTP connections: too many open files; raise the limit (LimitNOFILE, ulimit -n)');
   }
 

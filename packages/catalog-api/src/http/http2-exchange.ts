@@ -1,5 +1,6 @@
 import { constants, type IncomingHttpHeaders, type OutgoingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
+import { systemClock } from '@tribune/platform';
 import { escapedTarget, InnerConnection } from './inner-connection';
 
 /** After a complete answer, a client that is still sending has this time to stop. */
@@ -87,8 +88,8 @@ class Answer {
     if (!this.isComplete) this.close();
     else if (this.isOpen) stream.end().resume();
     if (this.isOpen && !stream.endAfterHeaders && !stream.readableEnded) {
-      const linger = setTimeout(() => stream.close(), LINGER_MS).unref();
-      stream.once('close', () => clearTimeout(linger));
+      const linger = systemClock.setTimer(LINGER_MS, () => stream.close());
+      stream.once('close', () => linger.cancel());
     }
     done();
   }

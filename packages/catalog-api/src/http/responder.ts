@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Account } from '@tribune/client-limits';
 import { formatGoDuration, type JsonLayout } from '@tribune/http-api';
-import { messageOf, unmappedAddress, type Logger } from '@tribune/platform';
+import { messageOf, systemClock, unmappedAddress, type Logger } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { configuredHeaders, endpointHeaders } from './agent-headers';
 import { dropUnreadBody } from './drain';
@@ -62,7 +62,7 @@ export class Responder {
 
   answer(exchange: Exchange, reply: Reply, account?: Account): void {
     const { request, response, endpoint, layout, isBlocking, startedMs, end } = exchange;
-    const elapsedMs = performance.now() - startedMs;
+    const elapsedMs = systemClock.monotonicMs() - startedMs;
     this.metrics.answered(endpoint.pattern, request.method ?? 'GET', reply.status, isBlocking ? undefined : elapsedMs);
     end?.(String(reply.status));
     if (this.logsRequests()) this.tell(request, elapsedMs);

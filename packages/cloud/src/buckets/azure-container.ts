@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
+import { systemClock } from '@tribune/platform';
 import { elementsIn, textOf, withRetries, type Environment } from '@tribune/platform/remote';
 import { allPages, urlOf } from '../api';
 import { AZURE_CLOUDS, azureCloud, azureToken } from '../credentials/azure';
@@ -35,7 +36,11 @@ export function azureContainer(settings: AzureContainerSettings, env: Environmen
     urlOf(endpoint, `/${[container, ...names].map(encodeURIComponent).join('/')}`, query);
   const send = (method: string, url: URL, own: Headers = {}, path?: string): Promise<IncomingMessage> =>
     withRetries(async () => {
-      const headers = { ...own, 'x-ms-date': new Date().toUTCString(), 'x-ms-version': API_VERSION };
+      const headers = {
+        ...own,
+        'x-ms-date': new Date(systemClock.wallMs()).toUTCString(),
+        'x-ms-version': API_VERSION,
+      };
       const authorization = secret
         ? `SharedKey ${account}:${signatureOf(secret, [method, ...signedLines(account, url, headers)])}`
         : `Bearer ${await azureToken(RESOURCE, { cloud }, env)}`;

@@ -1,3 +1,4 @@
+import { systemClock } from '@tribune/platform';
 import type { Temporary } from '@tribune/platform/remote';
 import { askJson } from '../api';
 
@@ -10,7 +11,8 @@ export interface TokenResponse {
 
 export function accessTokenIn({ access_token, expires_in, expires_on }: TokenResponse): Temporary<string> {
   if (!access_token) throw new Error('the response has no access token');
-  const expiresMs = expires_in === undefined ? Number(expires_on) * 1_000 : Date.now() + Number(expires_in) * 1_000;
+  const expiresMs =
+    expires_in === undefined ? Number(expires_on) * 1_000 : systemClock.wallMs() + Number(expires_in) * 1_000;
   return { value: access_token, expiresMs };
 }
 

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { systemClock } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '@tribune/platform/remote';
 import { accessTokenIn, requestToken } from './access-token';
@@ -76,7 +77,7 @@ function assertionOf(
   { client_email, private_key, private_key_id }: CredentialsFile,
   claims: object,
 ): string {
-  const iat = Math.floor(Date.now() / 1_000);
+  const iat = Math.floor(systemClock.wallMs() / 1_000);
   const header = { alg: 'RS256', typ: 'JWT', kid: private_key_id };
   const signed = [header, { ...claims, iss: client_email, iat, exp: iat + ASSERTION_SECONDS }]
     .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))

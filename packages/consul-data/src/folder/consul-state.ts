@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { ACL_KINDS } from '@tribune/acl';
 import { CONFIG_ENTRY_KINDS, NAMESPACE, PARTITION, PREPARED_QUERY } from '@tribune/model';
+import { systemClock } from '@tribune/platform';
 import { decodeDeltas, StateMachine, type Delta, type TableName } from '@tribune/state-store';
 import { ConsulReplay } from '../state/consul-log';
 import { ConsulRows } from '../state/consul-rows';
@@ -136,7 +137,7 @@ async function* archiveOf(machine: StateMachine): AsyncGenerator<Uint8Array> {
   const state = (): AsyncIterable<Uint8Array> => framed(chunksOf(machine));
   const { size, sha256 } = await measured(state());
   const meta = metaWithoutServers(`consul-${machine.revision}`, machine.revision, size);
-  yield* writeArchive(meta, { size, sha256, bytes: state() }, Math.floor(Date.now() / 1000));
+  yield* writeArchive(meta, { size, sha256, bytes: state() }, Math.floor(systemClock.wallMs() / 1000));
 }
 
 async function* chunksOf(machine: StateMachine): AsyncGenerator<Uint8Array> {

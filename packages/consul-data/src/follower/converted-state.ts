@@ -1,4 +1,4 @@
-import { SLICE_MS } from '@tribune/platform';
+import { SLICE_MS, systemClock } from '@tribune/platform';
 import type { StateMachine } from '@tribune/state-store';
 import { RequestReader } from '../folder/log-entry';
 import { ConsulReplay } from '../state/consul-log';
@@ -34,13 +34,13 @@ export class ConvertedState {
 
   /** Applies the entries up to `index`, in slices. Entries that were applied and then replaced in the log are undone. */
   async advance(index: number): Promise<void> {
-    let untilMs = performance.now() + SLICE_MS;
+    let untilMs = systemClock.monotonicMs() + SLICE_MS;
     while (!this.isInLog() || this.applied.index < Math.min(index, this.store.last.index)) {
       if (this.isInLog()) this.applyNext();
       else await this.restore();
-      if (performance.now() < untilMs) continue;
+      if (systemClock.monotonicMs() < untilMs) continue;
       await new Promise(setImmediate);
-      untilMs = performance.now() + SLICE_MS;
+      untilMs = systemClock.monotonicMs() + SLICE_MS;
     }
   }
 

@@ -1,4 +1,4 @@
-import { SLICE_MS } from '@tribune/platform';
+import { SLICE_MS, systemClock } from '@tribune/platform';
 import { StateMachine } from '@tribune/state-store';
 import { comparing, type Difference } from '../compare/compare-states';
 import { convertedRecords } from '../compare/compared-records';
@@ -32,10 +32,10 @@ export async function compareWithSnapshot(
   for (let untilMs = 0; ;) {
     const step = steps.next();
     if (step.done) return { state, differences: step.value.differences };
-    if (performance.now() < untilMs) continue;
+    if (systemClock.monotonicMs() < untilMs) continue;
     await new Promise(setImmediate);
     signal?.throwIfAborted();
-    untilMs = performance.now() + SLICE_MS;
+    untilMs = systemClock.monotonicMs() + SLICE_MS;
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { messageOf, type Security } from '@tribune/platform';
+import { foregroundClock, messageOf, type Security } from '@tribune/platform';
 import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { dialServer } from '../servers/connect-server';
 import { RemoteError } from '../servers/remote-calls';
@@ -130,7 +130,7 @@ export class RaftClient {
     body: readonly Uint8Array[],
   ): Promise<Message> {
     const { connection, incoming } = await this.linked();
-    const timer = setTimeout(() => connection.destroy(), limitMs);
+    const timer = foregroundClock.setTimer(limitMs, () => connection.destroy());
     try {
       connection.write(packed(new MsgpackWriter().byte(type), { ...headerOf(this.self), ...request }).finish());
       for (const piece of body) connection.write(piece);
@@ -141,7 +141,7 @@ export class RaftClient {
       if (!(error instanceof RemoteError)) connection.destroy();
       throw error;
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
     }
   }
 

@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { checkServerIdentity, connect as connectSecurely } from 'node:tls';
 import { structure } from '@tribune/consul-data/forms';
-import { splitHostPort, type Security, type TransportSecurity } from '@tribune/platform';
+import { foregroundClock, splitHostPort, type Security, type TransportSecurity } from '@tribune/platform';
 import { PROTOCOL } from '../detour';
 import { RemoteCalls } from './remote-calls';
 
@@ -28,7 +28,9 @@ export const dialServer = (server: string, security: Security, protocol: number,
 
 async function connected<T>(server: string, acceptMs: number, prepare: (socket: Socket) => Promise<T>): Promise<T> {
   const socket = connect({ ...splitHostPort(server)!, noDelay: true });
-  const timer = setTimeout(() => socket.destroy(failure('the server does not answer', 'ETIMEDOUT')), acceptMs);
+  const timer = foregroundClock.setTimer(acceptMs, () =>
+    socket.destroy(failure('the server does not answer', 'ETIMEDOUT')),
+  );
   const failed = new Promise<never>((_, reject) => {
     socket.once('error', reject);
     socket.once('close', () => reject(failure('the server closed the connection', 'ECONNRESET')));
@@ -39,7 +41,7 @@ async function connected<T>(server: string, acceptMs: number, prepare: (socket: 
     socket.destroy();
     throw error;
   } finally {
-    clearTimeout(timer);
+    timer.cancel();
     failed.catch(() => undefined);
     socket.on('error', () => undefined);
   }

@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { Form } from '@tribune/consul-data/forms';
+import { every, systemClock, type Timer } from '@tribune/platform';
 import { MsgpackWriter, unpackFirst, type PackedMap } from '@tribune/platform/msgpack';
 import { MessageEnd } from '../transport/message-end';
 import { YamuxSession } from '../transport/yamux-session';
@@ -16,7 +17,7 @@ export class RemoteError extends Error {
 export class RemoteCalls {
   private readonly session: YamuxSession;
   private running = 0;
-  private timer: NodeJS.Timeout | undefined;
+  private timer: Timer | undefined;
   private hasHeard = true;
   private sequence = 0;
 
@@ -24,7 +25,7 @@ export class RemoteCalls {
     const refuse = (stream: Duplex): void => void stream.destroy();
     this.session = new YamuxSession(connection, refuse, () => connection.destroy());
     connection.on('data', () => (this.hasHeard = true));
-    connection.once('close', () => clearInterval(this.timer));
+    connection.once('close', () => this.timer?.cancel());
   }
 
   get isOpen(): boolean {
@@ -69,15 +70,15 @@ export class RemoteCalls {
   private begin(): void {
     if (this.running++ > 0) return;
     this.hasHeard = true;
-    this.timer = setInterval(() => {
+    this.timer = every(systemClock, SILENCE_MS, () => {
       if (!this.hasHeard) return this.close();
       this.hasHeard = false;
       this.session.ping();
-    }, SILENCE_MS).unref();
+    });
   }
 
   private end(): void {
-    if (--this.running === 0) clearInterval(this.timer);
+    if (--this.running === 0) this.timer?.cancel();
   }
 }
 

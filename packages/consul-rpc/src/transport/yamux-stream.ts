@@ -1,4 +1,5 @@
 import { Duplex } from 'node:stream';
+import { systemClock, type Timer } from '@tribune/platform';
 import { FLAG, ProtocolError, TYPE, WINDOW_BYTES, type FrameHeader } from './yamux-frame';
 
 /** One frame carries at most this much, so that other streams get their turn. */
@@ -18,7 +19,7 @@ export class YamuxStream extends Duplex {
   private window = WINDOW_BYTES;
   private pending: { readonly bytes: Buffer; readonly done: () => void } | undefined;
   private isSending = false;
-  private stalled: NodeJS.Timeout | undefined;
+  private stalled: Timer | undefined;
   private hasSentEnd = false;
   private hasReceivedEnd = false;
 
@@ -78,7 +79,7 @@ export class YamuxStream extends Duplex {
   }
 
   override _destroy(error: Error | null, destroyed: (error: Error | null) => void): void {
-    clearTimeout(this.stalled);
+    this.stalled?.cancel();
     if (!this.hasSentEnd || !this.hasReceivedEnd)
       this.send({ type: TYPE.window, flags: FLAG.rst, stream: this.id, length: 0 });
     destroyed(error);
@@ -94,10 +95,10 @@ export class YamuxStream extends Duplex {
   /** Sends the next piece of what is to be written, as far as the window allows. */
   private flush(): void {
     if (!this.pending || this.isSending || this.destroyed) return;
-    clearTimeout(this.stalled);
+    this.stalled?.cancel();
     const { bytes, done } = this.pending;
     if (bytes.length > 0 && this.window === 0) {
-      this.stalled = setTimeout(() => this.destroy(), STALLED_MS).unref();
+      this.stalled = systemClock.setTimer(STALLED_MS, () => this.destroy());
       return;
     }
     const piece = bytes.subarray(0, Math.min(this.window, PIECE_BYTES));

@@ -1,7 +1,7 @@
 import { forbidden, type Authorizer } from '@tribune/acl';
 import { chosenHeaders, type Asker, type PassedAnswer, type PassedCall } from '@tribune/forwarding';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, timeoutSignal } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { inPartitionOf, type CheckServiceNode } from '@tribune/model';
@@ -79,7 +79,7 @@ export class PeerReads {
     const peer = this.connected(name);
     if (!peer || isQualified(service)) return [];
     const path: ApiPath = `/v1/health/${connect ? 'connect' : 'service'}/${encodeURIComponent(service)}`;
-    const { body } = await this.ask(peer, path, caller, AbortSignal.timeout(ANSWER_MS));
+    const { body } = await this.ask(peer, path, caller, timeoutSignal(ANSWER_MS));
     return instancesIn(body);
   }
 

@@ -3,6 +3,7 @@ import { askForWhole } from '@tribune/forwarding';
 import type { ApiPath } from '@tribune/http-api';
 import {
   messageOf,
+  timeoutSignal,
   TransportSecurity,
   type Clock,
   type Logger,
@@ -126,7 +127,7 @@ export class Peers implements Startable {
   private async listen(peer: Peering): Promise<void> {
     const before = this.statuses.get(peer.Name);
     try {
-      const signal = AbortSignal.timeout(HEARTBEAT_ANSWER_MS);
+      const signal = timeoutSignal(HEARTBEAT_ANSWER_MS);
       const { status, body } = await this.ask(peer, { path: '/v1/internal/peering/exports', signal });
       if (status !== 200) throw new Error(body);
       const exports = JSON.parse(body) as Exports;

@@ -1,3 +1,4 @@
+import { foregroundClock, systemClock } from '@tribune/platform';
 import { STALL_MS } from '../core/connectivity';
 
 /**
@@ -5,11 +6,11 @@ import { STALL_MS } from '../core/connectivity';
  * meanwhile. So a late timeout waits once more, for the length of the pause and at most `timeoutMs`.
  */
 export function stallAwareTimeout(timeoutMs: number, run: () => void): { cancel(): void } {
-  const dueMs = performance.now() + timeoutMs;
-  let timer = setTimeout(() => {
-    const lateMs = performance.now() - dueMs;
+  const dueMs = systemClock.monotonicMs() + timeoutMs;
+  let timer = foregroundClock.setTimer(timeoutMs, () => {
+    const lateMs = systemClock.monotonicMs() - dueMs;
     if (lateMs <= STALL_MS) run();
-    else timer = setTimeout(run, Math.min(lateMs, timeoutMs));
-  }, timeoutMs);
-  return { cancel: () => clearTimeout(timer) };
+    else timer = foregroundClock.setTimer(Math.min(lateMs, timeoutMs), run);
+  });
+  return { cancel: () => timer.cancel() };
 }

@@ -3,6 +3,8 @@ import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig, typ
 import {
   AdminServer,
   eventLoopLag,
+  every,
+  foregroundClock,
   inSequence,
   messageOf,
   Metrics,
@@ -11,6 +13,7 @@ import {
   systemRandom,
   type LogSource,
   type Startable,
+  type Timer,
 } from '@tribune/platform';
 import { withPeeringPort } from '../host/peering-port';
 import { Agent } from './agent';
@@ -83,8 +86,8 @@ async function fromServers(config: AgentConfig): Promise<ReceivedConfig> {
   const ports = { clock: systemClock, random: systemRandom, logger };
   const { receiveConfig } = require('../enrolment/auto-config') as typeof import('../enrolment/auto-config');
   // The agent's own timers do not keep the process alive.
-  const alive = setInterval(() => undefined, 60_000);
-  return receiveConfig(config, ports, new AbortController().signal).finally(() => clearInterval(alive));
+  const alive = every(foregroundClock, 60_000, () => undefined);
+  return receiveConfig(config, ports, new AbortController().signal).finally(() => alive.cancel());
 }
 
 function errorText(error: unknown): string {
@@ -169,7 +172,7 @@ class Run {
       metrics: () => void agent.metricsText().then((text) => process.stderr.write(text)),
     });
     // Nothing listens before the agent has a certificate, and its own timers do not keep the process alive.
-    const alive = setInterval(() => undefined, 60_000);
+    const alive = every(foregroundClock, 60_000, () => undefined);
     try {
       await lag.start();
       await watchdog.start();
@@ -197,7 +200,7 @@ class Run {
       folder.release();
       // What is still open would keep the process alive.
       if (!hasStopped) process.exit(1);
-      clearInterval(alive);
+      alive.cancel();
     }
   }
 
@@ -262,15 +265,15 @@ class Run {
   }
 
   private endSoon(): void {
-    setTimeout(() => this.end(0), ANSWER_GRACE_MS);
+    foregroundClock.setTimer(ANSWER_GRACE_MS, () => this.end(0));
   }
 }
 
 /** Whether `work` was done in time; it goes on in any case. */
 async function within(limitMs: number, work: Promise<void>): Promise<boolean> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<false>((resolve) => (timer = setTimeout(() => resolve(false), limitMs)));
-  return Promise.race([work.then(() => true), late]).finally(() => clearTimeout(timer));
+  let timer: Timer | undefined;
+  const late = new Promise<false>((resolve) => (timer = foregroundClock.setTimer(limitMs, () => resolve(false))));
+  return Promise.race([work.then(() => true), late]).finally(() => timer?.cancel());
 }
 
 export interface SignalHandlers {

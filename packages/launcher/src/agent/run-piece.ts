@@ -83,7 +83,7 @@ class PieceRun {
   async stop(): Promise<void> {
     if (this.isStopping) return;
     this.isStopping = true;
-    setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
+    systemClock.setTimer(STOP_TIMEOUT_MS, () => process.exit(1));
     await this.agent?.stop();
     // The pipe to the agent would keep this process alive.
     if (process.connected) process.disconnect();

@@ -79,7 +79,7 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     }
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
     const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
-    reduceMemory(reducer.runs(!compacts, performance.now()));
+    reduceMemory(reducer.runs(!compacts, systemClock.monotonicMs()));
     if (!collects) return;
     if (heap.hasCollected) collectGarbage();
     else collectUnusedCode({ compacts });
@@ -125,7 +125,7 @@ function usedBytes(): [heap: number, buffers: number] {
 /** Returns a function that tells the load since its last call. */
 function loadMeter(): () => Load {
   const totals = () => ({
-    ms: performance.now(),
+    ms: systemClock.monotonicMs(),
     activeMs: performance.eventLoopUtilization().active,
     cpuMs: processorMs(),
     // Node 22 has this counter only from 22.8 on.

@@ -3,6 +3,7 @@ import {
   AdminServer,
   endProcess,
   eventLoopLag,
+  foregroundClock,
   inSequence,
   messageOf,
   Metrics,
@@ -113,7 +114,7 @@ export class ProgramRun implements Startable {
       setToken: () => Promise.reject(new Error('this front end takes its tokens from its environment')),
       leave: async () => {
         await this.composition.membership.leave();
-        setTimeout(() => void this.stop().then(() => endProcess(0)), ANSWER_GRACE_MS);
+        foregroundClock.setTimer(ANSWER_GRACE_MS, () => void this.stop().then(() => endProcess(0)));
       },
     };
   }

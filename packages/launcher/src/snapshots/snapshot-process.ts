@@ -7,6 +7,7 @@ import {
   makeFolder,
   messageOf,
   scratchDirectory,
+  timeoutSignal,
   type Clock,
   type Logger,
   type Readiness,
@@ -106,7 +107,7 @@ export class SnapshotProcess implements Component {
       method: 'PUT',
       path,
       headers: { 'X-Consul-Token': secret() },
-      signal: AbortSignal.timeout(RESTART_MS),
+      signal: timeoutSignal(RESTART_MS),
     };
     return new Promise((done, fail) => {
       requestOwnApi(api(), { ...asked, agent: false }, JSON.stringify(body), (response) => {

@@ -1,6 +1,7 @@
-import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import type { WatchHandler } from '@tribune/config';
+import { foregroundClock, sleep } from '@tribune/platform';
 import { startChild, type ChildEnd } from '@tribune/platform/child';
 import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform/http';
 
@@ -38,7 +39,7 @@ async function runScript(
     void child.ended.then(resolve).finally(() => signal.removeEventListener('abort', abort));
   });
   // On a busy machine the timer can be due before the last output is read.
-  await Promise.race([closed, delay(LAST_OUTPUT_MS).then(() => nextTurn())]);
+  await Promise.race([closed, sleep(foregroundClock, LAST_OUTPUT_MS).then(() => nextTurn())]);
   if (end.kind === 'notStarted') throw new Error(end.failure);
   if (end.code !== 0) throw new Error(`exit code ${end.code}: ${output.trim()}`);
   return output;

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { systemClock } from '../clock/clock';
 import { withRetries } from '../remote/retries';
 import { askAws } from './request';
 import { hashOf, signedHeaders, type AwsCredentials, type SignatureScope } from './signature';
@@ -20,6 +21,11 @@ export function askSigned(
 ): Promise<IncomingMessage> {
   const unsigned = { method: 'POST', host: url.host, path: url.pathname, query: {}, headers, bodyHash: hashOf(body) };
   return withRetries(() =>
-    askAws({ method: 'POST', url, headers: signedHeaders(unsigned, credentials, scope, new Date()), body }),
+    askAws({
+      method: 'POST',
+      url,
+      headers: signedHeaders(unsigned, credentials, scope, new Date(systemClock.wallMs())),
+      body,
+    }),
   );
 }

@@ -1,4 +1,4 @@
-import { sleep, systemClock, untilBeat } from './clock';
+import { every, sleep, systemClock, untilBeat } from './clock';
 
 describe('the system clock', () => {
   it('does not run a timer of a month at once', async () => {
@@ -25,6 +25,15 @@ describe('the system clock', () => {
     abort.abort();
     await expect(asleep).resolves.toBeUndefined();
   });
+});
+
+it('repeats a callback until it cancels its timer', async () => {
+  let runs = 0;
+  await new Promise<void>((resolve) => {
+    const timer = every(systemClock, 1, () => ++runs === 3 && resolve(timer.cancel()));
+  });
+  await sleep(systemClock, 10);
+  expect(runs).toBe(3);
 });
 
 it.each([

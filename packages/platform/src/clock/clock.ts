@@ -29,6 +29,28 @@ export const systemClock: Clock = {
 
 const NODE_TIMER_MS_MAX = 2 ** 31 - 1;
 
+/** The system clock with timers that keep the process alive. */
+export const foregroundClock: Clock = {
+  ...systemClock,
+  setTimer(delayMs, callback) {
+    const handle = setTimeout(callback, delayMs);
+    return { cancel: () => clearTimeout(handle) };
+  },
+};
+
+/** A signal that aborts after this time of the system clock. */
+export const timeoutSignal = (limitMs: number): AbortSignal => AbortSignal.timeout(limitMs);
+
+/** Runs `callback` after each interval, until the timer is cancelled. */
+export function every(clock: Clock, intervalMs: number, callback: () => void): Timer {
+  const tick = (): void => {
+    timer = clock.setTimer(intervalMs, tick);
+    callback();
+  };
+  let timer = clock.setTimer(intervalMs, tick);
+  return { cancel: () => timer.cancel() };
+}
+
 /**
  * Milliseconds until the next multiple of `intervalMs`, and at least half of it. Regular work that waits for this long wakes the
  * process together with other such work: waking costs more than most of it.

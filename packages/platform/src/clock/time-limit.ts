@@ -1,3 +1,5 @@
+import { systemClock } from './clock';
+
 export interface TimeLimit {
   readonly signal: AbortSignal;
   /** For work that is done: frees the timer and the listener. */
@@ -12,17 +14,17 @@ export function timeLimit(signal: AbortSignal, limitMs: number): TimeLimit {
   if (signal.aborted) return { signal, end: () => undefined };
   const limited = new AbortController();
   const end = (): void => {
-    clearTimeout(timer);
+    timer.cancel();
     signal.removeEventListener('abort', forward);
   };
   const forward = (): void => {
     end();
     limited.abort(signal.reason);
   };
-  const timer = setTimeout(() => {
+  const timer = systemClock.setTimer(limitMs, () => {
     end();
     limited.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-  }, limitMs).unref();
+  });
   signal.addEventListener('abort', forward, { once: true });
   return { signal: limited.signal, end };
 }

@@ -1,6 +1,7 @@
 import { Agent, type AgentOptions } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions } from 'node:tls';
+import { timeoutSignal } from '../clock/clock';
 import { joinHostPort } from '../errors/dial-error';
 import { openRequest, type Asked } from './send-request';
 import { dialSocks } from './socks';
@@ -26,7 +27,7 @@ export class ProxyTunnels extends Agent {
 
   override createConnection(options: ConnectionOptions, connected?: Connected): undefined {
     const { host = '', port = 0 } = options;
-    const limit = AbortSignal.timeout(TUNNEL_MS);
+    const limit = timeoutSignal(TUNNEL_MS);
     const opened = isSocks(this.proxy)
       ? dialSocks(this.proxy, { host, port: Number(port) }, limit)
       : openTunnel(this.proxy, joinHostPort(host, Number(port)), limit);

@@ -1,3 +1,5 @@
+import { systemClock } from '../clock/clock';
+
 /** For files to take what was written to them. Milliseconds. */
 const GRACE_MS = 500;
 
@@ -8,7 +10,7 @@ const GRACE_MS = 500;
 export function endProcess(code: number): void {
   process.exitCode = code;
   // After what a slow reader has not taken yet.
-  setTimeout(() => process.stdout.write('', () => process.exit()), GRACE_MS).unref();
+  systemClock.setTimer(GRACE_MS, () => process.stdout.write('', () => process.exit()));
 }
 
 /** Whoever reads the output can end, and its disk can be full: the process goes on, and what nobody can take is lost. */

@@ -1,3 +1,4 @@
+import { systemClock } from '../clock/clock';
 import { LOG_LEVELS, type LogFields, type LogLevel, type LogRecord, type LogSource } from './logger';
 import { jsonLine, textLine } from './log-line';
 
@@ -28,7 +29,7 @@ export function createLogger(options: LoggerOptions): LogSource {
   const emit = (level: LogLevel, module: string, message: string, fields: LogFields = {}): void => {
     const rank = rankOf(level);
     if (rank < state.rank && state.followers.size === 0) return;
-    const record: LogRecord = { wallMs: Date.now(), level, module, message, fields };
+    const record: LogRecord = { wallMs: systemClock.wallMs(), level, module, message, fields };
     if (rank >= state.rank) out.write(format(record));
     for (const follower of state.followers) if (rank >= follower.rank) follower.listener(record);
   };

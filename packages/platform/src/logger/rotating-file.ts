@@ -1,5 +1,6 @@
 import { createWriteStream, fstatSync, openSync, readdirSync, renameSync, rmSync, type WriteStream } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { systemClock } from '../clock/clock';
 import { makeFolder } from '../files/make-folder';
 
 export interface RotatingFileOptions {
@@ -18,7 +19,7 @@ export interface RotatingFileOptions {
 export class RotatingFile {
   private stream: WriteStream;
   private bytes = 0;
-  private openedMs = Date.now();
+  private openedMs = systemClock.wallMs();
   private lastArchive = 0n;
   private isFailing = false;
 
@@ -39,7 +40,7 @@ export class RotatingFile {
   write(text: string): void {
     const { rotateBytes, rotateMs } = this.options;
     const tooLarge = rotateBytes > 0 && this.bytes >= rotateBytes;
-    const tooOld = rotateMs > 0 && Date.now() - this.openedMs >= rotateMs;
+    const tooOld = rotateMs > 0 && systemClock.wallMs() - this.openedMs >= rotateMs;
     if (tooLarge || tooOld) this.rotate();
     if (this.isFailing || this.stream.destroyed) return this.retry(text);
     this.bytes += Buffer.byteLength(text);
@@ -85,7 +86,7 @@ export class RotatingFile {
   }
 
   private rotate(): void {
-    this.openedMs = Date.now();
+    this.openedMs = systemClock.wallMs();
     try {
       this.archive();
     } catch (error) {
@@ -108,7 +109,7 @@ export class RotatingFile {
 
   /** Nanoseconds since the epoch, as in Consul; never the same twice. */
   private archiveNumber(): bigint {
-    const now = BigInt(Date.now()) * 1_000_000n;
+    const now = BigInt(systemClock.wallMs()) * 1_000_000n;
     return (this.lastArchive = now > this.lastArchive ? now : this.lastArchive + 1n);
   }
 

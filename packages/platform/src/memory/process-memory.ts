@@ -1,3 +1,4 @@
+import { systemClock } from '../clock/clock';
 import { collectGarbage } from './collect-garbage';
 import { heapLimitBytes, memoryLimitBytes } from './memory-limit';
 
@@ -114,7 +115,7 @@ export function processSources({ reservedBytes = () => 0, others = () => [] }: M
   const own = ownMemoryLimits();
   let heapFullBytes = heapFullBytesOf(own);
   return {
-    nowMs: () => performance.now(),
+    nowMs: () => systemClock.monotonicMs(),
     used() {
       const limits = [own, ...others()];
       const { heapUsed, arrayBuffers } = process.memoryUsage();

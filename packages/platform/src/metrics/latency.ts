@@ -1,5 +1,5 @@
-import { performance } from 'node:perf_hooks';
 import type { Registry } from 'prom-client';
+import { systemClock } from '../clock/clock';
 
 /** Seconds; from 50 µs to 10 s. */
 export const LATENCY_BUCKETS: readonly number[] = [
@@ -36,21 +36,21 @@ export class Observations {
 
   /** Observes how long `work` takes. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    const startedMs = performance.now();
+    const startedMs = systemClock.monotonicMs();
     try {
       return await work();
     } finally {
-      this.observe((performance.now() - startedMs) / 1000);
+      this.observe((systemClock.monotonicMs() - startedMs) / 1000);
     }
   }
 
   /** The same for work without waiting. */
   duringCall<T>(work: () => T): T {
-    const startedMs = performance.now();
+    const startedMs = systemClock.monotonicMs();
     try {
       return work();
     } finally {
-      this.observe((performance.now() - startedMs) / 1000);
+      this.observe((systemClock.monotonicMs() - startedMs) / 1000);
     }
   }
 

@@ -1,5 +1,5 @@
-import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
+import { systemClock } from '../clock/clock';
 import { Latencies, Latency } from './latency';
 import { mergedReadings } from './merged-readings';
 import type { MetricReading } from './reading';
@@ -97,7 +97,7 @@ export class Metrics {
     const share = this.histogram(name, help, SHARES);
     let before = { ms: 0, seconds: 0 };
     const collect = (): void => {
-      const now = { ms: performance.now(), seconds: spentSeconds() };
+      const now = { ms: systemClock.monotonicMs(), seconds: spentSeconds() };
       const passed = (now.ms - before.ms) / 1000;
       if (passed > 0) share.observe(Math.min(1, (now.seconds - before.seconds) / passed));
       before = now;

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AgentOptions } from 'node:https';
 import { urlToHttpOptions } from 'node:url';
+import { timeoutSignal } from '../clock/clock';
 import { sendRequest } from '../http/send-request';
 import { throughProxy } from '../http/through-proxy';
 import { expectedServer } from '../tls/server-name';
@@ -38,7 +39,7 @@ export class RemoteJson {
 
   /** The JSON object of a successful answer; empty if there is no content. */
   async ask(url: string, { method = 'GET', headers, body }: RemoteRequest = {}): Promise<Record<string, unknown>> {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const signal = timeoutSignal(TIMEOUT_MS);
     const asked = { ...urlToHttpOptions(new URL(url)), ...this.tls, method, headers, signal, agent: false } as const;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       sendRequest(throughProxy(asked), body, resolve).on('error', reject);

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { foregroundClock, sleep } from '../clock/clock';
 
 const ATTEMPTS_MAX = 4;
 const FIRST_PAUSE_MS = 250;
@@ -11,7 +11,7 @@ export async function withRetries<T>(send: () => Promise<T>): Promise<T> {
       return await send();
     } catch (error) {
       if (attempt === ATTEMPTS_MAX || !isTransient(error)) throw error;
-      await delay(FIRST_PAUSE_MS * 2 ** (attempt - 1));
+      await sleep(foregroundClock, FIRST_PAUSE_MS * 2 ** (attempt - 1));
     }
   }
 }

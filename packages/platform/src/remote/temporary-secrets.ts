@@ -1,3 +1,4 @@
+import { systemClock } from '../clock/clock';
 import { BoundedMap } from '../limits/bounded-map';
 
 export interface Temporary<T> {
@@ -18,13 +19,13 @@ export class TemporarySecrets<T> {
   async get(source: readonly unknown[], issue: () => Promise<Temporary<T>>): Promise<T> {
     const key = JSON.stringify(source);
     const kept = this.kept.get(key);
-    if (kept && Date.now() < kept.expiresMs - MARGIN_MS) return kept.value;
+    if (kept && systemClock.wallMs() < kept.expiresMs - MARGIN_MS) return kept.value;
     try {
       const issued = await issue();
       this.kept.set(key, issued);
       return issued.value;
     } catch (error) {
-      if (kept && Date.now() < kept.expiresMs) return kept.value;
+      if (kept && systemClock.wallMs() < kept.expiresMs) return kept.value;
       throw error;
     }
   }

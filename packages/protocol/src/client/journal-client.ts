@@ -6,7 +6,7 @@ import {
   type requestCallback,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { messageOf, type Clock, type Security } from '@tribune/platform';
+import { messageOf, systemClock, type Clock, type Security } from '@tribune/platform';
 import type { JournalApi, JournalPage, JournalQuery } from '../api/journal';
 import { pageFromWire, queryToWire } from '../grpc/journal-wire';
 import type { JournalProto, Received, Sent } from '../grpc/messages';
@@ -72,7 +72,7 @@ function ask(
       if (error) reject(error);
       else resolve(pageFromWire(page!));
     };
-    const options = { deadline: Date.now() + TIMEOUT_MS };
+    const options = { deadline: systemClock.wallMs() + TIMEOUT_MS };
     const call = stub.read(queryToWire(query), withToken(metadata, token), options, done);
     signal?.addEventListener('abort', cancel, { once: true });
   });

@@ -1,4 +1,5 @@
 import type { Client } from '@grpc/grpc-js';
+import { systemClock } from '@tribune/platform';
 import { loadService } from '../grpc/load-service';
 import type { Received, StateProto } from '../grpc/messages';
 import { statusFromWire } from '../grpc/state-wire';
@@ -13,7 +14,7 @@ export function leaderlessPeer(client: Client): Promise<string | undefined> {
   return new Promise((resolve) => {
     const answered = (_: unknown, status?: Received<StateProto['StatusResponse']>): void =>
       resolve(status && statusFromWire(status).lastContactMs >= LEADERLESS_MS ? call.getPeer() : undefined);
-    const options = { deadline: Date.now() + TIMEOUT_MS };
+    const options = { deadline: systemClock.wallMs() + TIMEOUT_MS };
     const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, {}, options, answered);
   });
 }

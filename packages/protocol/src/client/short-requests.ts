@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { systemClock, type Timer } from '@tribune/platform';
 import { ShortConnection, type ResponseListener } from './short-connection';
 import type { Tunnel } from './tunnel-client';
 
@@ -12,7 +13,7 @@ export class ShortRequests {
   private readonly idle: ShortConnection[] = [];
   /** This many connections at the start of `idle` were not needed since the last sweep. */
   private unused = 0;
-  private sweeper: NodeJS.Timeout | undefined;
+  private sweeper: Timer | undefined;
 
   /** @param idleMs an unused connection is closed after one to two times this duration */
   constructor(
@@ -84,6 +85,6 @@ export class ShortRequests {
   private sweep(): void {
     for (const { socket } of this.idle.splice(0, this.unused)) socket.destroy();
     this.unused = this.idle.length;
-    this.sweeper = this.unused > 0 ? setTimeout(() => this.sweep(), this.idleMs).unref() : undefined;
+    this.sweeper = this.unused > 0 ? systemClock.setTimer(this.idleMs, () => this.sweep()) : undefined;
   }
 }

@@ -7,6 +7,7 @@ import {
   type ServerUnaryCall,
   type sendUnaryData,
 } from '@grpc/grpc-js';
+import { systemClock } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { callUnary } from './channel';
@@ -66,11 +67,11 @@ export class ApiCaller<Service> {
 
   /** A stream has no deadline, so it would wait for as long as TCP tries to connect. This one fails like a call. */
   limited<Wire>(call: ClientReadableStream<Wire>): ClientReadableStream<Wire> {
-    const timer = setTimeout(() => {
+    const timer = systemClock.setTimer(this.timeoutMs, () => {
       if (this.client.getChannel().getConnectivityState(false) === connectivityState.CONNECTING)
         call.emit('error', { code: status.UNAVAILABLE, details: 'no connection was established in time' });
-    }, this.timeoutMs).unref();
-    for (const event of ['metadata', 'status']) call.once(event, () => clearTimeout(timer));
+    });
+    for (const event of ['metadata', 'status']) call.once(event, () => timer.cancel());
     return call;
   }
 

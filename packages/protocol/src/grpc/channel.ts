@@ -7,7 +7,7 @@ import {
   type ChannelOptions,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { splitHostPort, TransportSecurity, type Security } from '@tribune/platform';
+import { splitHostPort, systemClock, TransportSecurity, type Security } from '@tribune/platform';
 import { channelCredentials } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
 
@@ -99,7 +99,7 @@ export function callUnary<Request, Response>(
 ): Promise<Response> {
   const call = (client as unknown as Record<string, UnaryMethod<Request, Response>>)[method]!.bind(client);
   return new Promise((resolve, reject) =>
-    call(request, metadata, { deadline: Date.now() + timeoutMs }, (error, response) =>
+    call(request, metadata, { deadline: systemClock.wallMs() + timeoutMs }, (error, response) =>
       error ? reject(error) : resolve(response!),
     ),
   );

@@ -1,12 +1,13 @@
 import type { Socket } from 'node:net';
+import { foregroundClock } from '@tribune/platform';
 
 /** Shows what a client sends first, and leaves it to be read again. A client that sends nothing is cut off after `timeoutMs`. */
 export function peek(socket: Socket, timeoutMs: number, use: (first: Buffer) => void): void {
-  const timer = setTimeout(() => socket.destroy(), timeoutMs);
-  socket.once('close', () => clearTimeout(timer));
+  const timer = foregroundClock.setTimer(timeoutMs, () => socket.destroy());
+  socket.once('close', () => timer.cancel());
   socket.on('error', () => socket.destroy());
   socket.once('data', (first: Buffer) => {
-    clearTimeout(timer);
+    timer.cancel();
     socket.pause();
     socket.unshift(first);
     use(first);

@@ -1,3 +1,4 @@
+import { systemClock, type Timer } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { LeaseRegistration } from '@tribune/model';
 import type { Local } from '@tribune/tenancy';
@@ -22,7 +23,7 @@ export interface HeldLeaseEvents {
 export class HeldLease {
   private registration: Local<LeaseRegistration> | undefined;
   private held: LeasedInstance | undefined;
-  private timer: NodeJS.Timeout | undefined;
+  private timer: Timer | undefined;
   private isOver = false;
 
   constructor(
@@ -48,7 +49,7 @@ export class HeldLease {
   /** The instance ends with its TTL, unless its holder renews it elsewhere. */
   abandon(): void {
     this.isOver = true;
-    clearTimeout(this.timer);
+    this.timer?.cancel();
   }
 
   private hold(instance: LeasedInstance): void {
@@ -57,8 +58,8 @@ export class HeldLease {
   }
 
   private renewIn(ms: number): void {
-    clearTimeout(this.timer);
-    if (!this.isOver) this.timer = setTimeout(() => void this.renew(), ms).unref();
+    this.timer?.cancel();
+    if (!this.isOver) this.timer = systemClock.setTimer(ms, () => void this.renew());
   }
 
   private async renew(): Promise<void> {

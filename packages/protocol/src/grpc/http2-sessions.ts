@@ -1,5 +1,6 @@
 import type { Server } from '@grpc/grpc-js';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
+import { foregroundClock } from '@tribune/platform';
 
 /** Shows each new connection of a server to `use`. grpc-js has no way to ask for them. */
 export function followSessions(server: Server, use: (session: ServerHttp2Session) => void): void {
@@ -10,8 +11,8 @@ export function followSessions(server: Server, use: (session: ServerHttp2Session
 /** Closes connections whose client does not begin to speak HTTP/2: it sends its settings at once. */
 export const limitHandshakes = (server: Server, timeoutMs: number): void =>
   followSessions(server, (session) => {
-    const timer = setTimeout(() => session.destroy(), timeoutMs);
-    for (const event of ['remoteSettings', 'close']) session.once(event, () => clearTimeout(timer));
+    const timer = foregroundClock.setTimer(timeoutMs, () => session.destroy());
+    for (const event of ['remoteSettings', 'close']) session.once(event, () => timer.cancel());
   });
 
 /**

@@ -15,6 +15,7 @@ import type { TLSSocket } from 'node:tls';
 import {
   ClientConnections,
   CodedError,
+  foregroundClock,
   joinHostPort,
   listenDualStack,
   messageOf,
@@ -343,13 +344,13 @@ const CLOSE_MS = 100;
 
 function shutDown(server: Server): Promise<void> {
   return new Promise((resolve) => {
-    const cut = setTimeout(() => {
+    const cut = foregroundClock.setTimer(DRAIN_MS, () => {
       server.forceShutdown();
       // The machine of a client can be gone: its connection closes after many minutes.
-      setTimeout(resolve, CLOSE_MS);
-    }, DRAIN_MS);
+      foregroundClock.setTimer(CLOSE_MS, resolve);
+    });
     server.tryShutdown(() => {
-      clearTimeout(cut);
+      cut.cancel();
       resolve();
     });
   });

@@ -5,7 +5,7 @@ import {
   type ServerUnaryCall,
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
-import type { Logger } from '@tribune/platform';
+import { foregroundClock, type Logger, type Timer } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
 import { decodedNames, type Tenant } from '@tribune/tenancy';
 import {
@@ -112,10 +112,10 @@ export class StateService {
   /** Redirects proposers to other servers. Resolves when all pending proposals are answered, or after the timeout. */
   async retire(limitMs: number): Promise<void> {
     const answered = Promise.all([...this.proposing].map((results) => results.retire()));
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
+    let timer: Timer | undefined;
+    const late = new Promise((resolve) => (timer = foregroundClock.setTimer(limitMs, () => resolve(undefined))));
     await Promise.race([answered, late]);
-    clearTimeout(timer);
+    timer?.cancel();
   }
 
   /** Ends the open streams, so that a graceful stop need not wait for subscribers. */

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from '@grpc/grpc-js';
-import { eventLoopTurns, timeLimit } from '@tribune/platform';
+import { eventLoopTurns, systemClock, timeLimit } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { Watch, WatchEvent } from '../api/catalog';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
@@ -30,9 +30,9 @@ export async function serveWatch<Request, Item, Key, Wire>(
     for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call))) {
       for (const part of sharedParts(event, bytesOf, toWire)) {
         if (eventLoopTurns.isSpent) await eventLoopTurns.next();
-        const startMs = performance.now();
+        const startMs = systemClock.monotonicMs();
         const isTaken = call.write(part());
-        eventLoopTurns.charge(performance.now() - startMs);
+        eventLoopTurns.charge(systemClock.monotonicMs() - startMs);
         if (!isTaken) await drained(call, aborter.signal);
         if (aborter.signal.aborted) return;
       }

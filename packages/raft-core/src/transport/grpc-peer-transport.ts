@@ -1,5 +1,5 @@
 import { Metadata, status, type Client, type ClientWritableStream, type requestCallback } from '@grpc/grpc-js';
-import { messageOf, unmappedAddress, type Clock, type Logger, type Security } from '@tribune/platform';
+import { messageOf, systemClock, unmappedAddress, type Clock, type Logger, type Security } from '@tribune/platform';
 import {
   openClient,
   serveDirectly,
@@ -302,7 +302,7 @@ function progressOf(
   metadata: Metadata,
 ): Promise<SnapshotProgress | undefined> {
   return new Promise((resolve) => {
-    const options = { deadline: new Date(Date.now() + PROGRESS_TIMEOUT_MS) };
+    const options = { deadline: new Date(systemClock.wallMs() + PROGRESS_TIMEOUT_MS) };
     client.snapshotProgress(headerToWire(header), metadata, options, (_error, arrived) =>
       resolve(arrived && progressFromWire(arrived)),
     );

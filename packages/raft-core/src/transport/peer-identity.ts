@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Metadata, status, type Client, type ServiceError } from '@grpc/grpc-js';
+import { foregroundClock, type Timer } from '@tribune/platform';
 import { callUnary, type Ask, type RaftProto } from '@tribune/protocol';
 import type { ServerId } from '../core/message';
 
@@ -53,9 +54,11 @@ export class PeerIdentity {
     const nonce = String(metadata.get(NONCE)[0] ?? '');
     if (server === '') return false;
     if (nonce !== '' && this.confirmed.get(server) === nonce) return true;
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<boolean>((resolve) => (timer = setTimeout(resolve, PATIENCE_MS, false)));
-    return Promise.race([this.check(server, nonce), late]).finally(() => clearTimeout(timer));
+    let timer: Timer | undefined;
+    const late = new Promise<boolean>(
+      (resolve) => (timer = foregroundClock.setTimer(PATIENCE_MS, () => resolve(false))),
+    );
+    return Promise.race([this.check(server, nonce), late]).finally(() => timer?.cancel());
   }
 
   private check(from: ServerId, nonce: string): Promise<boolean> {

@@ -1,8 +1,7 @@
-import { setTimeout } from 'node:timers/promises';
 import { arch, cpus, platform } from 'node:os';
 import { Inject, Injectable } from '@nestjs/common';
 import { memberRecord, sortedMap } from '@tribune/http-api';
-import { BUILD } from '@tribune/platform';
+import { BUILD, sleep, systemClock } from '@tribune/platform';
 import { MESH_FAMILY_META, type Member } from '@tribune/model';
 import type { AgentApi, MembershipApi, StateApi } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
@@ -75,7 +74,7 @@ export class AgentSelfService {
       agent.services(),
       agent.checks(),
       membership.stats().catch(noStats),
-      Promise.race([state.stats().catch(noStats), setTimeout(STATS_WAIT_MS, noStats(), { ref: false })]),
+      Promise.race([state.stats().catch(noStats), sleep(systemClock, STATS_WAIT_MS).then(noStats)]),
     ]);
     const ttls = checks.filter(({ type }) => type === 'ttl').length;
     const groups: Groups = {

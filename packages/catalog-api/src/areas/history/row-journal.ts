@@ -1,4 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
+import { systemClock } from '@tribune/platform';
 import type { JournalApi, JournalPage, JournalQuery } from '@tribune/protocol';
 import { HistoryError } from '../../http/history-error';
 import type { PastTable, RowNames, RowSubject } from './past-table';
@@ -34,7 +35,7 @@ export class RowJournal<T extends PastTable> {
 
   /** In pages, of which at least one comes, until the journal has no more. */
   async *pages(rows: RowSubject, query: RowQuery, reader: Reader): AsyncGenerator<VersionPage<T>> {
-    const endMs = performance.now() + SEARCH_MS;
+    const endMs = systemClock.monotonicMs() + SEARCH_MS;
     let read = 0;
     let cursor: string | undefined;
     do {
@@ -45,7 +46,7 @@ export class RowJournal<T extends PastTable> {
       yield { ...complete, versions, steps };
       read += entries.length;
       cursor = next;
-      if (cursor !== undefined && (read > CHANGES_MAX || performance.now() > endMs)) throw tooMany(rows.name);
+      if (cursor !== undefined && (read > CHANGES_MAX || systemClock.monotonicMs() > endMs)) throw tooMany(rows.name);
     } while (cursor !== undefined);
   }
 }

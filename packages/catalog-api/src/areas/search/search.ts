@@ -1,4 +1,5 @@
 import type { Searched } from '@tribune/http-api';
+import { systemClock } from '@tribune/platform';
 import type { QueryRun } from '../../http/queries/query-run';
 import { instanceSteps, nodeSteps, serviceSteps } from './catalog-steps';
 import { cursorText, type Cursor } from './cursor';
@@ -45,7 +46,7 @@ export async function searchPage(
   run: QueryRun,
 ): Promise<SearchPage> {
   const findings: Finding[] = [];
-  const endMs = performance.now() + pageMs;
+  const endMs = systemClock.monotonicMs() + pageMs;
   const first = cursor ? AREAS.findIndex(({ name }) => name === cursor.area) : 0;
   for (const [place, { name, of, steps }] of AREAS.slice(first).entries()) {
     if (!scope.covers(...of)) continue;
@@ -53,7 +54,7 @@ export async function searchPage(
     await run.through(steps(scope, place === 0 && cursor ? cursor.position : []), (visited) => {
       if (!visited) return true;
       if (visited.finding) findings.push(visited.finding);
-      if (findings.length < limit && performance.now() < endMs) return true;
+      if (findings.length < limit && systemClock.monotonicMs() < endMs) return true;
       next = cursorText({ area: name, position: visited.at });
       return false;
     });

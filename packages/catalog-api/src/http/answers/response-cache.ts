@@ -1,6 +1,6 @@
 import type { Account } from '@tribune/client-limits';
 import type { JsonLayout } from '@tribune/http-api';
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, systemClock } from '@tribune/platform';
 import { IndexReads, type ReadTables, type View } from '@tribune/state-store';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import { CachedResponse } from './cached-response';
@@ -151,10 +151,10 @@ export class ResponseCache {
   }
 
   private evaluate(query: SharedQuery, keep: boolean, run: QueryRun): CachedResponse | Promise<CachedResponse> {
-    const startMs = performance.now();
+    const startMs = systemClock.monotonicMs();
     const indexes = new IndexReads();
     const evaluated = indexes.record(this.view.tables, query.evaluate);
-    run.occupied(performance.now() - startMs);
+    run.occupied(systemClock.monotonicMs() - startMs);
     const evaluation = { query, evaluated, indexes };
     const encoded = encodeContent(evaluated.content, query.layout, run);
     if (encoded instanceof Promise) return this.share(query, run, this.finishLater(evaluation, encoded));

@@ -1,5 +1,5 @@
 import type { Account } from '@tribune/client-limits';
-import { eventLoopTurns, SLICE_MS, Stopwatch, type EventLoopTurns } from '@tribune/platform';
+import { eventLoopTurns, SLICE_MS, Stopwatch, systemClock, type EventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { FilterThread } from './filter/filter-thread';
 
@@ -34,7 +34,7 @@ const ELAPSED_FACTOR = 3;
  * when all clients have disconnected.
  */
 export class QueryRun {
-  private readonly startMs = performance.now();
+  private readonly startMs = systemClock.monotonicMs();
   /** Undefined in the first slice, which is not measured. */
   private stopwatch: Stopwatch | undefined;
   private computedMs = 0;
@@ -77,7 +77,7 @@ export class QueryRun {
   check(): void {
     if (!this.clients.some((isWanted) => isWanted())) throw new HttpError(503, 'The client has left');
     const { queryTimeMs } = this.resources.limits;
-    const elapsedMs = performance.now() - this.startMs;
+    const elapsedMs = systemClock.monotonicMs() - this.startMs;
     if (this.computedMs < queryTimeMs && elapsedMs < ELAPSED_FACTOR * queryTimeMs) return;
     throw new HttpError(503, 'The query took too long and was cancelled. Ask for fewer rows, or use a simpler filter.');
   }
@@ -94,14 +94,14 @@ export class QueryRun {
    * item.
    */
   stretch<T>(items: readonly T[], from: number, visit: (item: T, at: number) => boolean | void): number {
-    const startMs = performance.now();
+    const startMs = systemClock.monotonicMs();
     let at = from;
     while (at < items.length) {
       if (visit(items[at]!, at) === false) break;
       at++;
-      if (performance.now() - startMs >= SLICE_MS) break;
+      if (systemClock.monotonicMs() - startMs >= SLICE_MS) break;
     }
-    this.occupied(performance.now() - startMs);
+    this.occupied(systemClock.monotonicMs() - startMs);
     if (this.stopwatch) this.charge(this.stopwatch.lap());
     return at;
   }
@@ -117,12 +117,12 @@ export class QueryRun {
   async through<T>(items: Iterator<T>, visit: (item: T) => boolean | void): Promise<void> {
     for (let isDone = false; !isDone;) {
       await this.slice();
-      const startMs = performance.now();
+      const startMs = systemClock.monotonicMs();
       do {
         const next = items.next();
         isDone = next.done === true || visit(next.value) === false;
-      } while (!isDone && performance.now() - startMs < SLICE_MS);
-      this.occupied(performance.now() - startMs);
+      } while (!isDone && systemClock.monotonicMs() - startMs < SLICE_MS);
+      this.occupied(systemClock.monotonicMs() - startMs);
       this.charge(this.stopwatch!.lap());
     }
   }
@@ -156,7 +156,7 @@ class QueryPart extends QueryRun {
   ) {
     super(whole.resources, () => true, whole.account);
     this.leftMs = computedMs;
-    this.endMs = performance.now() + elapsedMs;
+    this.endMs = systemClock.monotonicMs() + elapsedMs;
   }
 
   override charge(ms: number): void {
@@ -166,6 +166,6 @@ class QueryPart extends QueryRun {
 
   override check(): void {
     this.whole.check();
-    if (this.leftMs <= 0 || performance.now() > this.endMs) throw new HttpError(503, this.problem);
+    if (this.leftMs <= 0 || systemClock.monotonicMs() > this.endMs) throw new HttpError(503, this.problem);
   }
 }

@@ -1,8 +1,7 @@
 import { addressOf } from '@tribune/http-api/address';
-import { sleep, withTimeLimit } from '@tribune/platform';
+import { foregroundClock, sleep, withTimeLimit } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { goTime } from '../../output/go-time';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
 import type { Capture } from './capture';
 

@@ -1,4 +1,5 @@
 import { addressOf } from '@tribune/http-api/address';
+import { foregroundClock } from '@tribune/platform';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { int, text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
@@ -7,7 +8,6 @@ import { follow } from '../../http/follow';
 import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json } from '../../json/exact-json';
 import { columns } from '../../output/columns';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Tenancy } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';

@@ -1,4 +1,4 @@
-import { sleep } from '@tribune/platform';
+import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError, usageError, withContext } from '../../errors/command-error';
 import { duration, text, toggle } from '../../flags/flag';
@@ -7,7 +7,6 @@ import type { HttpClient } from '../../http/http-client';
 import { RenewedSession } from '../../http/session';
 import { printJson, type Json } from '../../json/exact-json';
 import { isDefault, tenancyOf } from '../../tenancy/tenancy';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import { readAll } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';

@@ -2,8 +2,7 @@ import { withContext } from '../../errors/command-error';
 import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
-import { withTimeLimit } from '@tribune/platform';
-import { foregroundClock } from '../../terminal/foreground-clock';
+import { foregroundClock, withTimeLimit } from '@tribune/platform';
 import type { Terminal } from '../../terminal/terminal';
 
 interface JobView {

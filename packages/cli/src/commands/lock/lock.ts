@@ -1,9 +1,8 @@
-import { sleep } from '@tribune/platform';
+import { foregroundClock, sleep } from '@tribune/platform';
 import { Child, type ChildEnd } from '../../child/child';
 import { duration, int, text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import type { HttpClient } from '../../http/http-client';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { CommandError, withContext } from '../../errors/command-error';

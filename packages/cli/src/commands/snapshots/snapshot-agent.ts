@@ -1,12 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { sleep } from '@tribune/platform';
+import { foregroundClock, sleep } from '@tribune/platform';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { HttpFailure } from '../../http/failure';
 import { HttpClient } from '../../http/http-client';
 import { readSettings } from '../../http/settings';
 import { printJson } from '../../json/exact-json';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { BucketStore } from './bucket-store';

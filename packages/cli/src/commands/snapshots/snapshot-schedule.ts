@@ -1,10 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { sleep } from '@tribune/platform';
+import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import type { HttpClient } from '../../http/http-client';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import { LockStore } from '../lock/lock-store';
 import { Mutex } from '../lock/mutex';
 import { saveVerified } from '../snapshot';

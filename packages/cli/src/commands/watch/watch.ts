@@ -1,8 +1,8 @@
+import { foregroundClock } from '@tribune/platform';
 import { Child } from '../../child/child';
 import { text, texts, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
-import { foregroundClock } from '../../terminal/foreground-clock';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { CommandError, usageError, withContext } from '../../errors/command-error';

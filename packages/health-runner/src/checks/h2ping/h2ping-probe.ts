@@ -1,5 +1,5 @@
 import { connect, type SecureClientSessionOptions } from 'node:http2';
-import { dialErrorText, splitHostPort, withTrust } from '@tribune/platform';
+import { dialErrorText, foregroundClock, splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
 import { critical, passing, withLocalHost, type AgentTls, type Probe } from '../probe';
 
@@ -24,15 +24,14 @@ export function h2pingProbe(options: H2PingProbeOptions): Probe {
       new Promise((resolve) => {
         const session = useTls ? connect(`https://${address}`, tlsOf(options, address)) : connect(`http://${address}`);
         const settle = (observation: ReturnType<typeof passing>): void => {
-          clearTimeout(limit);
+          limit.cancel();
           signal.removeEventListener('abort', abandon);
           session.destroy();
           resolve(observation);
         };
         const abandon = (): void => settle(critical('check stopped'));
-        const limit = setTimeout(
-          () => settle(critical(`Failed to send HTTP2 ping: context deadline exceeded`)),
-          timeoutMs,
+        const limit = foregroundClock.setTimer(timeoutMs, () =>
+          settle(critical(`Failed to send HTTP2 ping: context deadline exceeded`)),
         );
         signal.addEventListener('abort', abandon, { once: true });
         session.on('error', (error) =>

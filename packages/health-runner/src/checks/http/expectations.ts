@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { bodyPattern, statusTest, type BodyPattern } from '@tribune/model';
-import { Stopwatch } from '@tribune/platform';
+import { foregroundClock, sleep, Stopwatch } from '@tribune/platform';
 import { Slots } from '../../schedule/slots';
 
 /** A pattern is searched in this many bytes at the start of a body. */
@@ -54,7 +53,7 @@ function search(pattern: BodyPattern, body: string, signal: AbortSignal): boolea
     if (signal.aborted) return false;
     const stopwatch = new Stopwatch();
     const isFound = pattern.isIn(body);
-    await sleep(stopwatch.lap() * PAUSE_FACTOR);
+    await sleep(foregroundClock, stopwatch.lap() * PAUSE_FACTOR);
     return isFound;
   });
 }

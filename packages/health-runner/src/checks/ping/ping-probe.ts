@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { closeSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
-import { libc, lookupErrorText, messageOf } from '@tribune/platform';
+import { every, foregroundClock, libc, lookupErrorText, messageOf } from '@tribune/platform';
 import type { Observation } from '../../core/check-state';
 import { critical, passing, type AddressGuard, type Probe } from '../probe';
 
@@ -58,7 +58,7 @@ function ping(address: string, signal: AbortSignal): Promise<Observation> {
     const socket = createSocket(family);
     let sent = 0;
     const settle = (observation: Observation): void => {
-      clearInterval(timer);
+      timer.cancel();
       signal.removeEventListener('abort', abandon);
       socket.removeAllListeners('message').close();
       resolve(observation);
@@ -69,7 +69,7 @@ function ping(address: string, signal: AbortSignal): Promise<Observation> {
       // The kernel fills in the identifier and the checksum, and ignores the port. A request that cannot be sent counts as lost.
       socket.send(Buffer.of(FAMILIES[family].echoRequest, 0, 0, 0, 0, 0, 0, ++sent), 1, address, () => undefined);
     };
-    const timer = setInterval(send, REQUEST_MS);
+    const timer = every(foregroundClock, REQUEST_MS, send);
     signal.addEventListener('abort', abandon, { once: true });
     socket.on('error', () => undefined).on('message', () => settle(passing(`ping ${address}: Success`)));
     socket.bind({ fd, exclusive: true }, send);

@@ -1,4 +1,5 @@
 import { formatGoDuration } from '@tribune/http-api';
+import { foregroundClock, systemClock } from '@tribune/platform';
 import { startChild } from '@tribune/platform/child';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
@@ -25,18 +26,18 @@ export function scriptProbe({ args, timeoutMs, outputBytesMax }: ScriptProbeOpti
       const abandon = (): void => {
         child.kill('SIGKILL');
         // A program that has left the group must not hold the check for ever.
-        void child.ended.then(() => setTimeout(() => child.output.destroy(), LAST_OUTPUT_MS).unref());
+        void child.ended.then(() => systemClock.setTimer(LAST_OUTPUT_MS, () => child.output.destroy()));
       };
-      const limit = setTimeout(() => {
+      const limit = foregroundClock.setTimer(timeoutMs, () => {
         timedOut = true;
         abandon();
-      }, timeoutMs);
+      });
       signal.addEventListener('abort', abandon, { once: true });
       if (signal.aborted) abandon();
       child.output.on('data', (chunk: Buffer) => output.write(chunk));
       // A run ends when its output is closed, so that two runs never overlap.
       const [end] = await Promise.all([child.ended, new Promise((closed) => child.output.once('close', closed))]);
-      clearTimeout(limit);
+      limit.cancel();
       signal.removeEventListener('abort', abandon);
       if (end.kind === 'notStarted') return critical(end.failure);
       return timedOut ? timeoutOf(timeoutMs, output) : observationOf(end.code, output.toString());

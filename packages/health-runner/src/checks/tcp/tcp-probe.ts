@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { addressProblem, dialErrorText, splitHostPort, withTrust } from '@tribune/platform';
+import { addressProblem, dialErrorText, foregroundClock, splitHostPort, withTrust } from '@tribune/platform';
 import { expectedServer } from '@tribune/platform/http';
 import { critical, passing, type AgentTls, type Probe } from '../probe';
 
@@ -28,13 +28,13 @@ export function tcpProbe(options: TcpProbeOptions): Probe {
         const to = { host: address.host || '127.0.0.1', port: address.port, autoSelectFamily: true };
         const socket = useTls ? openTls(to, options) : connect(to);
         const settle = (observation: ReturnType<typeof passing>): void => {
-          clearTimeout(limit);
+          limit.cancel();
           signal.removeEventListener('abort', abandon);
           socket.destroy();
           resolve(observation);
         };
         const abandon = (): void => settle(critical('check stopped'));
-        const limit = setTimeout(() => settle(critical(`dial tcp ${target}: i/o timeout`)), timeoutMs);
+        const limit = foregroundClock.setTimer(timeoutMs, () => settle(critical(`dial tcp ${target}: i/o timeout`)));
         signal.addEventListener('abort', abandon, { once: true });
         socket.once(useTls ? 'secureConnect' : 'connect', () =>
           settle(passing(`${useTls ? 'TCP+TLS' : 'TCP'} connect ${target}: Success`)),

@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram';
 import { lookup } from 'node:dns';
-import { addressProblem, dialErrorText, splitHostPort } from '@tribune/platform';
+import { addressProblem, dialErrorText, foregroundClock, splitHostPort } from '@tribune/platform';
 import { critical, passing, type Probe } from '../probe';
 
 export interface UdpProbeOptions {
@@ -36,14 +36,14 @@ export function udpProbe({ target, timeoutMs }: UdpProbeOptions): Probe {
       const settle = (observation: ReturnType<typeof passing>): void => {
         if (settled) return;
         settled = true;
-        clearTimeout(limit);
+        limit.cancel();
         signal.removeEventListener('abort', abandon);
         socket.close();
         resolve(observation);
       };
       const success = passing(`UDP connect ${target}: Success`);
       const abandon = (): void => settle(critical('check stopped'));
-      const limit = setTimeout(() => settle(success), timeoutMs);
+      const limit = foregroundClock.setTimer(timeoutMs, () => settle(success));
       signal.addEventListener('abort', abandon, { once: true });
       socket.on('error', (error) => settle(critical(readErrorText(target, error))));
       socket.on('message', () => settle(success));

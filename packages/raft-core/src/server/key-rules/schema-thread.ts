@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { Stopwatch } from '@tribune/platform';
+import { every, Stopwatch, systemClock, type Timer } from '@tribune/platform';
 import type { SchemaAnswer, SchemaRequest } from './schema-worker';
 
 /** Worker threads need compiled code, also when tests run from the sources. */
@@ -39,7 +39,7 @@ export class SchemaThread {
   private current: Job | undefined;
   private worker: Worker | undefined;
   private isReady = false;
-  private timer: NodeJS.Timeout | undefined;
+  private timer: Timer | undefined;
 
   /** What is wrong with the value, or with the schema if there is none. Rejects with a {@link SchemaOverload}. */
   async problemOf(schema: string, value?: Uint8Array): Promise<string | undefined> {
@@ -63,10 +63,10 @@ export class SchemaThread {
   }
 
   private next(): void {
-    clearTimeout(this.timer);
+    this.timer?.cancel();
     this.current = this.queue.shift();
     if (!this.current) {
-      this.timer = setTimeout(() => void this.end(), IDLE_MS).unref();
+      this.timer = systemClock.setTimer(IDLE_MS, () => void this.end());
       return;
     }
     this.worker ??= this.start();
@@ -98,17 +98,17 @@ export class SchemaThread {
 
   /** Ends the thread with its comparison when that takes too long. */
   private watch(computingMaxMs: number): void {
-    clearInterval(this.timer);
+    this.timer?.cancel();
     const stopwatch = new Stopwatch();
-    const untilMs = performance.now() + ELAPSED_MAX_MS;
+    const untilMs = systemClock.monotonicMs() + ELAPSED_MAX_MS;
     let computingMs = 0;
-    this.timer = setInterval(() => {
+    this.timer = every(systemClock, CHECK_MS, () => {
       computingMs += stopwatch.lap();
       const isTooCostly = computingMs > computingMaxMs;
-      if (!isTooCostly && performance.now() < untilMs) return;
+      if (!isTooCostly && systemClock.monotonicMs() < untilMs) return;
       void this.end();
       this.finish(isTooCostly ? TOO_COSTLY : new SchemaOverload('the machine is too busy to compare the value'));
-    }, CHECK_MS).unref();
+    });
   }
 
   private finish(answer: SchemaAnswer | SchemaOverload): void {
@@ -117,7 +117,7 @@ export class SchemaThread {
   }
 
   private async end(): Promise<void> {
-    clearTimeout(this.timer);
+    this.timer?.cancel();
     const { worker } = this;
     this.worker = undefined;
     this.isReady = false;

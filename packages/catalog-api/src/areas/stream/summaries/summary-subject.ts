@@ -1,5 +1,5 @@
 import type { Authorizer } from '@tribune/acl';
-import { eventLoopTurns, type Clock } from '@tribune/platform';
+import { eventLoopTurns, systemClock, type Clock } from '@tribune/platform';
 import { frozenTables, inTenant, type ReadTables } from '@tribune/state-store';
 import type { StoredName, Tenant } from '@tribune/tenancy';
 import { BackgroundSubject, type Evaluation } from '../../../watch/background-subject';
@@ -73,9 +73,9 @@ export class SummarySubject extends BackgroundSubject<SummaryRow, StoredName> {
     for (const name of names) {
       if (eventLoopTurns.isSpent) await eventLoopTurns.next();
       if (signal.aborted) break;
-      const startMs = performance.now();
+      const startMs = systemClock.monotonicMs();
       const text = this.summary.row(visible, name, this.hasTenants);
-      eventLoopTurns.charge(performance.now() - startMs);
+      eventLoopTurns.charge(systemClock.monotonicMs() - startMs);
       if (text === this.known.get(name)?.text) continue;
       if (text === undefined) removals.push(name);
       else upserts.push({ name, text });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { Stopwatch } from '@tribune/platform';
+import { every, foregroundClock, Stopwatch, systemClock, type Timer } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { QueryRun } from '../query-run';
 import type { FilterAnswer, FilterRequest } from './filter-worker';
@@ -30,7 +30,7 @@ export class FilterThread {
   private readonly queue: Job[] = [];
   private current: Job | undefined;
   private worker: Worker | undefined;
-  private timer: NodeJS.Timeout | undefined;
+  private timer: Timer | undefined;
   private stopwatch = new Stopwatch();
 
   ask(request: FilterRequest, run: QueryRun): Promise<FilterAnswer> {
@@ -49,16 +49,16 @@ export class FilterThread {
   }
 
   private next(): void {
-    clearInterval(this.timer);
+    this.timer?.cancel();
     this.current = this.nextWanted();
     if (!this.current) {
-      this.timer = setTimeout(() => void this.terminateWorker(), IDLE_MS).unref();
+      this.timer = systemClock.setTimer(IDLE_MS, () => void this.terminateWorker());
       return;
     }
     this.worker ??= this.startWorker();
     this.worker.postMessage(this.current.request);
     this.stopwatch = new Stopwatch();
-    this.timer = setInterval(() => this.check(), CHECK_MS);
+    this.timer = every(foregroundClock, CHECK_MS, () => this.check());
   }
 
   /** Skips queries that were cancelled while they waited: their rows need not be looked at. */
@@ -113,7 +113,7 @@ export class FilterThread {
   }
 
   private async terminateWorker(): Promise<void> {
-    clearInterval(this.timer);
+    this.timer?.cancel();
     const { worker } = this;
     this.worker = undefined;
     await worker?.terminate();

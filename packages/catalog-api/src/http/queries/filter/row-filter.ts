@@ -1,4 +1,5 @@
 import { encodeJson, selectorsOf, type PrintedType, type Selectors } from '@tribune/http-api';
+import { systemClock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { QueryRun } from '../query-run';
 import { COSTLY_SYNTAX } from './client-pattern';
@@ -60,13 +61,13 @@ export class RowFilter {
     let at = from;
     for (let spentMs = 0; spentMs < LOOP_MS;) {
       await run.slice();
-      const startMs = performance.now();
+      const startMs = systemClock.monotonicMs();
       const next = this.testSome(rows, at, toJson, run, kept);
       if (next === rows.length) return kept;
       // The next row has a text that is too long for the event loop.
       if (next === at) break;
       at = next;
-      spentMs += performance.now() - startMs;
+      spentMs += systemClock.monotonicMs() - startMs;
     }
     return this.selectInThread(rows, at, toJson, run, kept);
   }

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ProcessProfiler } from '@tribune/catalog-api/profiler';
+import { foregroundClock } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import type { HostPort } from '../../../network/address';
-import { foregroundClock } from '../../../terminal/foreground-clock';
 
 type Make = (profiler: ProcessProfiler, seconds: number, signal: AbortSignal) => Buffer | Promise<Buffer>;
 

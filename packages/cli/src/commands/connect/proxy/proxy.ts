@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import { Writable } from 'node:stream';
-import { createLogger, LOG_LEVELS, type Logger, type LogLevel } from '@tribune/platform';
+import { createLogger, foregroundClock, LOG_LEVELS, type Logger, type LogLevel } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError } from '../../../errors/command-error';
 import type { FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { RETRY_MAX_MS, type ProxyConfiguration } from '../../../proxy/configuration';
 import { Proxy, type ProxyCollaborators } from '../../../proxy/proxy';
-import { foregroundClock } from '../../../terminal/foreground-clock';
 import type { Terminal } from '../../../terminal/terminal';
 import { command } from '../../command';
 import { findAgent } from '../envoy/agent-address';
