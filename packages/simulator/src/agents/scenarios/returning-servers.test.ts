@@ -37,8 +37,8 @@ test(
   'a proxy that has connected during a partition is served soon after its end',
   withProxy(async (cluster, agent) => {
     const { timeline } = cluster;
-    const repairedMs = timeline.nowMs + 33_000;
-    timeline.after(33_000, cutOff(cluster, agent));
+    const repairedMs = timeline.nowMs + 32_000;
+    timeline.after(32_000, cutOff(cluster, agent));
     while ((await askAsProxy(cluster, agent)) !== 'served') await timeline.sleep(500);
     expect(timeline.nowMs - repairedMs).toBeLessThan(6_000);
   }),
