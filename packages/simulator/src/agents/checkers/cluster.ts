@@ -23,6 +23,7 @@ const BOUNDED = [
   ...['platform/dist/limits/bounded-map', 'http-api/dist/json/go-json', 'acl/dist/decisions/rule-table'],
   ...['mesh/dist/results', 'client-limits/dist/fairness/account'],
   // These hold the latest changes.
+  '@grpc/grpc-js/build/src/channelz',
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
   ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
   ...[
